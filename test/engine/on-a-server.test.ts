@@ -9,13 +9,15 @@ import { playScenario } from '../../src/suite/play.js';
 import { compactJson } from '../support/compact-json.js';
 import { openSharedServer } from '../support/embedded-server.js';
 import { scenarioOf } from '../support/play.js';
+import { openServer } from '../support/server.js';
 import { casesIn } from '../support/suite.js';
 
+const embedded = openServer();
 let server: DatabaseServer;
 beforeAll(async () => {
   server = await openSharedServer();
 });
-afterAll(() => server.close());
+afterAll(() => Promise.all([server.close(), embedded.close()]));
 
 function stored(path: string): string {
   return readableText(readFileSync(new URL(path, import.meta.url), 'utf8'));
@@ -34,16 +36,16 @@ function asksForNews({ databases, processes }: Scenario): boolean {
   return isNew || databases.some(({ replica }) => replica !== null);
 }
 
-/** Bundled scenarios and cases, as they are; other tests compare the snapshots with PGlite. */
 const cases = ['../../scenarios/', '../cases/'].flatMap((folder) =>
-  casesIn(new URL(folder, import.meta.url))
-    .filter(({ scenario, variant }) => variant === null && scenario.databases.length > 0 && asksForNews(scenario))
-    .map((suiteCase) => ({ ...suiteCase, snapshot: `${folder}__snapshots__/${suiteCase.name}.txt` })),
+  casesIn(new URL(folder, import.meta.url)).filter(
+    ({ scenario, variant }) => variant === null && scenario.databases.length > 0 && asksForNews(scenario),
+  ),
 );
 
-test.each(cases)('$name has the snapshot of PGlite on a server', async ({ snapshot, ...suiteCase }) => {
-  const runs = await playScenario(suiteCase.scenario, server);
-  expect(renderSnapshot(suiteCase, runs)).toBe(stored(snapshot));
+test.each(cases)('$name has the snapshot of PGlite on a server', async (suiteCase) => {
+  const snapshotOn = async (engine: DatabaseServer) =>
+    renderSnapshot(suiteCase, await playScenario(suiteCase.scenario, engine));
+  expect(await snapshotOn(server)).toBe(await snapshotOn(embedded));
 });
 
 /** The scenarios of `test/transcripts` show every kind of result that a run can have. */
