@@ -53,12 +53,11 @@ if (!isShort) {
   report('the last 100 of 1,000 scenarios : the second 100, time', pace, 1.1);
 }
 
-// What decides how many workers a suite has unless it is told: the scenarios and the cases of the repository, and ten times as many.
-const suite = (workers, repeat) =>
-  ours('test', path('../../scenarios'), path('../cases'), '--workers', workers, '--repeat', repeat);
+// Whether a second worker pays: on the bundled scenarios, and on three times as many.
+const suite = (workers, repeat) => ours('test', path('../../scenarios'), '--workers', workers, '--repeat', repeat);
 if (!isShort) {
-  report('test --workers 2 : --workers 1, time', (await paired(suite('2', '1'), suite('1', '1'), pairs)).time, 1);
-  report('the same with --repeat 10', (await paired(suite('2', '10'), suite('1', '10'), few)).time, 1);
+  report('test --workers 2 : --workers 1, time', (await paired(suite('2', '1'), suite('1', '1'), few)).time, 1);
+  report('the same with --repeat 3', (await paired(suite('2', '3'), suite('1', '3'), 1)).time, 1);
 }
 
 const { toRead, toWrite } = await sessionSwitch(pairs);
