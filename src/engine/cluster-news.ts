@@ -52,11 +52,10 @@ function groupChanged(
     group,
     state,
     generation,
-    members: members.map(({ memberId, clientId, instanceId, partitions }) => ({
+    members: members.map(({ memberId, clientId, ...rest }) => ({
       memberId,
       process: isKnown(clientId) ? clientId : null,
-      instanceId,
-      partitions,
+      ...rest,
     })),
   };
 }

@@ -61,10 +61,12 @@ export function failureOf({ code, exception, message }: KafkaRefusal): Failure {
 
 /** What the client throws without asking the broker. Where there is no offset to read from, it has asked. */
 const neverSent: readonly string[] = [
+  'ClusterAuthorizationException',
   'CommitFailedException',
   'ConfigException',
   'IllegalArgumentException',
   'IllegalStateException',
+  'KafkaException',
   'RebalanceInProgressException',
 ] satisfies ClientExceptionName[];
 
@@ -113,6 +115,7 @@ export class ProduceCall extends KafkaCall {
   override refusedLocally(): Error | null {
     try {
       this.#enqueued = this.place();
+      this.sending.producer.checkUsable();
       return null;
     } catch (error) {
       if (error instanceof KafkaRefusal) return this.errorFor(failureOf(error));
@@ -125,7 +128,7 @@ export class ProduceCall extends KafkaCall {
     const enqueued = this.#placed();
     const refusal = world.broker.refusalOf(enqueued.record.topic, event);
     if (refusal !== null) {
-      sending.producer.nack(enqueued);
+      sending.producer.refused(enqueued, refusal);
       if (sending.producer.config.acks === '0') return this.#unheard();
       return refusedWith(refusal, this.#exceptionFor(refusal));
     }
@@ -154,7 +157,7 @@ export class ProduceCall extends KafkaCall {
 
   async refuse(code: string): Promise<Effect> {
     const { producer } = this.sending;
-    producer.nack(this.#placed());
+    producer.refused(this.#placed(), code);
     if (producer.config.acks === '0') return refusedWith(code, null, this.#unheard());
     return refusedWith(code, this.#exceptionFor(code));
   }

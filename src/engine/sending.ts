@@ -62,7 +62,7 @@ export class Sending {
 
   /** The delivery report of a record that the producer gives up: the client learns of `error`, the broker of nothing. */
   giveUp(actor: string, enqueued: Enqueued, error: string): void {
-    this.producer.nack(enqueued);
+    this.producer.refused(enqueued, error);
     const { recorder } = this.world;
     const event = eventIdOf(enqueued.record.value);
     recorder.emit({

@@ -4,12 +4,15 @@ import type { RetentionCause } from './segments.js';
 /** The states of a classic group, by Kafka's names (`ClassicGroupState`). */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';
 
-/** A member as listings show it: partitions only while the group is Stable (`ClassicGroup.describe`). */
+/** A member as listings show it (`ClassicGroupMember.describe`). */
 export interface MemberView {
   readonly memberId: string;
   readonly clientId: string;
   readonly instanceId: string | null;
+  /** Empty unless the group is Stable. */
   readonly partitions: readonly number[];
+  /** During a rebalance, what it had before: the coordinator lists that until the leader assigns anew. Absent where empty. */
+  readonly formerPartitions?: readonly number[];
 }
 
 /** What a coordinator knows of a group. The leader is the member that computes the assignment. */

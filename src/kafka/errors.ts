@@ -18,10 +18,12 @@ export type BrokerErrorName =
 
 /** What the Java client throws without having asked the broker. */
 export type ClientExceptionName =
+  | 'ClusterAuthorizationException'
   | 'CommitFailedException'
   | 'ConfigException'
   | 'IllegalArgumentException'
   | 'IllegalStateException'
+  | 'KafkaException'
   | 'NoOffsetForPartitionException'
   | 'OffsetOutOfRangeException'
   | 'RebalanceInProgressException';

@@ -143,6 +143,7 @@ export class Group {
         clientId,
         instanceId,
         partitions: this.state === 'Stable' ? partitions : [],
+        ...(this.state !== 'Stable' && partitions.length > 0 ? { formerPartitions: partitions } : {}),
       })),
     };
   }

@@ -56,6 +56,7 @@ export class Producer {
   /** The sends of each partition that have had no answer, in order. */
   readonly #unanswered = new Map<string, number[]>();
   #lastSend = 0;
+  #hasFatalError = false;
 
   /** @throws KafkaRefusal ConfigException */
   constructor(
@@ -68,10 +69,12 @@ export class Producer {
 
   /**
    * Chooses the partition (rules P1, P2): an explicit one, else by the key, else as the client does it without a key.
-   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION for one that the client does not find within `max.block.ms`.
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION for one that the client does not find within `max.block.ms`;
+   * KafkaException after a fatal error.
    */
   enqueue(record: NewRecord, createTime: Instant | null = null): Enqueued {
     const partition = this.#partitionFor(record);
+    if (this.#hasFatalError) throw new KafkaRefusal('KafkaException', 'the producer is unusable after a fatal error');
     const enqueued: Enqueued = {
       record: { ...record, partition },
       createTime,
@@ -148,6 +151,21 @@ export class Producer {
       }
     }
     return { ...enqueued, state: 'nacked' };
+  }
+
+  /** One error ends an idempotent producer for good (`TransactionManager.maybeTransitionToErrorState`). */
+  refused(enqueued: Enqueued, code: string): void {
+    this.nack(enqueued);
+    this.#hasFatalError ||= code === 'CLUSTER_AUTHORIZATION_FAILED' && this.config['enable.idempotence'];
+  }
+
+  /**
+   * A fatal error also fails the records that were queued before it (`Sender.maybeAbortBatches`).
+   * @throws KafkaRefusal ClusterAuthorizationException
+   */
+  checkUsable(): void {
+    if (this.#hasFatalError)
+      throw new KafkaRefusal('ClusterAuthorizationException', 'the producer has dropped its queue');
   }
 
   #unansweredOf({ topic, partition }: Enqueued['record']): number[] {

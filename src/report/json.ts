@@ -212,7 +212,7 @@ function finalDocument({ world, trace }: Run): FinalDocument {
     {
       state,
       generation,
-      members: members.map(({ memberId, process, partitions }) => ({ memberId, process, partitions })),
+      members: members.map(({ instanceId, ...member }) => member),
     },
   ]);
   return {

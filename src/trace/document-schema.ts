@@ -122,7 +122,9 @@ export const traceSchema = {
     membership: object({
       state: text,
       generation: count,
-      members: list(object({ memberId: text, process: textOrNull, partitions: list(count) })),
+      members: list(
+        object({ memberId: text, process: textOrNull, partitions: list(count) }, { formerPartitions: list(count) }),
+      ),
     }),
     final: object(
       {

@@ -144,6 +144,8 @@ export interface MembershipDocument {
     readonly memberId: string;
     readonly process: string | null;
     readonly partitions: readonly number[];
+    /** During a rebalance, what it had before. Absent where empty. */
+    readonly formerPartitions?: readonly number[];
   }[];
 }
 

@@ -28,6 +28,8 @@ export interface GroupMember {
   readonly process: string | null;
   readonly instanceId: string | null;
   readonly partitions: readonly number[];
+  /** During a rebalance, what it had before. Absent where empty. */
+  readonly formerPartitions?: readonly number[];
 }
 
 export interface GroupChanged {

@@ -927,3 +927,18 @@ describe('concludes', () => {
     expect(injected.deeds.filter((deed) => deed.includes('concludes'))).toHaveLength(3);
   });
 });
+
+test.each([
+  ['ends an idempotent producer and its queue', true, ['ClusterAuthorizationException', 'KafkaException', null]],
+  ['fails one record without idempotence', false, [null, null, null]],
+])('CLUSTER_AUTHORIZATION_FAILED %s', async (_, idempotence, later) => {
+  const { trace } = await play(
+    server,
+    `{id: fatal, title: t, teaches: t, topics: {t: {partitions: 1}}, events: {e1: {topic: t, value: v}},
+      actors: {P: {producer: {enable.idempotence: ${idempotence}}}},
+      steps: [{P: {enqueue: e1}, as: queued}, {P: {produce: e1}, fault: {error: CLUSTER_AUTHORIZATION_FAILED}},
+        {P: {ack: queued}}, {P: {produce: e1}}, {restart: P}, {P: {produce: e1}}]}`,
+  );
+  const errors = trace.flatMap((event) => (event.kind === 'operation' ? [event.error?.code ?? null] : []));
+  expect(errors).toEqual(['CLUSTER_AUTHORIZATION_FAILED', ...later]);
+});

@@ -1,13 +1,8 @@
-/**
- * The schedules of which something else comes in the simulation than in Kafka, and what. A test asks that it still does,
- * so that an entry goes with its difference.
- */
+/** Schedules in which the simulation differs from Kafka on purpose, and why. A test fails when one of them agrees. */
 export const differs: Readonly<Record<string, string>> = {
-  'commit-after-rebalance': 'A group that rebalances has forgotten its assignments.',
-  'commit-errors-member': 'A group that rebalances has forgotten its assignments.',
-  'commit-while-rebalancing': 'A group that rebalances has forgotten its assignments.',
-  'late-commit': 'A client that waits for the answer to a commit can join anew before it arrives.',
-  'produce-errors': 'A producer works on after ClusterAuthorizationException.',
+  'late-commit':
+    'The fault "delay" holds back one request, so that a scenario can show a commit of an older generation. The Java ' +
+    'client has one connection to its coordinator, and its JoinGroup waits behind the commit.',
 };
 
 /** The schedules that the scenario language refuses, because Kafka can only refuse them too, and its diagnostic. */

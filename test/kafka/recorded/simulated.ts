@@ -81,7 +81,9 @@ function groups({ groups, memberships }: FinalDocument): string[] {
       ),
     );
     const { generation, members = [] } = memberships[group] ?? {};
-    const standing = members.map(({ process, partitions }) => `${process} [${partitions.join(',')}]`).sort();
+    const standing = members
+      .map(({ process, partitions, formerPartitions }) => `${process} [${(formerPartitions ?? partitions).join(',')}]`)
+      .sort();
     return [
       ...offsets,
       ...(members.length === 0 ? [] : [`${group}: generation ${generation}, ${standing.join(', ')}`]),

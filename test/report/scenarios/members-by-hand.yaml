@@ -48,6 +48,9 @@ steps:
   - add-partitions: { topic: t, partitions: 4 }
   - B: leave
   - advance: 1d
+  - A: fetch
+  - advance: 3s
+  - B: join
 end:
   log: { t: { 0: [e1], 1: [], 2: [e3], 3: [] } }
   violates: []
