@@ -5,6 +5,3 @@
 export interface Chooser {
   choose(label: string, options: readonly string[]): number | Promise<number>;
 }
-
-/** Takes what is listed first. A scripted run decides everything else in its steps. */
-export const firstOption: Chooser = { choose: () => 0 };

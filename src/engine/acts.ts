@@ -24,6 +24,7 @@ export class Acts {
 
   async act(step: Step, plan: FaultPlan): Promise<void> {
     const { world } = this;
+    if (step.action === 'run' || step.action === 'fetch') this.fetchFirst(step.actor, step.firstPartition);
     switch (step.action) {
       case 'run':
         await this.#run(step, plan);
@@ -92,10 +93,17 @@ export class Acts {
     }
   }
 
+  /** Says which partition answers the next fetches of a consumer first. */
+  fetchFirst(consumer: string, partition: number | null): void {
+    const { reading } = this.world.actor(consumer);
+    if (reading) reading.firstPartition = partition;
+  }
+
   /** Whoever lives works until idle, everything restarts once, and works until nobody has anything left to do. */
   async drain(): Promise<void> {
     const processes = [...this.world.processes.values()];
     this.world.recorder.emit({ kind: 'drain-began' });
+    for (const { name } of processes) this.fetchFirst(name, null);
     // Who lives reads on from its own position, which the restart would take away.
     for (const process of processes) await this.#runUntilIdle(process, new FaultPlan([]));
     for (const process of processes) {

@@ -1,4 +1,3 @@
-import type { Chooser } from '../choices/chooser.js';
 import type { Cluster } from '../kafka/cluster.js';
 import type { Broker } from './broker.js';
 import type { Recorder } from './recorder.js';
@@ -8,7 +7,6 @@ export interface KafkaWorld {
   readonly cluster: Cluster;
   readonly broker: Broker;
   readonly recorder: Recorder;
-  readonly chooser: Chooser;
   now(): number;
   /** Tells the trace what the brokers and the clients have done of their own accord since it was asked last. */
   tellCluster(): void;

@@ -60,8 +60,8 @@ class FetchCall extends KafkaCall {
     super(reading.world);
   }
 
-  async attempt(): Promise<Effect> {
-    const { consumer, group } = this.reading;
+  attempt(): Effect {
+    const { consumer, group, firstPartition } = this.reading;
     const { world, max } = this;
     const now = world.now();
     this.reading.poll();
@@ -71,7 +71,9 @@ class FetchCall extends KafkaCall {
       consumer.waitInPoll();
       return this.#answer([]);
     }
-    const partitions = await this.#inOrder(ready);
+    const partitions = ready.toSorted(
+      (one, other) => Number(other === firstPartition) - Number(one === firstPartition),
+    );
     const records: RecordRef[] = [];
     for (const partition of partitions) {
       const log = world.cluster.partition(group.topic, partition);
@@ -91,18 +93,6 @@ class FetchCall extends KafkaCall {
 
   async refuse(code: string): Promise<Effect> {
     return refusedWith(code, pollException('fetch', code), this.#answer([]));
-  }
-
-  /** Which partition answers first is not for the client to say. */
-  async #inOrder(ready: readonly number[]): Promise<readonly number[]> {
-    if (ready.length === 1) return ready;
-    const { group, world } = this.reading;
-    const chosen = await world.chooser.choose(
-      'partition',
-      ready.map((partition) => `${group.topic}-${partition}`),
-    );
-    const first = ready[chosen] ?? 0;
-    return [first, ...ready.filter((partition) => partition !== first)];
   }
 
   #answer(records: readonly RecordRef[]): Effect {

@@ -1,6 +1,5 @@
 import type { Evidence } from '../checks/check.js';
 import type { NamedVerdict } from '../checks/registry.js';
-import { type Chooser, firstOption } from '../choices/chooser.js';
 import type { InvariantName, InvariantVerdict } from '../model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
@@ -48,7 +47,6 @@ export interface Run {
 export interface RunOptions {
   /** Takes the place of the variant that the scenario gives its processes. */
   readonly variant?: string | undefined;
-  readonly chooser?: Chooser;
   /** Shown the world when all steps have been taken, and before everything that is on its way arrives. */
   readonly visit?: ((world: World) => void) | undefined;
   readonly onStatement?: (statement: Statement) => void;
@@ -66,10 +64,10 @@ export async function runBranch(
   scenario: Scenario,
   branch: BranchSpec,
   server: DatabaseServer,
-  { variant, chooser = firstOption, visit, onEvent, onStatement }: RunOptions = {},
+  { variant, visit, onEvent, onStatement }: RunOptions = {},
 ): Promise<Run> {
   const recorder = new Recorder(branch, onEvent, onStatement);
-  const world = await World.create({ scenario, branch, variant, server, recorder, chooser });
+  const world = await World.create({ scenario, branch, variant, server, recorder });
   const ownVariant = scenario.processes[0]?.variant;
   const player = new Player(world, new Judge(recorder, variant, ownVariant, branch.end.violates));
   const end = await playToTheEnd(scenario, branch, world, player, visit);

@@ -1,7 +1,6 @@
 import { present } from '../base/assert.js';
 import { limits } from '../base/limits.js';
 import { type Instant, scenarioStart } from '../base/time.js';
-import type { Chooser } from '../choices/chooser.js';
 import { Cluster } from '../kafka/cluster.js';
 import type { Database, DatabaseServer } from '../postgres/ports.js';
 import { programOf } from '../programs/registry.js';
@@ -32,7 +31,6 @@ export interface WorldOptions {
   readonly variant: string | undefined;
   readonly server: DatabaseServer;
   readonly recorder: Recorder;
-  readonly chooser: Chooser;
 }
 
 /** The stores, the clock, and everybody who acts, at the beginning of a scenario. */
@@ -66,10 +64,6 @@ export class World {
 
   get recorder(): Recorder {
     return this.options.recorder;
-  }
-
-  get chooser(): Chooser {
-    return this.options.chooser;
   }
 
   now(): Instant {

@@ -24,12 +24,13 @@ export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
 function inParts(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
   const written = 'step' in step ? steps[step.step] : undefined;
   if (!('step' in step) || written?.action !== 'run') return step;
-  const { actor, until, request, label } = written;
+  const { actor, until, request, label, firstPartition } = written;
   return {
     run: actor,
     ...(until ? { until } : {}),
     ...(request ? { request } : {}),
     ...(label === null ? {} : { label }),
+    ...(firstPartition === null ? {} : { firstPartition }),
     faults: step.faults ?? written.faults.map(withoutLine),
   };
 }

@@ -95,8 +95,8 @@ export async function shortened(
 }
 
 /**
- * Everything with one thing less: some steps in a row, the end of a turn, a fault, a definition. Of a story without a wrong
- * program `inPart` leaves all that the author has told.
+ * Everything with one thing less: some steps in a row, a chosen partition, the end of a turn, a fault, a definition. Of a story
+ * without a wrong program `inPart` leaves all that the author has told.
  */
 function* smallerOnes({ steps, without }: Schedule, scenario: Scenario, inPart: boolean): Generator<Schedule> {
   for (let count = steps.length - 1; count > 0; count--) {
@@ -106,6 +106,8 @@ function* smallerOnes({ steps, without }: Schedule, scenario: Scenario, inPart: 
     }
   }
   for (const [index, step] of steps.entries()) {
+    const { firstPartition, ...inTurn } = step;
+    if (firstPartition !== undefined) yield { steps: steps.with(index, inTurn), without };
     if (!('run' in step)) continue;
     for (const fault of step.faults ?? []) {
       const faults = step.faults?.filter((each) => each !== fault) ?? [];

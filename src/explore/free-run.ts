@@ -131,13 +131,14 @@ export class FreeRun {
     const script = this.#scripts.get(name) ?? [];
     const known = course ? this.#memoryOf(course) : [script.length, this.#heard.of(name, 0)];
     const next = course ? nextDeed(course.process) : this.#canStep(name, script[0]) ? 'step' : null;
-    const fetches = next === 'fetch' || (next === 'step' && script[0]?.step.action === 'fetch');
+    const step = next === 'step' ? script[0]?.step : undefined;
     const isMember = state.processes.get(name)?.partitions === null;
     const actor = this.world.actor(name);
     return {
       memory: [known, state.memoryOf(name), !course && !this.#heard.hasPolled(name) && mayBeginElsewhere(state, name)],
       next,
-      reads: fetches ? positionsOf(state, name) : null,
+      reads: next === 'fetch' || step?.action === 'fetch' ? positionsOf(state, name) : null,
+      readsAny: step?.action !== 'fetch' || step.partition === null,
       changedBy: isMember ? 'anything' : course?.rests ? 'news' : actor.waiting ? 'answers' : 'nothing',
     };
   }
@@ -146,10 +147,11 @@ export class FreeRun {
    * Takes one of the moves, if need be with a fault. Returns what has happened.
    * @throws NotYet where a step refers to what is not there: it cannot be taken now, and this run leads nowhere.
    */
-  async take({ actor, deed, fault }: Move): Promise<Taken> {
+  async take({ actor, deed, fault, firstPartition }: Move): Promise<Taken> {
     const { world } = this;
     const from = world.recorder.events.length;
-    if (deed === 'step') await this.#step(actor);
+    if (deed === 'fetch') this.#acts.fetchFirst(actor, firstPartition ?? null);
+    if (deed === 'step') await this.#step(actor, firstPartition ?? null);
     else if (deed === 'arrival') await world.underWay.arriveFrom(actor);
     else if (deed === 'restart') {
       const course = this.#course(actor);
@@ -225,11 +227,11 @@ export class FreeRun {
     return isOfActor(step) && actor.stateFor(step) === 'ready';
   }
 
-  async #step(actor: string): Promise<void> {
+  async #step(actor: string, firstPartition: number | null): Promise<void> {
     const [next, ...rest] = this.#scripts.get(actor) ?? [];
     this.#scripts.set(actor, rest);
     try {
-      await this.#acts.act(present(next, `step of ${actor}`).step, new FaultPlan([]));
+      await this.#acts.act({ ...present(next, `step of ${actor}`).step, firstPartition }, new FaultPlan([]));
     } catch (error) {
       if (error instanceof NoValue || error instanceof KafkaRefusal) throw new NotYet(error.message);
       throw error;

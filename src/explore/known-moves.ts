@@ -178,8 +178,12 @@ function isAlone({ own }: Situation, actor: number): boolean {
 }
 
 /** The names of a move for one that may depend on PostgreSQL alone, and for one that depends on all that everyone can meet. */
-function reactionKeys({ own, shared }: Situation, actor: number, { actor: name, deed, fault }: Move): [string, string] {
-  const move = `${own[actor]?.id} ${deed} ${fault}`;
+function reactionKeys(
+  { own, shared }: Situation,
+  actor: number,
+  { actor: name, deed, fault, firstPartition }: Move,
+): [string, string] {
+  const move = `${own[actor]?.id} ${deed} ${fault ?? firstPartition}`;
   // What is on its way belongs to its sender.
   const isNamed = shared.state.isOwned || fault === 'delay' || fault === 'late-reply';
   return [move, `${move} ${shared.id} ${isNamed ? name : ''}`];

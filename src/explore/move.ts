@@ -10,6 +10,8 @@ export interface Move {
   readonly deed: Deed;
   /** What happens to the operation; null where all goes well. */
   readonly fault: FaultKind | null;
+  /** The partition that answers a fetch first; absent unless several have a record. */
+  readonly firstPartition?: number;
 }
 
 /** Errors that stand for all others of their kind: a program that is told one of them knows as much as of any other. */
@@ -33,6 +35,7 @@ export function faultOf(kind: FaultKind, operation: Operation): Fault {
   return { kind };
 }
 
-export function moveText({ actor, deed, fault }: Move): string {
+export function moveText({ actor, deed, fault, firstPartition }: Move): string {
+  if (firstPartition !== undefined) return `${actor} ${deed} partition ${firstPartition}`;
   return fault === null ? `${actor} ${deed}` : `${actor} ${deed} ${fault}`;
 }

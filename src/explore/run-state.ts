@@ -22,14 +22,25 @@ export interface Acting {
   readonly sessions: readonly string[];
 }
 
+/** Where a consumer stands in a partition. */
+export interface Position {
+  /** The key of the partition in {@link SharedState.ends}. */
+  readonly log: string;
+  readonly partition: number;
+  /** Null where it has no position. */
+  readonly offset: number | null;
+}
+
 /** What concerns one process or actor alone. */
 export interface OwnState {
   /** What it knows. */
   readonly memory: unknown;
   /** What it would do next; null where it can do nothing. */
   readonly next: Deed | null;
-  /** Its positions by partition where it would fetch: it does so once a log goes further. Null where it would not. */
-  readonly reads: Readonly<Record<string, number | null>> | null;
+  /** Its positions where it would fetch: it does so once a log goes further. Null where it would not. */
+  readonly reads: readonly Position[] | null;
+  /** Whether its fetch takes records of any partition, so that it matters which one answers first. */
+  readonly readsAny: boolean;
   /** What can change this besides its own moves: answers that others let go on, news where it rests, or all that others do. */
   readonly changedBy: 'nothing' | 'answers' | 'news' | 'anything';
 }
@@ -40,12 +51,12 @@ export function nextDeed({ state, next }: Process): Deed | null {
   return state === 'ready' ? (next?.name ?? null) : null;
 }
 
-/** Where a reader stands in each of its partitions; null where it has no position. */
-export function positionsOf(state: WorldState, name: string): Readonly<Record<string, number | null>> {
+export function positionsOf(state: WorldState, name: string): readonly Position[] {
   const topic = state.groups.get(state.processes.get(name)?.group ?? '')?.topic;
-  if (topic === undefined) return {};
-  const partitions = state.partitionsOf(name);
-  return Object.fromEntries(partitions.map((each) => [`${topic}-${each}`, state.position(name, topic, each)]));
+  if (topic === undefined) return [];
+  return state
+    .partitionsOf(name)
+    .map((partition) => ({ log: `${topic}-${partition}`, partition, offset: state.position(name, topic, partition) }));
 }
 
 /**

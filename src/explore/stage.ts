@@ -1,6 +1,5 @@
 import { assert, present } from '../base/assert.js';
 import type { NamedVerdict } from '../checks/registry.js';
-import { firstOption } from '../choices/chooser.js';
 import { Judge } from '../engine/expectations.js';
 import { Recorder } from '../engine/recorder.js';
 import { variantOf } from '../engine/variant.js';
@@ -64,7 +63,7 @@ export function stageOf(world: FreeWorld): Stage {
 /** Begins to play on `server`, with everybody before the first thing that it does. */
 export async function begin({ scenario, branch, script }: Stage, server: DatabaseServer): Promise<FreeRun> {
   const recorder = new Recorder(branch);
-  const options = { scenario, branch, variant: undefined, server, recorder, chooser: firstOption };
+  const options = { scenario, branch, variant: undefined, server, recorder };
   const run = new FreeRun(await World.create(options), new Judge(recorder, undefined, undefined, null), script);
   await run.begin();
   return run;

@@ -165,9 +165,15 @@ export class StateSpace {
   /** What can happen next, in a fixed order, also with the faults that are left. */
   #movesFrom({ own, shared }: Situation, spent: Spent): Move[] {
     const { ends, senders } = shared.state;
-    const moves = own.flatMap(({ state: { next, reads } }, index) => {
-      const canGoOn = next !== null && (reads === null || Object.keys(reads).some((log) => reads[log] !== ends[log]));
-      return canGoOn ? this.#ways(this.moves.acting[index]?.name ?? '', next, spent) : [];
+    const moves = own.flatMap(({ state: { next, reads, readsAny } }, index) => {
+      const ready = reads?.filter(({ log, offset }) => offset !== ends[log]);
+      if (next === null || ready?.length === 0) return [];
+      const ways = this.#ways(this.moves.acting[index]?.name ?? '', next, spent);
+      if (!readsAny || !ready || ready.length === 1) return ways;
+      // After a fault the consumer sees no record, whichever partition has answered.
+      return ways.flatMap((move) =>
+        move.fault ? move : ready.map(({ partition }) => ({ ...move, firstPartition: partition })),
+      );
     });
     return [...moves, ...[...new Set(senders)].flatMap((actor) => this.#ways(actor, 'arrival', spent))];
   }

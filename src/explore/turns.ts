@@ -18,6 +18,7 @@ interface Turn {
   next: Operation | null | undefined;
   /** Whether it had to wait for an answer: it goes on by itself then, and its turn is over. */
   waited: boolean;
+  readonly firstPartition?: number;
 }
 
 interface Delayed {
@@ -49,6 +50,8 @@ export class Turns {
       this.#underWay.delete(actor);
       if (fault) this.#arrived.push(fault);
     } else if (operation) this.#operate(actor, operation, move.fault);
+    const { firstPartition } = move;
+    if (firstPartition !== undefined) Object.assign(present(this.#steps.at(-1), 'step'), { firstPartition });
     await run.take(move);
     for (const step of this.#steps) {
       if (!('operations' in step) || step.next !== undefined) continue;
@@ -120,7 +123,7 @@ export class Turns {
   }
 }
 
-function written({ process, goesOn, request, operations, faults, next, ...rest }: Turn): ScheduledStep {
+function written({ process, goesOn, request, operations, faults, next, firstPartition, ...rest }: Turn): ScheduledStep {
   const label = 'label' in rest ? { label: String(rest.label) } : {};
   const met = (goesOn ? operations.slice(1) : operations).filter((name) => name === next).length;
   return {
@@ -128,6 +131,7 @@ function written({ process, goesOn, request, operations, faults, next, ...rest }
     ...(next ? { until: { operation: next, occurrence: met + 1 } } : {}),
     ...(request ? { request } : {}),
     ...(faults.length > 0 ? { faults } : {}),
+    ...(firstPartition === undefined ? {} : { firstPartition }),
     ...label,
   };
 }

@@ -56,6 +56,7 @@ export const STEP_MODIFIERS = [
   'params',
   'each',
   'fault',
+  'first-partition',
   'expect',
   'concludes',
   'writes',

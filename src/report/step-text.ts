@@ -16,6 +16,7 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
     step.each === null ? '' : `each ${step.each}`,
     step.as === null ? '' : `as ${step.as}`,
     paramsText(step),
+    step.firstPartition === null ? '' : `first-partition ${step.firstPartition}`,
     faults.length > 0 ? `fault {${faults.join(', ')}}` : '',
     step.concludes ? concludesText(step.concludes) : '',
     step.writes ? writesText(step.writes) : '',

@@ -5,7 +5,7 @@ import { ACTOR_STEPS, RESERVED_WORDS, STEP_MODIFIERS, WORLD_STEPS } from '../mod
 import { plainText } from './collections.js';
 import { type FaultPlace, readFaults } from './faults.js';
 import { checkFitting } from './fitting.js';
-import type { Known } from './known.js';
+import { type Known, named } from './known.js';
 import { linkOperation, linkSql } from './link-operations.js';
 import { linkStepExpectation } from './link-state.js';
 import { linkWord } from './link-words.js';
@@ -143,8 +143,22 @@ export class StepLinker {
       concludes: conclusion,
       ...this.#items(writes?.read, reads?.read, actor, each?.read ?? null),
       faults: linked && fault ? readFaults(fault.read, this.#faultPlace(linked, index), reader) : [],
+      firstPartition: linked ? this.#firstPartition(modifiers['first-partition'], linked) : null,
       expect: expect ? linkStepExpectation(expect.read, this.known) : null,
     };
+  }
+
+  #firstPartition(given: ReadStep['modifiers']['first-partition'], { action, name, operations }: LinkedAction) {
+    if (!given) return null;
+    const { known } = this;
+    if (!('actor' in action) || !operations.includes('fetch')) {
+      this.#reader.report('modifier-not-here', given.key.span, { modifier: 'first-partition', action: name });
+      return null;
+    }
+    const consumer = named(known.processes, action.actor) ?? known.actor(action.actor);
+    const group = named(known.groups, consumer?.reader?.group ?? '');
+    if (group) known.checkPartition(given.read, group.topic);
+    return given.read.value;
   }
 
   #conclusion(

@@ -190,7 +190,7 @@ function setFree(node: YAMLMap, spec: ProcessSpec, variant: string | null): void
 }
 
 /** What only belongs to the order in which the author had the steps taken. */
-const ofTheOrder = ['expect', 'fault', 'say', 'ask', 'label'];
+const ofTheOrder = ['expect', 'fault', 'first-partition', 'say', 'ask', 'label'];
 /** What is no longer so once somebody has changed something before the step. */
 const ofTheStory = ['expect'];
 
@@ -200,6 +200,7 @@ function stepNode(step: ScheduledStep, own: readonly Node[], text: Document<Node
     const node = mapOf(own[step.step]?.clone());
     for (const key of asWritten ? ofTheStory : ofTheOrder) node.delete(key);
     if (step.silent) for (const key of ['say', 'ask']) node.delete(key);
+    if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
     if (step.faults) node.set('fault', text.createNode(faultsNode(step.faults), { flow: true }));
     if (step.errors) node.set('expect', errorNode(step.errors, text));
     if (step.label !== undefined) node.set('label', text.createNode(step.label));
@@ -216,6 +217,7 @@ function stepNode(step: ScheduledStep, own: readonly Node[], text: Document<Node
   const turn = { process: run, ...(until ? { until: placeOf(until) } : {}), ...(request ? { request } : {}) };
   const node = text.createNode({}) as YAMLMap;
   node.set('run', text.createNode(until || request ? turn : run, { flow: true }));
+  if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
   if (faults.length > 0) node.set('fault', text.createNode(faultsNode(faults), { flow: true }));
   if (outcome) node.set('expect', text.createNode({ outcome }, { flow: true }));
   if (step.label !== undefined) node.set('label', text.createNode(step.label));

@@ -278,5 +278,7 @@ export type Step = StepAction & {
   readonly writes: WritesItem | null;
   readonly reads: ReadsItem | null;
   readonly faults: readonly PlannedFault[];
+  /** The partition that answers its fetches first; null lets the partitions take turns. */
+  readonly firstPartition: number | null;
   readonly expect: StepExpectation | null;
 };

@@ -16,6 +16,7 @@ export interface ScheduledFault extends Place {
 /** Somebody's turn, as a step of a scenario. */
 export type ScheduledStep = {
   readonly label?: string;
+  readonly firstPartition?: number;
   /** Whether what the author says and asks beside it is left out: it may be true no more. */
   readonly silent?: boolean;
 } & (

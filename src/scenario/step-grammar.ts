@@ -147,6 +147,10 @@ const modifierRules = {
   params: described('The values of $1, $2, ...', list(value)),
   each: described('Does the operation once for every row or record remembered under this name.', rememberedName),
   fault: described('What happens to an operation of this step.', anything),
+  'first-partition': described(
+    'The partition that answers first when this step fetches, if it has a record.',
+    partition,
+  ),
   expect: described('What must come of this step.', stepExpectation),
   concludes: described(
     'What the actor takes from the record that it fetched last, or from others.',

@@ -48,6 +48,46 @@ describe('what breaks', () => {
   });
 });
 
+describe('each partition may answer a fetch first', () => {
+  const event = (id: string) =>
+    `{event_id: ${id}, ticket_id: k, from_status: a, to_status: b, changed_at: "2026-10-03T08:00:00Z"}`;
+  /** e1 is sent first and to the lower partition, so partitions that take turns always hand it out first. */
+  const world = (consumer: string, steps: string) => `id: two-partitions
+title: t
+teaches: t
+databases:
+  d:
+    schema: |
+      CREATE TABLE inbox (event_id text PRIMARY KEY, n serial);
+      CREATE TABLE history_events (event_id text, ticket_id text, from_status text, to_status text, changed_at timestamptz);
+topics: {t: {partitions: 2}}
+events: {e1: {topic: t, partition: 0, value: ${event('e1')}}, e2: {topic: t, partition: 1, value: ${event('e2')}}}
+groups: {g: {topic: t, reset: earliest}}
+${consumer}
+invariants: [{name: in-order, database: d, sql: "SELECT 1 FROM inbox WHERE n = 1 AND event_id = 'e2'", message: m}]
+steps: [{P: {produce: e1}}, {P: {produce: e2}}, ${steps}]`;
+
+  test.each([
+    ['of a program', world('processes: {C: {program: history, group: g, database: d}}', '{run: C}'), 7n],
+    [
+      'of an actor',
+      world(
+        'actors: {C: {group: g, database: d}}',
+        '{C: {fetch: 1}, as: got}, {C: "INSERT INTO inbox VALUES (${got.event})"}, {C: {commit-offset: {offsets: {0: 1, 1: 1}}}}',
+      ),
+      4n,
+    ],
+  ])('%s', async (_, source, inOrder) => {
+    const { ends, counterexample } = await explored(server, source, { bound: noFaults });
+    expect(ends).toEqual([
+      { violated: [], count: inOrder },
+      { violated: ['in-order'], count: 1n },
+    ]);
+    expect(counterexample?.text.match(/first-partition: \d/g)).toEqual(['first-partition: 1']);
+    expect(counterexample?.run.verdict).toBe('as-announced');
+  });
+});
+
 describe('a token', () => {
   const source = bundledText('split-transaction-bug');
   const scenario = scenarioOf(source);

@@ -74,6 +74,7 @@ steps:
     as: other
   - A1: { nack: { record: other, error: NOT_ENOUGH_REPLICAS } }
   - A2: { fetch: { max: 3, partition: 0 } }
+    first-partition: 0
     as: batch
     expect: { records: [e1, { event: e1, key: other, offset: 1 }] }
   - A2.write: INSERT INTO orders VALUES ($1, $2)

@@ -52,6 +52,7 @@ steps:
   - A: {nack: {record: other, error: REQUEST_TIMED_OUT}}
   - A: join
   - A: {fetch: {max: 2}}
+    first-partition: 0
     as: got
     concludes: applied
     expect: {records: []}
