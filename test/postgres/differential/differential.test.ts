@@ -45,6 +45,7 @@ describe('the embedded engine and a server answer the same', () => {
       let difference: string | null = null;
       const property = fc.asyncProperty(schedules, async (schedule) => {
         const found = await compare(schedule, players.ours, players.real, tally);
+        if (tally.schedules % 500 === 0) process.stderr.write(`${tally.schedules} of ${count} schedules\n`);
         difference = found ?? difference;
         return found === null;
       });
