@@ -51,6 +51,13 @@ export interface WaitObstacle {
     | 'function'
     /** Triggers, rules or partitions. */
     | 'table'
+    | 'view'
+    /** OFFSET or WITH TIES. */
+    | 'range'
+    /** An INSERT of several rows whose numbers would come out differently. */
+    | 'sequence'
+    /** The row that a foreign key refers to was replaced during the wait. */
+    | 'parent'
     | 'no-key'
     | 'key-column'
     /** It comes to several rows, and the one that it waits for is not the first. */

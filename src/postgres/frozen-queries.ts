@@ -1,10 +1,11 @@
 import type { SqlValue } from '../model/sql.js';
 import type { Backend } from './backend.js';
 import type { Token } from './lexer.js';
+import { isPlain } from './plain-sql.js';
 import { literal } from './quote.js';
 import type { SessionCall } from './session-call.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
-import { isPlain, withUsedParameters } from './waiting-form.js';
+import { type WaitingForm, waitingForm, withUsedParameters } from './waiting-form.js';
 
 interface Part {
   readonly start: number;
@@ -38,6 +39,16 @@ export function withFrozenQueries(backend: Backend, call: SessionCall): SessionC
   }
   const used = withUsedParameters(text + call.text.slice(at), call.parameters);
   return { ...call, text: used.text, parameters: used.values };
+}
+
+/** The form of a statement with its subqueries still in it. Their plan decides the order in which it comes to its rows. */
+export function formWithQueries(text: string): WaitingForm | null {
+  const [statement] = splitStatements(text);
+  const parts = statement ? queriesIn(statement) : [];
+  const outside = statement?.tokens.filter(
+    (token) => !parts.some(({ start, end }) => start <= token.start && token.end <= end),
+  );
+  return waitingForm(text, outside);
 }
 
 /** The outermost subqueries in parentheses, and the query whose rows an INSERT takes. */
@@ -74,8 +85,9 @@ function rowsOf(backend: Backend, query: string, parameters: readonly SqlValue[]
   const { reply, wait } = backend.waits.during(() => backend.statement(text, values));
   const [result] = reply.results;
   if (reply.failure || wait || !result || result.rows.length > mostRows) return null;
+  // With -1 the name has no length: "character" alone would mean one character.
   const names = backend.own(
-    `SELECT ${['NULL', ...result.types.map((type) => `pg_catalog.format_type(${type}, NULL)`)].join(', ')}`,
+    `SELECT ${['NULL', ...result.types.map((type) => `pg_catalog.format_type(${type}, -1)`)].join(', ')}`,
   ).rows[0];
   const cast = (value: string, column: number) =>
     result.types[column] === textType ? value : `${value}::${names?.[column + 1]}`;

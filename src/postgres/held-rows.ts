@@ -45,7 +45,8 @@ export function heldRows(
   const { written, skipped } = rowsBefore(shared, session, form, call);
   setSequences(shared.backend, shared.seat, drawn);
   // What a row that is left out has drawn from a sequence would be drawn by another one.
-  if (skipped.length > 0 && sequences.length > 0) throw new EngineRefusal('waits', [session.name]);
+  if (skipped.length > 0 && sequences.length > 0)
+    throw new EngineRefusal('waits', [session.name], { kind: 'sequence', words: '' });
   const left = Array.from({ length: form.rows }, (_, row) => row).filter((row) => !skipped.includes(row));
   return {
     held: written.length === 0 ? null : { call: only(form, call, written), isWhole: false, sequences },

@@ -1,5 +1,6 @@
 import type { SqlValue } from '../model/sql.js';
 import { type Token, tokensOf } from './lexer.js';
+import { isPlain } from './plain-sql.js';
 import { type LockStrength, lockStrengths } from './row-locks.js';
 import { isOperator, isWord, splitStatements } from './split.js';
 
@@ -31,7 +32,7 @@ export interface RowsForm {
   readonly setColumns: readonly string[];
   /** What the table is called within the statement, as SQL. */
   readonly alias: string;
-  /** A query of `columns` of the rows that the statement finds, in the order in which it comes to them. */
+  /** A query of the rows that the statement finds, in the order in which it comes to them. Each row ends with `columns`. */
   rowsQuery(columns: string): string;
   /**
    * The statement for those of its rows alone for which `condition` holds too. A locking read comes to them, and answers them,
@@ -40,42 +41,6 @@ export interface RowsForm {
   among(condition: string, place: string): string;
 }
 
-/** Functions that depend on their arguments alone, or on the clock that stands still. */
-const plainFunctions = [
-  ...['now', 'gen_random_uuid', 'coalesce', 'nullif', 'greatest', 'least', 'lower', 'upper', 'length', 'concat', 'md5'],
-  ...['abs', 'round', 'to_jsonb', 'to_json', 'jsonb_build_object', 'json_build_object', 'jsonb_build_array', 'left'],
-  ...['right', 'trim', 'replace', 'make_interval', 'date_trunc', 'to_char', 'jsonb_set', 'array_append'],
-];
-
-/** Functions of several rows, which depend on these alone. */
-const aggregates = [
-  ...['count', 'sum', 'min', 'max', 'avg', 'bool_and', 'bool_or', 'every', 'string_agg', 'array_agg', 'json_agg'],
-  ...['jsonb_agg', 'row_number', 'rank', 'lag', 'lead', 'generate_series', 'unnest', 'jsonb_array_elements'],
-];
-
-/** Words before a parenthesis that call nothing: of the grammar, and types with a length. */
-const beforeParenthesis = [
-  ...['values', 'conflict', 'in', 'and', 'or', 'not', 'where', 'set', 'any', 'all', 'some', 'returning', 'as', 'row'],
-  ...['array', 'case', 'when', 'then', 'else', 'is', 'like', 'between', 'cast', 'by', 'limit', 'from', 'select'],
-  ...['varchar', 'char', 'numeric', 'decimal', 'timestamptz', 'timestamp', 'interval', 'time', 'bit', 'excluded'],
-  ...['exists', 'filter', 'over', 'using', 'on', 'join', 'lateral', 'having'],
-];
-
-/** Words with which a statement looks at more than the rows of its one table. */
-const beyond = [
-  'select',
-  'with',
-  'using',
-  'join',
-  'union',
-  'intersect',
-  'except',
-  'group',
-  'having',
-  'distinct',
-  'window',
-];
-
 /** Words that follow a table, and are therefore no name for it. */
 const behindTable = [
   ...['set', 'where', 'values', 'default', 'on', 'returning', 'order', 'limit', 'for', 'overriding', 'select', 'using'],
@@ -83,9 +48,8 @@ const behindTable = [
   ...['union', 'intersect', 'except', 'from', 'tablesample'],
 ];
 
-/** The form of `text`; null for any other statement. */
-export function waitingForm(text: string): WaitingForm | null {
-  const tokens = splitStatements(text)[0]?.tokens ?? [];
+/** The form of `text`; null for any other statement. What `tokens` leaves out of the text is not judged. */
+export function waitingForm(text: string, tokens = splitStatements(text)[0]?.tokens ?? []): WaitingForm | null {
   const [first] = tokens;
   if (isWord(first, 'insert')) return insertForm(text, tokens);
   if (isWord(first, 'update')) return updateForm(text, tokens);
@@ -103,27 +67,6 @@ function depthsOf(tokens: readonly Token[]): number[] {
     if (isOperator(token, '(') || isOperator(token, '[')) depth++;
     return at;
   });
-}
-
-/**
- * Whether every call from `start` on is of a plain function, and nothing looks beyond the table; of a query of its own, whether
- * nothing locks rows.
- */
-export function isPlain(tokens: readonly Token[], start: number, isQuery = false): boolean {
-  return tokens.every((token, index) => {
-    if (index < start) return true;
-    if (isQuery && isWord(token, 'for') && isWord(tokens[index + 1], 'update', 'share', 'no', 'key')) return false;
-    if (!isQuery && isWord(token, ...beyond)) return false;
-    if (!isOperator(token, '(') || index === start) return true;
-    const name = tokens[index - 1];
-    return isPlainCall(name) || (isQuery && isWord(name, ...aggregates));
-  });
-}
-
-/** Whether a parenthesis behind `name` begins no call, or that of a plain function. */
-export function isPlainCall(name: Token | undefined): boolean {
-  if (name?.kind === 'word') return plainFunctions.includes(name.value) || beforeParenthesis.includes(name.value);
-  return name?.kind !== 'identifier';
 }
 
 /** The table that is named at `at`, what it is called, and where the rest begins; null where that is not plain. */
@@ -207,11 +150,11 @@ function lockForm(text: string, tokens: readonly Token[]): RowsForm | null {
   const table = from < 0 ? null : tableAt(tokens, from + 1);
   if (!table || !isPlain(tokens, 1)) return null;
   const lock = tokens.findIndex((token, index) => index > from && depths[index] === 0 && isWord(token, 'for'));
-  const rest = tokens.slice(table.next, lock);
   const strength = lock < 0 ? null : strengthAt(tokens, lock + 1);
-  const begins = lock === table.next || isWord(rest[0], 'where', 'order', 'limit');
-  if (strength === null || !begins || rest.some((token) => isWord(token, 'offset', 'fetch'))) return null;
-  return rowsForm('lock', text, tokens, table, { strength, setColumns: [], ends: ['order', 'limit', 'for'] });
+  const begins = lock === table.next || isWord(tokens[table.next], 'where', 'order', 'limit', 'fetch');
+  // The rows that OFFSET skips are locked too.
+  if (strength === null || !begins || tokens.some((token) => isWord(token, 'offset'))) return null;
+  return rowsForm('lock', text, tokens, table, { strength, setColumns: [], ends: ['order', 'limit', 'fetch', 'for'] });
 }
 
 function strengthAt(tokens: readonly Token[], at: number): LockStrength | null {
@@ -242,12 +185,12 @@ function rowsForm(
   const textFrom = (from: number, to: number) => text.slice(tokens[from]?.start, tokens[to - 1]?.end);
   const condition = where < 0 ? null : textFrom(where + 1, end);
   const order = kind === 'lock' ? find('order') : -1;
-  const orderEnd = kind === 'lock' ? endBefore(tokens, find('limit', 'for')) : -1;
+  const orderEnd = kind === 'lock' ? endBefore(tokens, find('limit', 'fetch', 'for')) : -1;
   const orderBy = order < 0 ? '' : ` ${textFrom(order, orderEnd)}`;
-  // An expression of ORDER BY that is a number or a name of the list of columns means nothing in another query.
-  if (order >= 0 && tokens.slice(order, orderEnd).some(({ kind: each }) => each === 'number')) return null;
   const begin =
     kind === 'update' ? 1 : tokens.findIndex((token, index) => depths[index] === 0 && isWord(token, 'from')) + 1;
+  // ORDER BY may refer to the select list, by a name or a number.
+  const list = order >= 0 && begin > 2 ? `${textFrom(1, begin - 1)}, ` : '';
   const head = textFrom(begin, table.next);
   const before = text.slice(0, tokens[(where < 0 ? end : where) - 1]?.end);
   const tail = kind === 'lock' ? orderEnd : end;
@@ -255,7 +198,7 @@ function rowsForm(
   return {
     ...{ kind, table: table.name, alias: table.alias, ...rest },
     rowsQuery: (columns) =>
-      `SELECT ${columns} FROM ${head}${condition === null ? '' : ` WHERE ${condition}`}${orderBy}`,
+      `SELECT ${list}${columns} FROM ${head}${condition === null ? '' : ` WHERE ${condition}`}${orderBy}`,
     among: (extra, place) => {
       const rows = `${before} WHERE ${condition === null ? '' : `(${condition}) AND `}${extra}`;
       return `${rows}${kind === 'lock' ? ` ORDER BY ${place}` : ''}${behind}`;
@@ -282,11 +225,6 @@ export function withUsedParameters(
 function isAdvisory(tokens: readonly Token[]): boolean {
   const [, name, opening] = tokens;
   const functions = ['pg_advisory_xact_lock', 'pg_advisory_xact_lock_shared'];
-  const closing = tokens.findIndex((token) => isOperator(token, ')'));
-  const inside = tokens.slice(3, closing);
-  const isPlainCall = inside.every(
-    (token) =>
-      token.kind === 'number' || token.kind === 'parameter' || isOperator(token, ',') || isOperator(token, '-'),
-  );
-  return isWord(name, ...functions) && isOperator(opening, '(') && isPlainCall && closing === tokens.length - 1;
+  const closing = depthsOf(tokens).indexOf(0, 3);
+  return isWord(name, ...functions) && isOperator(opening, '(') && isPlain(tokens, 2) && closing === tokens.length - 1;
 }

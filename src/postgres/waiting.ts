@@ -1,9 +1,10 @@
 import { assert, present } from '../base/assert.js';
 import type { Instant } from '../base/time.js';
-import type { Row, RowChange } from '../model/sql.js';
+import type { RowChange } from '../model/sql.js';
 import { type Awaited, awaitedBy, ownerOf, rankOf } from './awaited.js';
 import { AwaitedParent, AwaitedRows, isBehind } from './awaited-rows.js';
-import { withFrozenQueries } from './frozen-queries.js';
+import { findRows } from './find-rows.js';
+import { formWithQueries, withFrozenQueries } from './frozen-queries.js';
 import { type HeldRows, heldRows, holdRows } from './held-rows.js';
 import { type Answer, EngineRefusal, type Executed } from './ports.js';
 import { identifier, literal } from './quote.js';
@@ -13,7 +14,7 @@ import type { Blocked, SessionState } from './session-state.js';
 import type { Shared } from './shared.js';
 import type { Turn, Turns, Wait } from './turns.js';
 import { obstacleIn } from './wait-obstacle.js';
-import { type RowsForm, type WaitingForm, waitingForm, withUsedParameters } from './waiting-form.js';
+import { type RowsForm, type WaitingForm, waitingForm } from './waiting-form.js';
 
 /** What a statement of a session came to that had been blocked. */
 export interface Ended extends Omit<Executed, 'resumed' | 'answer'> {
@@ -121,7 +122,7 @@ export class Waiting {
       (wait.sequences.length === 0
         ? []
         : movedSequences(wait.sequences, readSequences(this.shared.backend, this.shared.seat, names)));
-    const rows = 'alias' in awaited.form ? this.#rows(session, awaited.form, awaited, call, before) : null;
+    const rows = 'alias' in awaited.form ? this.#rows(session, awaited.form, awaited, asked, before) : null;
     const parent = before?.parent ?? this.#parent(session, awaited);
     const transaction = session.transaction ? 'open' : 'none';
     if (session.transaction?.onlyEnds) throw new EngineRefusal('comes-back', [session.name]);
@@ -139,7 +140,8 @@ export class Waiting {
   #frozen(session: SessionState, call: SessionCall, { tag }: Wait): SessionCall {
     const frozen = call.kind === 'execute' ? withFrozenQueries(this.shared.backend, call) : call;
     if (frozen) return frozen;
-    throw this.#refusal(session, call, ownerOf(tag?.fields[0] ?? 0, [...this.shared.sessions.values()]));
+    const holder = ownerOf(tag?.fields[0] ?? 0, [...this.shared.sessions.values()]);
+    throw this.#refusal(session, call, holder, 'query');
   }
 
   #parent(session: SessionState, { holdsRow, relation, place }: Awaited): AwaitedParent | null {
@@ -148,8 +150,13 @@ export class Waiting {
     return new AwaitedParent(table, this.shared.parking.rowAt(table, present(place, 'place')));
   }
 
-  #refusal({ name, database }: SessionState, { text }: SessionCall, holder?: SessionState): EngineRefusal {
-    const obstacle = obstacleIn(text, this.shared.parking.facts(database));
+  #refusal(
+    { name, database }: SessionState,
+    { text }: SessionCall,
+    holder?: SessionState,
+    found?: 'query',
+  ): EngineRefusal {
+    const obstacle = obstacleIn(text, this.shared.parking.facts(database), found);
     return new EngineRefusal('waits', [name, ...(holder ? [holder.name] : [])], obstacle);
   }
 
@@ -201,34 +208,19 @@ export class Waiting {
     session: SessionState,
     form: RowsForm,
     awaited: Awaited,
-    call: SessionCall,
+    asked: SessionCall,
     before: Blocked | null,
   ): AwaitedRows {
-    const { key } = this.#facts(session, form);
-    const found = key.length === 0 ? [] : this.#find(session, form, call);
+    const { backend, parking } = this.shared;
+    const table = present(parking.facts(session.database).byName.get(form.table), `table ${form.table}`);
+    const written = formWithQueries(asked.text);
+    assert(written !== null && 'alias' in written, `${session.name} waits for rows`);
+    const found = table.key.length === 0 ? [] : findRows(backend, written, table, asked.parameters);
     const known = before?.rows;
     const left = known ? known.among(found) : found;
-    if (left[0]?.[0] !== awaited.place) throw this.#refusal(session, call, awaited.holders[0]);
-    return (
-      known ??
-      new AwaitedRows(
-        form,
-        this.#facts(session, form),
-        found.map((row) => row.slice(1)),
-      )
-    );
-  }
-
-  /** The rows that `form` finds now: where each lies, and its key. */
-  #find(session: SessionState, form: RowsForm, call: SessionCall): readonly Row[] {
-    const { key } = this.#facts(session, form);
-    const columns = ['ctid', ...key.map(identifier)].map((column) => `${form.alias}.${column}::text`);
-    const { text, values } = withUsedParameters(form.rowsQuery(columns.join(', ')), call.parameters);
-    return this.shared.backend.own(text, values).rows;
-  }
-
-  #facts(session: SessionState, { table }: RowsForm) {
-    return present(this.shared.parking.facts(session.database).byName.get(table), `table ${table}`);
+    if (left[0]?.[0] !== awaited.place) throw this.#refusal(session, asked, awaited.holders[0]);
+    const keys = found.map((row) => row.slice(1));
+    return known ?? new AwaitedRows(form, table, keys);
   }
 
   /** Takes the backend from `session`; what its statement has taken before it waits is held until it goes on. */
@@ -249,7 +241,8 @@ export class Waiting {
   #retry(session: SessionState, blocked: Blocked): Outcome {
     const { backend, seat, parking } = this.shared;
     const { call, rows, clock, sequences, parent } = blocked;
-    if (parent?.isReplaced) throw new EngineRefusal('waits', [session.name]);
+    if (parent?.isReplaced)
+      throw new EngineRefusal('waits', [session.name], { kind: 'parent', words: parent.table.name });
     if (!session.transaction && session.prepared) {
       this.turns.makeRoom(session.name);
       backend.own(seat.rise());
@@ -259,7 +252,8 @@ export class Waiting {
     // What it draws is what it drew the first time, whatever others have drawn since.
     const names = sequences.map(({ name }) => name).filter((name) => name !== 'inbox_sim.uuid');
     const stood = sequences.length === 0 ? [] : readSequences(backend, seat, names);
-    if (movedSequences(blocked.drawn, stood).length > 0) throw new EngineRefusal('waits', [session.name]);
+    if (movedSequences(blocked.drawn, stood).length > 0)
+      throw new EngineRefusal('waits', [session.name], { kind: 'sequence', words: '' });
     setSequences(backend, seat, sequences);
     session.blocked = null;
     session.place = blocked.order;
@@ -285,13 +279,13 @@ export class Waiting {
     const { form, keys, table } = rows;
     if (keys.length === 0 || executed.answer?.kind !== 'done') return;
     const count = executed.answer.result.rows.length;
-    const found = form.kind === 'lock' ? rows.among(this.#find(session, form, call)) : [];
+    const found = form.kind === 'lock' ? rows.among(findRows(this.shared.backend, form, table, call.parameters)) : [];
     // A LIMIT has ended it before it came to the rest.
     const last = found.length > count ? rows.placeOf(present(found[count - 1], 'last row')) : keys.length - 1;
     const columns = table.key.map((column) => `"!".${identifier(column)}`).join(', ');
     const each = keys.slice(0, last + 1).map((key) => `(${key.map((value) => literal(value ?? '')).join(', ')})`);
     const text = `SELECT FROM ${table.source} "!" WHERE (${columns}) IN (${each.join(', ')}) FOR ${form.strength}`;
     const { wait } = this.shared.backend.waits.during(() => this.shared.backend.script(text));
-    if (wait) throw new EngineRefusal('waits', [session.name]);
+    if (wait) throw new EngineRefusal('waits', [session.name], { kind: 'rows', words: table.name });
   }
 }

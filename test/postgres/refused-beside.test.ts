@@ -7,6 +7,7 @@ import { openServer } from '../support/server.js';
 const schema = `
 CREATE TABLE t(id int PRIMARY KEY, v int);
 INSERT INTO t VALUES (1, 0), (2, 0), (3, 0);
+CREATE VIEW seen AS SELECT * FROM t;
 CREATE TABLE two(a int UNIQUE, b int UNIQUE);
 CREATE TABLE keyless(v int);
 INSERT INTO keyless VALUES (1);
@@ -134,6 +135,10 @@ describe('a wait is refused that would not come to the same, and the refusal nam
       'WITH k AS (SELECT 1 AS id) UPDATE t SET v = 3 FROM k WHERE t.id = k.id',
       ...['clause', 'WITH'],
     ],
+    ['UPDATE t SET v = 2 WHERE id = 1', 'SELECT * FROM seen FOR UPDATE', 'view', 'seen'],
+    ['UPDATE t SET v = 2 WHERE id = 1', 'SELECT * FROM t OFFSET 1 FOR UPDATE', 'range', 'OFFSET'],
+    ['UPDATE t SET v = 2 WHERE id = 1', 'SELECT * FROM t JOIN keyless ON true FOR UPDATE', 'clause', 'JOIN'],
+    ['UPDATE t SET v = 2 WHERE id = 2', 'UPDATE t SET v = (SELECT 1)', 'rows', 't'],
     ['INSERT INTO two VALUES (1, 1)', 'INSERT INTO two VALUES (2, 1)', 'no-key', 'two'],
     ['UPDATE keyless SET v = 2', 'UPDATE keyless SET v = 3', 'no-key', 'keyless'],
     ['INSERT INTO watched VALUES (1)', 'INSERT INTO watched VALUES (1)', 'table', 'watched'],

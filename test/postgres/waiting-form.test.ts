@@ -50,7 +50,12 @@ describe('a statement that may wait', () => {
     ],
     [
       'SELECT seq, event_id FROM outbox o WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR NO KEY UPDATE',
-      ['lock', 'outbox', 'NO KEY UPDATE', 'SELECT o.id FROM outbox o WHERE published_at IS NULL ORDER BY seq'],
+      [
+        'lock',
+        'outbox',
+        'NO KEY UPDATE',
+        'SELECT seq, event_id, o.id FROM outbox o WHERE published_at IS NULL ORDER BY seq',
+      ],
       'SELECT seq, event_id FROM outbox o WHERE (published_at IS NULL) AND id = 1 ORDER BY place LIMIT 2 FOR NO KEY UPDATE',
     ],
     [
@@ -77,7 +82,7 @@ describe('a statement that may wait', () => {
     'SELECT * FROM t, u FOR UPDATE',
     'SELECT * FROM t JOIN u ON true FOR UPDATE',
     'SELECT * FROM t LEFT JOIN u ON true FOR UPDATE OF t',
-    'SELECT id FROM t ORDER BY 1 FOR UPDATE',
+    'SELECT id FROM t FOR UPDATE OFFSET 1',
     'SELECT id FROM t FOR UPDATE OF t FOR SHARE OF t',
     'SELECT id FROM t OFFSET 1 FOR UPDATE',
     'SELECT f(pg_advisory_xact_lock(1))',

@@ -29,6 +29,24 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
     return [a, b, c, d, database];
   }
 
+  it.each([
+    ['SELECT id FROM jobs WHERE v = 0 ORDER BY id LIMIT 1 FOR UPDATE', '2'],
+    ['SELECT -id AS id FROM jobs WHERE v = 0 ORDER BY id DESC LIMIT 1 FOR UPDATE', '-2'],
+    ['SELECT id FROM jobs WHERE v = 0 ORDER BY 1 FETCH FIRST ROW ONLY FOR UPDATE', '2'],
+    ['UPDATE jobs SET code = (SELECT max(code) FROM jobs) WHERE id = 1 RETURNING code', 'ac'],
+  ])('after a wait, values keep their types and their order: %s', async (text, value) => {
+    const database = await server().createDatabase(
+      'd',
+      "CREATE TABLE jobs(id int PRIMARY KEY, v int, code char(2)); INSERT INTO jobs VALUES (1, 0, 'aa'), (2, 0, 'ab'), (10, 0, 'ac')",
+    );
+    const [a, b] = [database.session('A'), database.session('B')];
+    await a.begin();
+    await a.execute('UPDATE jobs SET v = 1 WHERE id = 1');
+    expect((await b.execute(text)).answer).toEqual(blocked('A').answer);
+    const { resumed } = await a.commit();
+    expect(resumed.map(({ answer }) => answer.kind === 'done' && answer.result.rows)).toEqual([[[value]]]);
+  });
+
   describe('transactions that are open at once', () => {
     it('do not see what is not committed, nor do the tables', async () => {
       const [a, b, , , database] = await four(2);

@@ -141,6 +141,15 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
       '1 COMMIT',
     ],
   ],
+  [
+    'an UPDATE comes to the rows of a subquery in the order of its plan',
+    [
+      '0 BEGIN',
+      "0 UPDATE inventory SET reserved = 1 WHERE product_id = 'p1'",
+      '1 UPDATE inventory SET reserved = 2 WHERE product_id IN (SELECT product_id FROM inventory ORDER BY reserved LIMIT 3)',
+      "0 UPDATE inventory SET reserved = 1 WHERE product_id = 'p2'",
+    ],
+  ],
 ];
 
 /** A step is written as the number of its session and its statement. */

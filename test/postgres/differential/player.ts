@@ -48,6 +48,7 @@ export class Player {
     const { database, sessions: all } = await this.#begin(schedule);
     const sessions = new Set<Session>();
     const blocked = new Map<Session, readonly string[]>();
+    const lastSent = new Map<Session, string>();
     const lines: string[] = [];
     let open = Number.POSITIVE_INFINITY;
     const sessionOf = (index: number): Session => {
@@ -56,6 +57,7 @@ export class Player {
       return session;
     };
     const note = (session: Session, text: string, { answer, changes, transaction, resumed }: Executed) => {
+      lastSent.set(session, text);
       const reaches = (from: string): boolean =>
         from === session.name || [...blocked].some(([{ name }, by]) => name === from && by.some(reaches));
       if ([...blocked.keys()].filter(({ name }) => name !== session.name && reaches(name)).length > 1)
@@ -66,7 +68,7 @@ export class Player {
         [
           `${session.name} ${text}`,
           shown({ session, answer, changes, transaction } as Resumed, text),
-          ...resumed.map((each) => shown(each, '')),
+          ...resumed.map((each) => shown(each, lastSent.get(each.session) ?? '')),
         ].join(' | '),
       );
     };
@@ -126,7 +128,7 @@ function shown(
 }
 
 function sortedUnlessOrdered(rows: readonly (readonly (string | null)[])[], text: string): unknown {
-  return /order by/i.test(text) ? rows : rows.map((row) => JSON.stringify(row)).toSorted();
+  return /^SELECT .* ORDER BY/.test(text) ? rows : rows.map((row) => JSON.stringify(row)).toSorted();
 }
 
 /** Rows that one statement has changed come in the order in which they lie, which is nobody's to say. */

@@ -185,6 +185,21 @@ const relays = [
   form(1, (id: string) => `DELETE FROM outbox WHERE event_id = '${id}'`, row),
 ];
 
+const job = mostly('1', '2', '10');
+const jobs = [
+  form(3, (id: string) => `UPDATE jobs SET tries = tries + 1 WHERE id = ${id}`, job),
+  form(1, (id: string) => `DELETE FROM jobs WHERE id = ${id}`, job),
+  form(
+    4,
+    (below: number, order: string, count: number) =>
+      `SELECT id, tries AS n FROM jobs WHERE tries < ${below} ORDER BY ${order} LIMIT ${count} FOR UPDATE`,
+    number,
+    fc.constantFrom('id', 'n, id', '2 DESC, 1', 'tries * 2, id'),
+    number,
+  ),
+  form(2, () => 'UPDATE jobs SET tries = tries + 1 WHERE code = (SELECT min(code) FROM jobs WHERE tries = 0)'),
+];
+
 const others = [
   form(1, () => 'SELECT * FROM inbox ORDER BY 1'),
   form(1, () => 'SELECT * FROM inventory ORDER BY 1'),
@@ -208,7 +223,7 @@ const takers = [
   ),
   form(1, (id: string) => `DELETE FROM inventory WHERE product_id = '${id}'`, fc.constantFrom('p1', 'p2')),
   form(2, (id: string) => `INSERT INTO inbox VALUES ('${id}') ON CONFLICT DO NOTHING`, fc.constantFrom('e3', 'e4')),
-  form(1, (key: number) => `SELECT pg_advisory_xact_lock(${key})`, fc.constantFrom(1, 2)),
+  form(1, (key: number) => `SELECT pg_advisory_xact_lock(hashtext('${key}'))`, fc.constantFrom(1, 2)),
 ];
 
 /** A statement as its place among those that a schedule has to choose from. */
@@ -269,6 +284,7 @@ export const schedules: fc.Arbitrary<Schedule> = fc.noBias(
     schedulesOf(fc.oneof(...markers)),
     schedulesOf(fc.oneof(...rows)),
     schedulesOf(fc.oneof(...relays)),
+    schedulesOf(fc.oneof(...jobs)),
     schedulesOf(fc.oneof(...takers)),
     schedulesOf(fc.oneof(...markers, ...rows, ...relays, ...others)),
   ),

@@ -11,6 +11,7 @@ CREATE TABLE outbox (
 );
 CREATE TABLE processed_events (event_id text PRIMARY KEY, processed_at timestamptz);
 CREATE TABLE inventory (product_id text PRIMARY KEY, reserved int NOT NULL);
+CREATE TABLE jobs (id int PRIMARY KEY, tries int NOT NULL, code char(3) NOT NULL);
 CREATE TABLE leases (name text NOT NULL, owner text NOT NULL, gone boolean NOT NULL DEFAULT false);
 CREATE UNIQUE INDEX one_lease ON leases (name) WHERE NOT gone;
 `;
@@ -33,6 +34,8 @@ const groups: readonly (readonly [tables: readonly string[], fill: readonly stri
   ],
   [['processed_events'], ["INSERT INTO processed_events VALUES ('e1', now())"]],
   [['inventory'], ["INSERT INTO inventory VALUES ('p1', 0), ('p2', 0)"]],
+  // As texts these ids have another order.
+  [['jobs'], ["INSERT INTO jobs VALUES (1, 0, 'aa'), (2, 0, 'ab'), (10, 0, 'ac')"]],
   [['leases'], ["INSERT INTO leases VALUES ('l1', 'x')"]],
 ];
 
