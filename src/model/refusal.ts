@@ -58,6 +58,8 @@ export interface WaitObstacle {
     | 'sequence'
     /** The row that a foreign key refers to was replaced during the wait. */
     | 'parent'
+    /** FOR KEY SHARE of a row that was updated during the wait. */
+    | 'key-share'
     | 'no-key'
     | 'key-column'
     /** It comes to several rows, and the one that it waits for is not the first. */

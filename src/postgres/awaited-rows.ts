@@ -32,6 +32,7 @@ export interface AwaitedKey {
  */
 export class AwaitedRows {
   #keys: Row[];
+  #isUpdated = false;
 
   constructor(
     readonly form: RowsForm,
@@ -45,6 +46,11 @@ export class AwaitedRows {
     return this.#keys;
   }
 
+  /** FOR KEY SHARE does not conflict with most updates, so a server answers the old versions, which are gone here. */
+  get needsOldVersions(): boolean {
+    return this.#isUpdated && this.form.strength === 'KEY SHARE';
+  }
+
   /** Another session has committed these. */
   follow(changes: readonly RowChange[]): void {
     for (const { table, kind, before, after } of changes) {
@@ -53,6 +59,7 @@ export class AwaitedRows {
       const old = before && this.#keyOf(before);
       const at = old === null ? -1 : this.#keys.findIndex((key) => isSame(key, old));
       if (at < 0) continue;
+      this.#isUpdated ||= after !== null && isSame(this.#keyOf(after), old ?? []);
       if (after) this.#keys[at] = this.#keyOf(after);
       else this.#keys.splice(at, 1);
     }

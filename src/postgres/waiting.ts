@@ -1,5 +1,6 @@
 import { assert, present } from '../base/assert.js';
 import type { Instant } from '../base/time.js';
+import type { WaitObstacle } from '../model/refusal.js';
 import type { RowChange } from '../model/sql.js';
 import { type Awaited, awaitedBy, ownerOf, rankOf } from './awaited.js';
 import { AwaitedParent, AwaitedRows, isBehind } from './awaited-rows.js';
@@ -241,8 +242,10 @@ export class Waiting {
   #retry(session: SessionState, blocked: Blocked): Outcome {
     const { backend, seat, parking } = this.shared;
     const { call, rows, clock, sequences, parent } = blocked;
-    if (parent?.isReplaced)
-      throw new EngineRefusal('waits', [session.name], { kind: 'parent', words: parent.table.name });
+    const refusal = (kind: WaitObstacle['kind'], words = '') =>
+      new EngineRefusal('waits', [session.name], { kind, words });
+    if (parent?.isReplaced) throw refusal('parent', parent.table.name);
+    if (rows?.needsOldVersions) throw refusal('key-share');
     if (!session.transaction && session.prepared) {
       this.turns.makeRoom(session.name);
       backend.own(seat.rise());
@@ -252,8 +255,7 @@ export class Waiting {
     // What it draws is what it drew the first time, whatever others have drawn since.
     const names = sequences.map(({ name }) => name).filter((name) => name !== 'inbox_sim.uuid');
     const stood = sequences.length === 0 ? [] : readSequences(backend, seat, names);
-    if (movedSequences(blocked.drawn, stood).length > 0)
-      throw new EngineRefusal('waits', [session.name], { kind: 'sequence', words: '' });
+    if (movedSequences(blocked.drawn, stood).length > 0) throw refusal('sequence');
     setSequences(backend, seat, sequences);
     session.blocked = null;
     session.place = blocked.order;

@@ -46,6 +46,7 @@ export const waitObstaclesEn: WaitObstacleWording = {
   range: (words) => `has ${words}; use WHERE and LIMIT instead`,
   sequence: () => 'draws numbers from a sequence for several rows; insert the rows one by one',
   parent: (words) => `refers to a row of ${words} whose key was written again during the wait`,
+  'key-share': () => 'has FOR KEY SHARE, and one of its rows was updated during the wait; use FOR SHARE',
   'no-key': (words) => `is about ${words}, a table without a primary key`,
   'key-column': (words) => `sets ${words}, a column of a unique key`,
   rows: () => 'has changed or locked other rows before it comes to this one; take the rows one by one',

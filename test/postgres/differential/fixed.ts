@@ -150,6 +150,15 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
       "0 UPDATE inventory SET reserved = 1 WHERE product_id = 'p2'",
     ],
   ],
+  [
+    'FOR KEY SHARE does not see an update that was committed while it waited',
+    [
+      '0 BEGIN',
+      "0 DELETE FROM inventory WHERE product_id = 'p1'",
+      '1 SELECT * FROM inventory ORDER BY product_id FOR KEY SHARE',
+      "0 UPDATE inventory SET reserved = 1 WHERE product_id = 'p2'",
+    ],
+  ],
 ];
 
 /** A step is written as the number of its session and its statement. */
