@@ -27,7 +27,7 @@ test('the excerpt of a comparison is what the program prints', () => {
 
 test('the excerpt of an exploration is what the program prints', () => {
   const text = readFileSync(new URL('report/explore/broken-by-a-fault.80.en.txt', import.meta.url), 'utf8');
-  const excerpts = blocks.filter((block) => block.startsWith('what one fault can do'));
+  const excerpts = blocks.filter((block) => block.startsWith('What one fault does'));
   expect(excerpts).toHaveLength(1);
   expect(text).toContain(excerpts[0]);
 });
@@ -82,7 +82,7 @@ const codeOf = (text: string) =>
   );
 
 test('the Russian page has the same commands, examples and parts', () => {
-  const isExcerpt = (block: string) => /^(?:≠|what one fault|что может| {3}(?:Question|Вопрос))/.test(block);
+  const isExcerpt = (block: string) => /^(?:≠|What one fault|К чему приводит| {3}(?:Question|Вопрос))/.test(block);
   expect(codeOf(russian).filter((block) => !isExcerpt(block))).toEqual(
     codeOf(readme).filter((block) => !isExcerpt(block)),
   );
@@ -101,7 +101,7 @@ test('its excerpts are what the program prints in Russian', async () => {
     text('report/compare/texts/duplicate-900.80.ru.txt'),
     text('report/explore/broken-by-a-fault.80.ru.txt'),
   ];
-  const excerpts = codeOf(russian).filter((block) => /^(?:≠|что может| {3}Вопрос)/.test(block));
+  const excerpts = codeOf(russian).filter((block) => /^(?:≠|К чему приводит| {3}Вопрос)/.test(block));
   expect(excerpts).toHaveLength(3);
   for (const [index, excerpt] of excerpts.entries()) {
     expect(printed[index]).toContain(excerpt);

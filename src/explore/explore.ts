@@ -10,7 +10,16 @@ import { type Counterexample, shortened } from './counterexample.js';
 import { Explorer, violatedIn } from './explorer.js';
 import { RememberedServer } from './remembered-server.js';
 import { begin, beyondReach, branchOf, judge, runsWrongVariant, type Stage, stageOf } from './stage.js';
-import { backwards, type Cell, cellsOf, type End, endsOf, type State, violatedWithoutFaults } from './state-graph.js';
+import {
+  backwards,
+  type CallSiteCell,
+  type Cell,
+  cellsOf,
+  type End,
+  endsOf,
+  type State,
+  violatedWithoutFaults,
+} from './state-graph.js';
 import { Turns } from './turns.js';
 import { waysTo } from './ways.js';
 
@@ -51,7 +60,9 @@ export interface Exploration {
   readonly played: number;
   readonly questions: number;
   readonly ends: readonly End[];
+  /** `cells` takes all operations of one name together; `callSites` tells them apart. */
   readonly cells: readonly Cell[];
+  readonly callSites: readonly CallSiteCell[];
   /** The kinds of faults that have hit something. */
   readonly fired: readonly FaultKind[];
   /** What the embedded PostgreSQL refused on the way, by its reasons. */
@@ -85,9 +96,11 @@ export async function explore(
   const ends = endsOf(root, states);
   const breaks = ends.some(({ violated }) => violated.length > 0);
   const counterexample = breaks ? await broken(stage, root, states, ends, remembered, server, signal) : null;
-  const cells = cellsOf(root, counterexample?.faults === 0 ? counterexample.violated : [], states);
+  const programs = new Map(stage.scenario.processes.map(({ name, program }) => [name, program]));
+  const known = counterexample?.faults === 0 ? counterexample.violated : [];
+  const { byOperation: cells, byCallSite: callSites } = cellsOf(root, programs, known, states);
   return {
-    ...{ world, branch: branchOf(world), scenario: stage.scenario, bound, ends, cells, counterexample },
+    ...{ world, branch: branchOf(world), scenario: stage.scenario, bound, ends, cells, callSites, counterexample },
     complete: root.done && space.refused.size === 0 && space.endless === 0,
     isFull: !root.done && space.size >= limits.explore.states,
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),

@@ -137,6 +137,7 @@ export class FreeRun {
     return {
       memory: [known, state.memoryOf(name), !course && !this.#heard.hasPolled(name) && mayBeginElsewhere(state, name)],
       next,
+      occurrence: course ? this.#heard.count(name, course.process.unit, next) + 1 : 1,
       reads: next === 'fetch' || step?.action === 'fetch' ? positionsOf(state, name) : null,
       readsAny: step?.action !== 'fetch' || step.partition === null,
       changedBy: isMember ? 'anything' : course?.rests ? 'news' : actor.waiting ? 'answers' : 'nothing',

@@ -45,6 +45,12 @@ export class Heard {
     return this.#hearers.get(name)?.hasPolled ?? false;
   }
 
+  /** How often a process has sent an operation in its unit of work `unit`. */
+  count(name: string, unit: number, operation: string | null): number {
+    const hearer = this.#hearers.get(name);
+    return hearer?.unit === unit ? hearer.answers.filter((answer) => answer.name === operation).length : 0;
+  }
+
   /** As plain data; `unit` is the unit of work that somebody is in, 0 for an actor. */
   of(name: string, unit: number): unknown {
     const hearer = this.#hearers.get(name);

@@ -10,6 +10,8 @@ export interface Move {
   readonly deed: Deed;
   /** What happens to the operation; null where all goes well. */
   readonly fault: FaultKind | null;
+  /** Which operation of that name it is in its unit of work; absent for the first. */
+  readonly occurrence?: number;
   /** The partition that answers a fetch first; absent unless several have a record. */
   readonly firstPartition?: number;
 }

@@ -37,6 +37,8 @@ export interface OwnState {
   readonly memory: unknown;
   /** What it would do next; null where it can do nothing. */
   readonly next: Deed | null;
+  /** Which operation of that name `next` is in its unit of work, from 1. `memory` implies it, so it adds no states. */
+  readonly occurrence: number;
   /** Its positions where it would fetch: it does so once a log goes further. Null where it would not. */
   readonly reads: readonly Position[] | null;
   /** Whether its fetch takes records of any partition, so that it matters which one answers first. */

@@ -95,15 +95,34 @@ export function violatedWithoutFaults(states: readonly State[]): Map<State, Read
   return found;
 }
 
+/** One place in a program: its `occurrence`-th operation of that name in a unit of work, from 1. */
+export interface CallSite {
+  readonly program: string;
+  readonly operation: Operation;
+  readonly occurrence: number;
+}
+
+export type CallSiteCell = Cell & CallSite;
+
 /**
- * Every operation that was sent and every fault that has hit it, in the order in which they first came up. `known` is violated
- * without any fault, also where the schedules that show it have not been played.
+ * Every call site with every fault that has hit it, in the order in which they first came up. `known` is violated without any
+ * fault, even if the schedules that show it have not been played. `programs` gives the program of each process.
  */
-export function cellsOf(root: State, known: readonly string[] = [], states = backwards(root)): Cell[] {
+export function cellsOf(
+  root: State,
+  programs: ReadonlyMap<string, string>,
+  known: readonly string[] = [],
+  states = backwards(root),
+): { readonly byOperation: Cell[]; readonly byCallSite: CallSiteCell[] } {
   const violated = violatedWithoutFaults(states);
   const anyway = new Set([...present(violated.get(root), 'root'), ...known]);
-  const cells = new Map<string, Set<string>>();
-  const open = new Set<string>();
+  const [byOperation, byCallSite] = [new Map<string, FaultResults>(), new Map<string, FaultResults>()];
+  const add = (all: Map<string, FaultResults>, key: string, move: Move, to: State) => {
+    const results = all.get(key) ?? { move, violated: new Set(), isOpen: false };
+    for (const invariant of violated.get(to) ?? []) results.violated.add(invariant);
+    results.isOpen ||= !to.done;
+    all.set(key, results);
+  };
   const reached = new Set([root]);
   for (const state of states.toReversed()) {
     if (!reached.has(state)) continue;
@@ -111,18 +130,35 @@ export function cellsOf(root: State, known: readonly string[] = [], states = bac
       if (!to) continue;
       if (move.fault === null) reached.add(to);
       else {
-        const name = `${move.deed} ${move.fault}`;
-        const found = cells.get(name) ?? new Set();
-        for (const invariant of violated.get(to) ?? []) found.add(invariant);
-        cells.set(name, found);
-        if (!to.done) open.add(name);
+        const key = `${move.deed} ${move.fault}`;
+        add(byOperation, key, move, to);
+        add(byCallSite, `${key} ${programs.get(move.actor)} ${move.occurrence}`, move, to);
       }
     }
   }
-  return [...cells].map(([name, found]): Cell => {
-    const [operation, fault] = name.split(' ') as [Operation, FaultKind];
-    const own = [...found].filter((invariant) => !anyway.has(invariant));
-    const verdict = own.length > 0 ? 'violated' : found.size > 0 ? 'masked' : open.has(name) ? 'unknown' : 'held';
-    return { operation, fault, verdict, violated: own.length > 0 ? own : [...found] };
-  });
+  return {
+    byOperation: [...byOperation.values()].map((results) => cellOf(results, anyway)),
+    byCallSite: [...byCallSite.values()].map((results) => {
+      const { actor, occurrence = 1 } = results.move;
+      const { operation, ...cell } = cellOf(results, anyway);
+      return { program: present(programs.get(actor), 'program'), operation, occurrence, ...cell };
+    }),
+  };
+}
+
+/** What the moves of one cell lead to; `move` is the first of them. */
+interface FaultResults {
+  readonly move: Move;
+  readonly violated: Set<string>;
+  isOpen: boolean;
+}
+
+function cellOf({ move, violated, isOpen }: FaultResults, anyway: ReadonlySet<string>): Cell {
+  const own = [...violated].filter((invariant) => !anyway.has(invariant));
+  return {
+    operation: move.deed as Operation,
+    fault: present(move.fault, 'fault'),
+    verdict: own.length > 0 ? 'violated' : violated.size > 0 ? 'masked' : isOpen ? 'unknown' : 'held',
+    violated: own.length > 0 ? own : [...violated],
+  };
 }

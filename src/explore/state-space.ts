@@ -165,10 +165,10 @@ export class StateSpace {
   /** What can happen next, in a fixed order, also with the faults that are left. */
   #movesFrom({ own, shared }: Situation, spent: Spent): Move[] {
     const { ends, senders } = shared.state;
-    const moves = own.flatMap(({ state: { next, reads, readsAny } }, index) => {
+    const moves = own.flatMap(({ state: { next, occurrence, reads, readsAny } }, index) => {
       const ready = reads?.filter(({ log, offset }) => offset !== ends[log]);
       if (next === null || ready?.length === 0) return [];
-      const ways = this.#ways(this.moves.acting[index]?.name ?? '', next, spent);
+      const ways = this.#ways(this.moves.acting[index]?.name ?? '', next, spent, occurrence);
       if (!readsAny || !ready || ready.length === 1) return ways;
       // After a fault the consumer sees no record, whichever partition has answered.
       return ways.flatMap((move) =>
@@ -179,9 +179,11 @@ export class StateSpace {
   }
 
   /** A move as it is, and with every fault that is left. There are many states, and each of these moves is one object. */
-  #ways(actor: string, deed: Deed, spent: Spent): readonly Move[] {
-    const key = `${actor} ${deed} ${spent.faults} ${spent.crashes}`;
-    const known = this.#known.get(key) ?? withFaults({ actor, deed, fault: null }, spent, this.bound);
+  #ways(actor: string, deed: Deed, spent: Spent, occurrence = 1): readonly Move[] {
+    const key = `${actor} ${deed} ${occurrence} ${spent.faults} ${spent.crashes}`;
+    const known =
+      this.#known.get(key) ??
+      withFaults({ actor, deed, fault: null, ...(occurrence > 1 ? { occurrence } : {}) }, spent, this.bound);
     this.#known.set(key, known);
     return known;
   }

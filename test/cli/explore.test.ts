@@ -35,7 +35,7 @@ describe('explore', () => {
       const save = ['--save', 'broken.yaml', '--out', 'told.txt'];
       expect(await cli(['explore', 'split-transaction-bug', ...save], { cwd })).toEqual({
         ...{ code: 0, signal: null, out: '' },
-        err: 'Saved as broken.yaml; "inbox-sim run" and "inbox-sim test" take it.\n',
+        err: 'Saved as broken.yaml. Use it with "inbox-sim run" or "inbox-sim test".\n',
       });
       expect(readFileSync(join(cwd, 'told.txt'), 'utf8')).toContain('Complete. Schedules: 41;');
       expect((await cli(['run', 'broken.yaml'], { cwd })).code).toBe(0);
@@ -56,7 +56,7 @@ describe('explore', () => {
     await inFolder(async (cwd) => {
       writeFileSync(join(cwd, 'charge.yaml'), charge);
       const { code, out } = await cli(['explore', 'charge.yaml', '--faults', 'lost-reply'], { cwd });
-      expect([code, out]).toEqual([0, expect.stringContaining('It holds, but for effect-once')]);
+      expect([code, out]).toEqual([0, expect.stringContaining('It holds, except for effect-once')]);
     });
   });
 
@@ -71,7 +71,7 @@ describe('explore', () => {
   test('code 1 where a wrong variant holds, 3 where nothing was explored', async () => {
     const noFaults = ['explore', 'split-transaction-bug', '--faults', 'none'];
     const held = await cli(noFaults);
-    expect([held.code, held.out]).toEqual([1, expect.stringContaining('Nothing is violated within this bound')]);
+    expect([held.code, held.out]).toEqual([1, expect.stringContaining('Nothing is violated within the limits')]);
     const nothing = await cli([...noFaults, '--sample', '0']);
     expect([nothing.code, nothing.out]).toEqual([3, expect.stringContaining('Nothing was explored.')]);
   });

@@ -45,10 +45,23 @@ describe('a graph of states', () => {
       ['a', fine, 'lost-reply'],
       ['a', late, 'error'],
     );
-    expect(cellsOf(root)).toEqual([
+    expect(cellsOf(root, new Map([['a', 'history']])).byOperation).toEqual([
       { operation: 'commit', fault: 'crash-after', verdict: 'violated', violated: ['no-lost-event'] },
       { operation: 'commit', fault: 'lost-reply', verdict: 'held', violated: [] },
       { operation: 'commit', fault: 'error', verdict: 'masked', violated: ['key-order'] },
+    ]);
+  });
+
+  it('tells the same operation of two programs apart, but not of two processes of one program', () => {
+    const root = state(['a', end(), 'error'], ['b', end('no-lost-event'), 'error'], ['c', end(), 'error']);
+    const { byOperation, byCallSite } = cellsOf(
+      root,
+      new Map(Object.entries({ a: 'history', b: 'relay', c: 'relay' })),
+    );
+    expect(byOperation.map(({ verdict }) => verdict)).toEqual(['violated']);
+    expect(byCallSite.map(({ program, verdict }) => `${program} ${verdict}`)).toEqual([
+      'history held',
+      'relay violated',
     ]);
   });
 

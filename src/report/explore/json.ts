@@ -5,6 +5,13 @@ import { escapedJson } from '../escaped-json.js';
 import { stepText } from '../step-text.js';
 import type { NamedExploration } from './text.js';
 
+interface CellDocument {
+  readonly operation: Operation;
+  readonly fault: FaultKind;
+  readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
+  readonly violated: readonly string[];
+}
+
 /** What was found out about one variant. Numbers are whole and may be longer than a double holds exactly. */
 interface FoundDocument {
   /** The variant that was asked for; null where each process ran its own. */
@@ -19,12 +26,10 @@ interface FoundDocument {
   /** How often PostgreSQL was asked for something that was not known. */
   readonly misses: number;
   readonly ends: readonly { readonly violated: readonly string[]; readonly count: bigint }[];
-  readonly matrix: readonly {
-    readonly operation: Operation;
-    readonly fault: FaultKind;
-    readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
-    readonly violated: readonly string[];
-  }[];
+  /** All operations of one name together. */
+  readonly matrix: readonly CellDocument[];
+  /** The same by program and by occurrence in a unit of work, from 1. */
+  readonly callSites: readonly (CellDocument & { readonly program: string; readonly occurrence: number })[];
   readonly counterexample: {
     readonly violated: readonly string[];
     readonly faults: number;
@@ -72,6 +77,7 @@ function foundDocument({ exploration, token }: TokenedExploration): FoundDocumen
   const { world, complete, schedules, states, played, questions, ends, cells, counterexample } = exploration;
   return {
     ...{ variant: world.variant, complete, schedules, states, played, misses: questions, ends, matrix: cells },
+    callSites: exploration.callSites,
     counterexample: counterexample && {
       violated: counterexample.violated,
       faults: counterexample.faults,

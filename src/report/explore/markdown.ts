@@ -14,6 +14,30 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
   const parts = [
     ...explorations.flatMap(({ name, exploration }) => [
       `## ${text(headingOf(exploration, name, lang))}`,
+      text(verdictText(exploration, wording)),
+    ]),
+    ...explorations.flatMap(({ name, exploration: { counterexample, callSites, ends }, replay }) => {
+      if (!counterexample)
+        return ends.some(({ violated }) => violated.length > 0) ? [text(`${name}: ${texts.notFound}`)] : [];
+      const { faults, schedule } = counterexample;
+      const steps = toldSteps(counterexample, callSites, wording, lang).map((step, index) => {
+        const more = [step.operations, ...step.faults].filter((each) => each !== '').join(' — ');
+        return `${index + 1}. ${text(step.heading)}${more === '' ? '' : `: ${text(more)}`}`;
+      });
+      return [
+        `### ${text(`${name}: ${texts.shortest(faults, schedule.steps.length)}`)}`,
+        steps.join('\n'),
+        ...[texts.drained, ...explanation(counterexample, wording)].map(text),
+        ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
+      ];
+    }),
+    ...(rows.length === 0 ? [] : [`### ${text(texts.oneFault)}`, table([heading, ...rows.map(({ cells }) => cells)])]),
+    ...(invariants.length === 0
+      ? []
+      : [`✗ ${texts.violated}: ${invariants.map((name, index) => `${index + 1} ${text(name)}`).join(', ')}`]),
+    ...notes.map(text),
+    ...explorations.flatMap(({ name, exploration }) => [
+      `### ${text(`${name}: ${texts.statistics}`)}`,
       coverage(exploration, wording, lang).map(text).join('\n'),
       ...(exploration.ends.length === 0
         ? []
@@ -26,27 +50,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
               ]),
             ]),
           ]),
-      text(verdictText(exploration, wording)),
     ]),
-    ...(rows.length === 0 ? [] : [`### ${text(texts.oneFault)}`, table([heading, ...rows.map(({ cells }) => cells)])]),
-    ...(invariants.length === 0
-      ? []
-      : [`✗ ${texts.violated}: ${invariants.map((name, index) => `${index + 1} ${text(name)}`).join(', ')}`]),
-    ...notes.map(text),
-    ...explorations.flatMap(({ name, exploration: { counterexample }, replay }) => {
-      if (!counterexample) return [];
-      const { faults, schedule } = counterexample;
-      const steps = toldSteps(counterexample, wording, lang).map((step, index) => {
-        const more = [step.operations, ...step.faults].filter((each) => each !== '').join(' — ');
-        return `${index + 1}. ${text(step.heading)}${more === '' ? '' : `: ${text(more)}`}`;
-      });
-      return [
-        `### ${text(`${name}: ${texts.shortest(faults, schedule.steps.length)}`)}`,
-        steps.join('\n'),
-        [texts.drained, ...explanation(counterexample, wording)].map(text).join('\n'),
-        ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
-      ];
-    }),
   ];
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }

@@ -1,11 +1,13 @@
 import type { Exploration } from '../../explore/explore.js';
-import { FAULT_KINDS, type FaultKind } from '../../model/fault.js';
+import type { CallSite, Cell } from '../../explore/state-graph.js';
+import { FAULT_KINDS } from '../../model/fault.js';
 import type { Wording } from '../wording/wording.js';
 
 /** What one fault of each operation can do, as a table of texts. */
 export interface Matrix {
   readonly heading: readonly string[];
-  readonly rows: readonly { readonly cells: readonly string[]; readonly isViolated: boolean }[];
+  /** `isViolated` is null in a row that only names the program of the rows below. */
+  readonly rows: readonly { readonly cells: readonly string[]; readonly isViolated: boolean | null }[];
   /** The invariants that the numbers in the cells stand for, from 1. */
   readonly invariants: readonly string[];
   /** What words in the cells mean that do not say it themselves. */
@@ -17,32 +19,62 @@ export function matrixOf(
   explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
   { exploration: wording }: Wording,
 ): Matrix {
-  const all = explorations.flatMap(({ exploration }) => exploration.cells);
+  const all = explorations.flatMap(({ exploration }) => exploration.callSites);
   const kinds = FAULT_KINDS.filter((kind) => all.some(({ fault }) => fault === kind));
   const invariants = [...new Set(all.flatMap(({ violated }) => violated))];
-  const text = ({ cells }: Exploration, operation: string, kind: FaultKind) => {
-    const cell = cells.find((each) => each.operation === operation && each.fault === kind);
+  const text = (cell: Cell | undefined) => {
     if (!cell) return '-';
-    const numbers = cell.violated.map((name) => invariants.indexOf(name) + 1).join(',');
-    return cell.verdict === 'violated' ? `✗ ${numbers}` : wording.cell[cell.verdict];
+    const numbers = cell.violated.map((name) => invariants.indexOf(name) + 1).toSorted((one, other) => one - other);
+    return cell.verdict === 'violated' ? `✗ ${numbers.join(',')}` : wording.cell[cell.verdict];
   };
   const several = explorations.length > 1;
-  const operations = [...new Set(all.map(({ operation }) => operation))];
+  const sites = sitesInOrder(explorations.map(({ exploration }) => exploration.callSites));
+  const heading = [wording.operation, ...(several ? [''] : []), ...kinds];
+  const programRows = ({ program }: CallSite, place: number) =>
+    sites.some((site) => site.program !== program) && sites[place - 1]?.program !== program
+      ? [{ cells: heading.map((_, column) => (column === 0 ? `${program}:` : '')), isViolated: null }]
+      : [];
+  const repeated = sites.find(({ occurrence }) => occurrence === 2);
   return {
-    heading: [wording.operation, ...(several ? [''] : []), ...kinds],
-    rows: operations.flatMap((operation) =>
-      explorations.map(({ name, exploration }, index) => ({
-        cells: [
-          index === 0 ? operation : '',
-          ...(several ? [name] : []),
-          ...kinds.map((kind) => text(exploration, operation, kind)),
-        ],
-        isViolated: exploration.cells.some((cell) => cell.operation === operation && cell.verdict === 'violated'),
-      })),
-    ),
+    heading,
+    rows: sites.flatMap((site, place) => [
+      ...programRows(site, place),
+      ...explorations.map(({ name, exploration }, index) => {
+        const cells = exploration.callSites.filter((cell) => isSameSite(cell, site));
+        return {
+          cells: [
+            index === 0 ? numberedOperation(site, sites) : '',
+            ...(several ? [name] : []),
+            ...kinds.map((kind) => text(cells.find(({ fault }) => fault === kind))),
+          ],
+          isViolated: cells.some(({ verdict }) => verdict === 'violated'),
+        };
+      }),
+    ]),
     invariants,
-    notes: (['masked', 'unknown'] as const).flatMap((word) =>
-      all.some(({ verdict }) => verdict === word) ? [wording.cellNotes[word]] : [],
-    ),
+    notes: [
+      ...(repeated ? [wording.repeated(repeated.operation)] : []),
+      ...(['masked', 'unknown'] as const).flatMap((word) =>
+        all.some(({ verdict }) => verdict === word) ? [wording.cellNotes[word]] : [],
+      ),
+    ],
   };
+}
+
+/** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */
+export function numberedOperation({ program, operation, occurrence }: CallSite, sites: readonly CallSite[]): string {
+  const repeats = sites.some((site) => site.program === program && site.operation === operation && site.occurrence > 1);
+  return repeats ? `${operation} ${occurrence}` : operation;
+}
+
+/** Grouped by program. The variant with the most operations sets the order, so that `begin 2` does not come last. */
+function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
+  const all = variants.toSorted((one, other) => other.length - one.length).flat();
+  const sites = all.filter((site, index) => all.findIndex((each) => isSameSite(each, site)) === index);
+  const programs = sites.map(({ program }) => program);
+  return sites.toSorted((one, other) => programs.indexOf(one.program) - programs.indexOf(other.program));
+}
+
+function isSameSite(one: CallSite, other: CallSite): boolean {
+  return one.program === other.program && one.operation === other.operation && one.occurrence === other.occurrence;
 }

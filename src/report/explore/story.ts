@@ -1,9 +1,11 @@
 import type { Counterexample } from '../../explore/counterexample.js';
+import type { CallSite } from '../../explore/state-graph.js';
 import type { Language } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
 import { eventsOf, stepsOf } from '../steps.js';
 import { stepHeading } from '../text/heading.js';
 import type { Wording } from '../wording/wording.js';
+import { numberedOperation } from './matrix.js';
 
 /** A step of a counterexample, told in short. */
 export interface ToldStep {
@@ -15,38 +17,43 @@ export interface ToldStep {
 }
 
 /** The steps that a schedule takes, without what comes after them. */
-export function toldSteps({ run }: Counterexample, wording: Wording, language: Language): ToldStep[] {
+export function toldSteps(
+  { run, scenario }: Counterexample,
+  sites: readonly CallSite[],
+  wording: Wording,
+  language: Language,
+): ToldStep[] {
+  const sent = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
+  // An operation has the same number here as in the matrix.
+  const nameOf = ({ id, actor, unit, name }: OperationDone) => {
+    const program = scenario.processes.find((each) => each.name === actor)?.program ?? '';
+    const same = sent.filter((each) => each.actor === actor && each.unit === unit && each.name === name);
+    return numberedOperation(
+      { program, operation: name, occurrence: same.findIndex((each) => each.id === id) + 1 },
+      sites,
+    );
+  };
   return stepsOf(run.trace)
     .filter(({ began }) => began.line !== null)
     .map((step) => {
       const operations = eventsOf(step.events, 'operation').filter(({ arrived }) => !arrived);
       return {
         heading: stepHeading(step, wording, language),
-        operations: step.began.action === 'run' ? operations.map(({ name }) => name).join(', ') : '',
-        faults: operations.flatMap((operation) => faultSentence(operation, wording) ?? []),
+        operations: step.began.action === 'run' ? operations.map(nameOf).join(', ') : '',
+        faults: operations.flatMap((each) =>
+          each.fault ? `${wording.exploration.fault[each.fault.kind](each.actor, nameOf(each))}.` : [],
+        ),
       };
     });
 }
 
-function faultSentence({ actor, name, fault }: OperationDone, { exploration }: Wording): string | null {
-  return fault && `${exploration.fault[fault.kind](actor, name)}.`;
-}
-
-/** What the schedule leaves behind, and why that is so: what is found, and the faults that led there. */
-export function explanation({ run, schedule }: Counterexample, wording: Wording): string[] {
+/** The damage that the schedule leaves: one sentence for each violated invariant. */
+export function explanation({ run, schedule, faults }: Counterexample, wording: Wording): string[] {
   const { exploration } = wording;
-  const steps = stepsOf(run.trace);
   const at = (step: number) => (step > schedule.steps.length ? exploration.afterwards : wording.atStep(step));
-  const causes = steps.flatMap(({ began, events }) =>
-    eventsOf(events, 'operation').flatMap((operation) => {
-      if (!operation.fault || operation.arrived) return [];
-      return [exploration.fault[operation.fault.kind](operation.actor, operation.name) + at(began.step)];
-    }),
-  );
-  const [first = '', ...others] = run.invariants
+  const findings = run.invariants
     .filter(({ verdict }) => verdict === 'violated')
     .flatMap(({ evidence }) => evidence.slice(0, 1))
-    .map(({ code, step, args }) => wording.evidence[code](args).replace(/\.$/, '') + at(step));
-  const why = causes.length === 0 ? `. ${exploration.noFault}` : `: ${causes.join('; ')}.`;
-  return [first + why, ...new Set(others.map((text) => `${text}.`))];
+    .map(({ code, step, args }) => `✗ ${wording.evidence[code](args).replace(/\.$/, '')}${at(step)}.`);
+  return [...new Set(findings), ...(faults === 0 ? [exploration.noFault] : [])];
 }

@@ -20,19 +20,21 @@ function violatedIn({ ends, meant, beyond }: Exploration): string[] {
   return meant === 'holds' ? all.filter((name) => !beyond.some((each) => each === name)) : all;
 }
 
-/** The same in a sentence. */
+/** The result in sentences. It stands far above the statistics, so it says itself when the search is incomplete. */
 export function verdictText(exploration: Exploration, { exploration: wording }: Wording): string {
   const { ends, complete, meant, beyond } = exploration;
   if (ends.length === 0) return wording.nothingExplored;
-  const breaks = violatedIn(exploration).length > 0;
+  const violated = violatedIn(exploration).join(', ');
   const { outcome } = wording;
-  if (meant === null) return outcome.actorsOnly;
-  if (meant === 'holds' && !breaks && ends.some(({ violated }) => violated.length > 0)) {
-    return outcome.holdsBut(beyond.join(', '));
+  if (violated !== '') {
+    const result = meant === null ? outcome.actorsBreak : meant === 'holds' ? outcome.breaks : outcome.breaksAsMeant;
+    return `${result} ${outcome.violated(violated)}`;
   }
-  if (meant === 'holds') return breaks ? outcome.breaks : complete ? outcome.holds : outcome.holdsSoFar;
-  if (breaks) return outcome.breaksAsMeant;
-  return complete ? outcome.holdsThoughWrong : outcome.notBrokenYet;
+  if (ends.some((end) => end.violated.length > 0)) {
+    return [outcome.holdsBut(beyond.join(', ')), ...(complete ? [] : [outcome.incomplete])].join(' ');
+  }
+  if (!complete) return `${meant === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar} ${outcome.incomplete}`;
+  return meant === null ? outcome.actorsHold : meant === 'holds' ? outcome.holds : outcome.holdsThoughWrong;
 }
 
 /** A number with its thousands apart, the same on every machine. */

@@ -1,14 +1,13 @@
 import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
-import type { Counterexample } from '../../explore/counterexample.js';
 import type { Exploration } from '../../explore/explore.js';
 import type { Language } from '../../model/text.js';
-import { fits, type GridRow, grid, paragraph } from '../text/layout.js';
+import { fits, type GridRow, grid, hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import type { Wording } from '../wording/wording.js';
 import { wordings } from '../wording/wordings.js';
 import { type Matrix, matrixOf } from './matrix.js';
-import { explanation, toldSteps } from './story.js';
+import { explanation, type ToldStep, toldSteps } from './story.js';
 import { coverage, grouped, headingOf, verdictOf, verdictText } from './summary.js';
 
 /** An exploration and what it is called: the variant, or the scenario itself. */
@@ -32,38 +31,39 @@ interface Context {
   readonly lang: Language;
 }
 
-/** What was found out about a world: the ends, what single faults can do, and the shortest way to break it. */
+/** The result first, then the shortest way to break it, what one fault can do, and the statistics. */
 export function renderExploration(
   explorations: readonly NamedExploration[],
   { columns, color, lang }: ExplorationTextOptions,
 ): string {
   const wording = wordings[lang];
   const context = { wording, paint: paintFor(color), columns: Math.max(limits.minimumColumns, columns), lang };
+  const several = explorations.length > 1;
   const lines = [
-    ...explorations.flatMap((each, index) => [...(index === 0 ? [] : ['']), ...foundLines(each, context)]),
+    ...explorations.flatMap((each, index) => [...(index === 0 ? [] : ['']), ...resultLines(each, context)]),
+    ...explorations.flatMap((each) => brokenLines(each, several, context)),
     ...matrixLines(explorations, context),
-    ...explorations.flatMap((each) => brokenLines(each, explorations.length > 1, context)),
-    '',
-    ...explorations.flatMap(({ name, exploration }) => {
-      const colour = {
-        'as-meant': context.paint.good,
-        'not-as-meant': context.paint.bad,
-        inconclusive: context.paint.doubtful,
-      };
-      const text = `${explorations.length > 1 ? `${name}: ` : ''}${verdictText(exploration, wording)}`;
-      return paragraph(text, 0, context.columns).map(colour[verdictOf(exploration)]);
-    }),
+    ...explorations.flatMap((each) => statisticsLines(each, several, context)),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function foundLines({ name, exploration }: NamedExploration, context: Context): string[] {
-  const { wording, paint, columns, lang } = context;
-  const { ends } = exploration;
-  const { schedules, violated, nothing } = wording.exploration;
+function resultLines({ name, exploration }: NamedExploration, { wording, paint, columns, lang }: Context): string[] {
+  const colour = { 'as-meant': paint.good, 'not-as-meant': paint.bad, inconclusive: paint.doubtful };
   return [
     ...paragraph(headingOf(exploration, name, lang), 0, columns).map(paint.heading),
-    ...coverage(exploration, wording, lang).flatMap((text) => paragraph(text, 0, columns)),
+    ...paragraph(verdictText(exploration, wording), 0, columns).map(colour[verdictOf(exploration)]),
+  ];
+}
+
+function statisticsLines({ name, exploration }: NamedExploration, several: boolean, context: Context): string[] {
+  const { wording, paint, columns, lang } = context;
+  const { ends } = exploration;
+  const { schedules, violated, nothing, statistics } = wording.exploration;
+  return [
+    '',
+    ...paragraph(several ? `${name}: ${statistics}` : statistics, 0, columns).map(paint.heading),
+    ...coverage(exploration, wording, lang).flatMap((text) => paragraph(text, 3, columns)),
     ...(ends.length === 0 ? [] : ['']),
     ...(ends.length === 0
       ? []
@@ -85,7 +85,10 @@ function foundLines({ name, exploration }: NamedExploration, context: Context): 
 function matrixLines(explorations: readonly NamedExploration[], context: Context): string[] {
   const rowsOf = ({ heading, rows }: Matrix): GridRow[] => [
     { cells: heading, paint: context.paint.quiet },
-    ...rows.map(({ cells, isViolated }) => ({ cells, paint: isViolated ? context.paint.bad : context.paint.good })),
+    ...rows.map(({ cells, isViolated }) => ({
+      cells,
+      paint: isViolated === null ? context.paint.heading : isViolated ? context.paint.bad : context.paint.good,
+    })),
   ];
   const together = matrixOf(explorations, context.wording);
   const isWide = explorations.length > 1 && !fits(rowsOf(together), 1, context.columns);
@@ -122,7 +125,7 @@ function brokenLines({ name, exploration, replay }: NamedExploration, several: b
     const isBroken = ends.some(({ violated }) => violated.length > 0);
     return isBroken ? ['', ...paragraph(wording.exploration.notFound, 0, columns).map(paint.doubtful)] : [];
   }
-  const steps = storyLines(counterexample, context);
+  const steps = storyLines(toldSteps(counterexample, exploration.callSites, wording, context.lang), context);
   const { shortest } = wording.exploration;
   const heading = shortest(counterexample.faults, counterexample.schedule.steps.length);
   return [
@@ -130,13 +133,12 @@ function brokenLines({ name, exploration, replay }: NamedExploration, several: b
     ...paragraph(several ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
     ...paragraph(wording.exploration.drained, 3, columns),
-    ...explanation(counterexample, wording).flatMap((text) => paragraph(text, 3, columns).map(paint.bad)),
+    ...explanation(counterexample, wording).flatMap((text) => hanging(text, 3, columns).map(paint.bad)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];
 }
 
-function storyLines(counterexample: Counterexample, { wording, paint, columns, lang }: Context): string[] {
-  const steps = toldSteps(counterexample, wording, lang);
+function storyLines(steps: readonly ToldStep[], { paint, columns }: Context): string[] {
   const indent = Math.max(3, String(steps.length).length + 1);
   return steps.flatMap(({ heading, operations, faults }, index) => {
     const [first = '', ...rest] = paragraph(heading, indent, columns);

@@ -5,64 +5,67 @@ const times = (count: number, one: string, more = `${one}s`) => `${count} ${coun
 export const exploration: ExplorationWording = {
   bound: (faults, kinds, crashes) =>
     `At most ${times(faults, 'fault')} in a schedule (${kinds})${crashes === null ? '' : `, at most ${times(crashes, 'crash', 'crashes')} among them`}.`,
-  noFaults: 'No faults: only the order in which everybody acts differs.',
-  complete: (schedules, states, played, questions) =>
-    `Complete. Schedules: ${schedules}; different states: ${states}; played: ${played}; questions to PostgreSQL: ${questions}.`,
-  incomplete: (schedules, states, played, questions) =>
-    `Not complete. Schedules so far: ${schedules}; different states: ${states}; played: ${played}; questions to PostgreSQL: ${questions}.`,
-  full: (states) =>
-    `It ended at ${states} states, because more do not fit into memory. Fewer faults, processes or events lead through fewer states.`,
+  noFaults: 'No faults: only the order of the operations varies.',
+  complete: (schedules, states, played, queries) =>
+    `Complete. Schedules: ${schedules}; states: ${states}; schedules played: ${played}; queries: ${queries}.`,
+  incomplete: (schedules, states, played, queries) =>
+    `Not complete. Schedules so far: ${schedules}; states: ${states}; schedules played: ${played}; queries: ${queries}.`,
+  full: (states) => `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
   refused: (count, reasons) =>
-    `${times(count, 'time')} the embedded PostgreSQL could not go on as a server would (${reasons.join(', ')}); what would have come then is not known.`,
+    `In ${times(count, 'case')} the embedded PostgreSQL could not continue like a real server (${reasons.join(', ')}), so the result there is unknown.`,
   endless: (count) =>
-    `${times(count, 'schedule')} went on and on, and nobody knows how they end: somebody does the same work again and again.`,
-  leftOut: (steps) => `Left out, because they belong to the author's order of steps: ${steps}.`,
-  neverStruck: (kinds) => `No operation could be hit by ${kinds}.`,
+    `The search gave up on ${times(count, 'schedule')} in which a process keeps repeating the same work.`,
+  leftOut: (steps) => `These steps depend on time or on a fixed order and were skipped: ${steps}.`,
+  neverStruck: (kinds) => `These faults apply to no operation here: ${kinds}.`,
   nothingExplored: 'Nothing was explored.',
 
+  statistics: 'Statistics',
   schedules: 'schedules',
   violated: 'violated',
   nothing: 'nothing',
 
-  oneFault: 'what one fault can do, wherever it strikes',
+  oneFault: 'What one fault does at each operation',
   operation: 'operation',
-  cell: { held: 'held', masked: 'masked', unknown: '?' },
+  repeated: (operation) => `${operation} 2: the second ${operation} for the same record, batch or request`,
+  cell: { held: 'ok', masked: 'masked', unknown: '?' },
   cellNotes: {
-    masked: 'masked: it is violated without any fault, too, so that the fault shows nothing',
-    unknown: '?: not everything that can come then has been tried',
+    masked: 'masked: the same invariants are violated even without this fault',
+    unknown: '?: not all schedules with this fault were tried',
   },
 
   shortest: (faults, steps) =>
-    `the shortest way to break it: ${faults === 0 ? 'no fault' : times(faults, 'fault')}, ${times(steps, 'step')}`,
-  drained: 'Then everything restarts, and works until nothing is left to do.',
+    `The shortest way to break it: ${faults === 0 ? 'no fault' : times(faults, 'fault')}, ${times(steps, 'step')}`,
+  drained: 'Then every process restarts and runs until idle.',
   fault: {
-    'crash-before': (process, operation) => `${process} dies before it sends ${operation}`,
-    'crash-after': (process, operation) => `${process} dies when ${operation} has taken effect and no answer has come`,
-    'lost-request': (process, operation) => `${operation} of ${process} never arrives, and no answer comes`,
-    'lost-reply': (process, operation) => `${operation} of ${process} takes effect, and its answer is lost`,
-    error: (process, operation) => `${operation} of ${process} is refused with an error`,
-    delay: (process, operation) => `${operation} of ${process} arrives late`,
-    'late-reply': (process, operation) => `the answer to ${operation} of ${process} comes late`,
+    'crash-before': (process, operation) => `${process} crashes before it sends ${operation}`,
+    'crash-after': (process, operation) => `${operation} is executed, but ${process} crashes before the reply arrives`,
+    'lost-request': (process, operation) => `${process} sends ${operation}, but the request is lost`,
+    'lost-reply': (process, operation) => `${operation} is executed, but the reply to ${process} is lost`,
+    error: (process, operation) => `${process} sends ${operation} and gets an error`,
+    delay: (process, operation) => `${process} sends ${operation}, but the request arrives late`,
+    'late-reply': (process, operation) => `${operation} is executed, but the reply to ${process} arrives late`,
   },
-  afterwards: ' (once everything has restarted)',
-  noFault: 'Nothing had to go wrong for that.',
-  notFound: 'No schedule was found that shows by itself how it breaks; more --budget may help.',
+  afterwards: ' (after the restart)',
+  noFault: 'This happens without any fault.',
+  notFound: 'The search found no short example of the violation. Try a larger --budget.',
 
   outcome: {
-    holds: 'It holds, as a correct variant should.',
-    holdsSoFar: 'Nothing is violated so far, as with a correct variant; more --budget tries more.',
+    holds: 'It holds: no schedule within the limits below violates an invariant.',
+    holdsSoFar: 'Nothing is violated so far.',
     holdsBut: (invariants) =>
-      `It holds, but for ${invariants}: what happens outside the database is no part of any transaction, and no program can undo it.`,
-    breaks: 'It breaks, and no variant in it is meant to.',
-    breaksAsMeant: 'It breaks, as a variant should that is wrong on purpose.',
+      `It holds, except for ${invariants}: no transaction can roll back an action outside the database.`,
+    breaks: 'It breaks, although the variant is supposed to be correct.',
+    breaksAsMeant: 'It breaks, as expected: the variant has a deliberate bug.',
     holdsThoughWrong:
-      'Nothing is violated within this bound, although a variant in it is wrong on purpose; more --faults, --max-faults or --processes may show its mistake.',
-    notBrokenYet:
-      'Nothing is violated so far, although a variant in it is wrong on purpose; more --budget may show its mistake.',
-    actorsOnly: 'Nobody runs a program here: these are the ends that the actors come to in every order of their steps.',
+      'Nothing is violated within the limits below, although the variant has a deliberate bug. Try more --faults, --max-faults or --processes.',
+    notBrokenYet: 'Nothing is violated so far, although the variant has a deliberate bug.',
+    actorsHold: "It holds in every order of the actors' steps.",
+    actorsBreak: "It breaks in at least one order of the actors' steps.",
+    violated: (invariants) => `Violated: ${invariants}.`,
+    incomplete: 'The search is not complete; a larger --budget may find more.',
   },
-  replay: 'Again:',
-  saved: (file) => `Saved as ${file}; "inbox-sim run" and "inbox-sim test" take it.`,
+  replay: 'Replay:',
+  saved: (file) => `Saved as ${file}. Use it with "inbox-sim run" or "inbox-sim test".`,
   progress: (played, states, rate, found) =>
-    `${played} schedules played, ${states} states, ${rate} a second${found ? ', something is violated' : ''}`,
+    `${played} schedules played, ${states} states, ${rate} a second${found ? ', violation found' : ''}`,
 };

@@ -11,65 +11,66 @@ const faultsOf = (count: number) => counted(count, 'сбой', 'сбоя', 'сб
 
 export const exploration: ExplorationWording = {
   bound: (faults, kinds, crashes) =>
-    `Не больше ${faults} ${faults % 10 === 1 && faults !== 11 ? 'сбоя' : 'сбоев'} на расписание (${kinds})${crashes === null ? '' : `, из них падений — не больше ${crashes}`}.`,
-  noFaults: 'Без сбоев: меняется только порядок, в котором все действуют.',
-  complete: (schedules, states, played, questions) =>
-    `Проверено всё. Расписаний: ${schedules}, различных состояний: ${states}. Сыграно расписаний: ${played}, вопросов к PostgreSQL: ${questions}.`,
-  incomplete: (schedules, states, played, questions) =>
-    `Проверено не всё. Расписаний пока: ${schedules}, различных состояний: ${states}. Сыграно расписаний: ${played}, вопросов к PostgreSQL: ${questions}.`,
-  full: (states) =>
-    `Поиск остановлен на ${states} состояний: больше не помещается в память. Чем меньше сбоев, процессов и событий, тем меньше состояний.`,
+    `Не больше ${faults} ${faults % 10 === 1 && faults !== 11 ? 'сбоя' : 'сбоев'} за прогон (${kinds})${crashes === null ? '' : `, из них падений — не больше ${crashes}`}.`,
+  noFaults: 'Без сбоев: меняется только порядок операций.',
+  complete: (schedules, states, played, queries) =>
+    `Перебор полный. Прогонов учтено: ${schedules}, выполнено: ${played}; состояний: ${states}; запросов: ${queries}.`,
+  incomplete: (schedules, states, played, queries) =>
+    `Перебор неполный. Прогонов учтено: ${schedules}, выполнено: ${played}; состояний: ${states}; запросов: ${queries}.`,
+  full: (states) => `Перебор упёрся в лимит состояний: ${states}. Уменьшите число сбоев, процессов или событий.`,
   refused: (count, reasons) =>
-    `${counted(count, 'раз', 'раза', 'раз')} встроенный PostgreSQL не смог продолжить так, как это сделал бы сервер (${reasons.join(', ')}); что было бы дальше, неизвестно.`,
-  endless: (count) =>
-    `${counted(count, 'расписание', 'расписания', 'расписаний')} без конца: кто-то делает одну и ту же работу снова и снова, и чем это кончится, неизвестно.`,
-  leftOut: (steps) => `Пропущено, потому что относится к порядку шагов, который задал автор: ${steps}.`,
-  neverStruck: (kinds) => `Ни одна операция не могла попасть под ${kinds}.`,
+    `Встроенный PostgreSQL ${counted(count, 'раз', 'раза', 'раз')} не смог повторить поведение настоящего сервера (${reasons.join(', ')}). Результат этих прогонов неизвестен.`,
+  endless: (count) => `Прервано прогонов, в которых процесс зациклился: ${count}. Их результат неизвестен.`,
+  leftOut: (steps) => `Пропущены шаги, завязанные на время или на порядок: ${steps}.`,
+  neverStruck: (kinds) => `Для этих сбоев не нашлось подходящей операции: ${kinds}.`,
   nothingExplored: 'Ничего не проверено.',
 
-  schedules: 'расписаний',
+  statistics: 'Статистика',
+  schedules: 'прогонов',
   violated: 'нарушено',
   nothing: 'ничего',
 
-  oneFault: 'что может сделать один сбой, где бы он ни случился',
+  oneFault: 'К чему приводит один сбой на каждой операции',
   operation: 'операция',
-  cell: { held: 'выдержано', masked: 'скрыто', unknown: '?' },
+  repeated: (operation) => `${operation} 2 — второй ${operation} при обработке одной записи, батча или запроса`,
+  cell: { held: 'ок', masked: 'скрыто', unknown: '?' },
   cellNotes: {
-    masked: 'скрыто: нарушается и без всякого сбоя, поэтому сбой ничего не показывает',
-    unknown: '?: проверено не всё, что может быть дальше',
+    masked: 'скрыто — те же инварианты нарушаются и без этого сбоя',
+    unknown: '? — с этим сбоем проверены не все прогоны',
   },
 
   shortest: (faults, steps) =>
-    `кратчайший способ сломать: ${faults === 0 ? 'без сбоев' : faultsOf(faults)}, ${counted(steps, 'шаг', 'шага', 'шагов')}`,
-  drained: 'Затем всё перезапускается и работает, пока не останется дел.',
+    `Как сломать быстрее всего: ${faults === 0 ? 'без сбоев' : faultsOf(faults)}, ${counted(steps, 'шаг', 'шага', 'шагов')}`,
+  drained: 'Потом все процессы перезапускаются и дорабатывают до конца.',
   fault: {
-    'crash-before': (process, operation) => `${process} падает, не отправив ${operation}`,
-    'crash-after': (process, operation) => `${process} падает, когда ${operation} уже подействовал, а ответа ещё нет`,
-    'lost-request': (process, operation) => `${operation} от ${process} не доходит, ответа нет`,
-    'lost-reply': (process, operation) => `${operation} от ${process} подействовал, но ответ потерян`,
-    error: (process, operation) => `${operation} от ${process} отклонён с ошибкой`,
-    delay: (process, operation) => `${operation} от ${process} доходит с опозданием`,
-    'late-reply': (process, operation) => `ответ на ${operation} от ${process} приходит с опозданием`,
+    'crash-before': (process, operation) => `${process} падает, не успев отправить ${operation}`,
+    'crash-after': (process, operation) => `${operation} выполнен, но ${process} падает, не дождавшись ответа`,
+    'lost-request': (process, operation) => `${process} отправляет ${operation}, но запрос теряется`,
+    'lost-reply': (process, operation) => `${operation} выполнен, но ответ до ${process} не доходит`,
+    error: (process, operation) => `${process} получает ошибку на ${operation}`,
+    delay: (process, operation) => `${process} отправляет ${operation}, но запрос задерживается в сети`,
+    'late-reply': (process, operation) => `${operation} выполнен, но ${process} получает ответ с задержкой`,
   },
   afterwards: ' (после перезапуска)',
-  noFault: 'Для этого не понадобилось ни одного сбоя.',
-  notFound: 'Не нашлось расписания, которое само показывает поломку; может помочь больший --budget.',
+  noFault: 'Это происходит даже без сбоев.',
+  notFound: 'Короткий пример нарушения найти не удалось. Попробуйте увеличить --budget.',
 
   outcome: {
-    holds: 'Выдержано, как и положено правильному варианту.',
-    holdsSoFar: 'Пока ничего не нарушено, как и у правильного варианта; больший --budget проверит больше.',
-    holdsBut: (invariants) =>
-      `Выдержано всё, кроме ${invariants}: сделанное вне базы не входит ни в какую транзакцию, и ни одна программа его не отменит.`,
-    breaks: 'Ломается, хотя ни один вариант здесь не должен.',
-    breaksAsMeant: 'Ломается, как и положено варианту с намеренной ошибкой.',
+    holds: 'Сломать не удалось: при заданных лимитах все инварианты соблюдаются.',
+    holdsSoFar: 'Пока нарушений нет.',
+    holdsBut: (invariants) => `Нарушается только ${invariants}: действие вне базы транзакцией не откатить.`,
+    breaks: 'Ломается, хотя вариант считается правильным.',
+    breaksAsMeant: 'Ломается, как и ожидалось: в этот вариант специально заложен баг.',
     holdsThoughWrong:
-      'В этих пределах ничего не нарушено, хотя один из вариантов намеренно ошибочен; ошибку могут показать другие --faults, больший --max-faults или --processes.',
-    notBrokenYet:
-      'Пока ничего не нарушено, хотя один из вариантов намеренно ошибочен; ошибку может показать больший --budget.',
-    actorsOnly: 'Программ здесь нет: показано, к чему приходят акторы при любом порядке своих шагов.',
+      'В вариант заложен баг, но при заданных лимитах он не проявился. Добавьте сбоев (--faults, --max-faults) или процессов (--processes).',
+    notBrokenYet: 'В вариант заложен баг, но пока он не проявился.',
+    actorsHold: 'В каком бы порядке ни шли шаги акторов, нарушений нет.',
+    actorsBreak: 'Ломается как минимум при одном порядке шагов акторов.',
+    violated: (invariants) => `Нарушено: ${invariants}.`,
+    incomplete: 'Перебор неполный, попробуйте увеличить --budget.',
   },
-  replay: 'Повторить:',
-  saved: (file) => `Сохранено в ${file}; файл принимают "inbox-sim run" и "inbox-sim test".`,
+  replay: 'Воспроизвести:',
+  saved: (file) => `Сохранено в ${file}. Запуск: "inbox-sim run" или "inbox-sim test".`,
   progress: (played, states, rate, found) =>
-    `сыграно расписаний: ${played}, состояний: ${states}, в секунду: ${rate}${found ? ', есть нарушения' : ''}`,
+    `прогонов: ${played}, состояний: ${states}, в секунду: ${rate}${found ? ', есть нарушения' : ''}`,
 };

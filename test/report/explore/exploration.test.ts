@@ -79,3 +79,49 @@ test('numbers in JSON are whole, however long they are', () => {
   const exploration = { ...first.exploration, schedules: 2n ** 70n };
   expect(renderExplorationJson([{ ...first, exploration }])).toContain('"schedules": 1180591620717411303424,\n');
 });
+
+describe.each([
+  ['text', (file: string) => renderExploration(found.get(file) ?? [], { lang: 'en', columns: 80, color: 0 })],
+  ['Markdown', (file: string) => renderExplorationMarkdown(found.get(file) ?? [], 'en')],
+])('the report as %s', (_, render) => {
+  test('begins with the result and the shortest way, and ends with the statistics', () => {
+    expect(render('broken-by-a-fault')).toMatch(
+      /^[^\n]+\n+It breaks.*The shortest way.*What one fault.*Statistics.*Schedules: 41/s,
+    );
+    expect(render('not-complete')).toMatch(/^.+\n+Nothing is violated so far\. The search is not complete/);
+  });
+
+  test('numbers only the repeated operations, so that the harmless begin looks harmless', () => {
+    const text = render('broken-by-a-fault');
+    expect(text).toMatch(/begin 1([ |]+ok){5}.*tryInbox[ |]+ok.*begin 2([ |]+✗ 1,2,3){5}/s);
+    expect(text).toContain('commit 1 is executed, but history crashes');
+  });
+});
+
+test('JSON has one cell for an operation in matrix, and one for each occurrence in callSites', () => {
+  const [first] = found.get('broken-by-a-fault') ?? [];
+  if (!first) throw new Error('nothing was explored');
+  const { matrix, callSites } = JSON.parse(renderExplorationJson([first]));
+  const isBegin = (cell: Record<string, unknown>) => cell.operation === 'begin' && cell.fault === 'error';
+  expect(matrix.filter(isBegin)).toMatchObject([{ verdict: 'violated' }]);
+  expect(callSites.filter(isBegin)).toMatchObject([
+    { program: 'history', occurrence: 1, verdict: 'held' },
+    { program: 'history', occurrence: 2, verdict: 'violated' },
+  ]);
+});
+
+test('the operations of several programs stand under their names', () => {
+  const [first] = found.get('broken-by-a-fault') ?? [];
+  if (!first) throw new Error('nothing was explored');
+  const relay = {
+    program: 'relay',
+    operation: 'begin',
+    occurrence: 1,
+    fault: 'error',
+    verdict: 'held',
+    violated: [],
+  } as const;
+  const exploration = { ...first.exploration, callSites: first.exploration.callSites.toSpliced(1, 0, relay) };
+  const text = renderExploration([{ ...first, exploration }], { lang: 'en', columns: 80, color: 0 });
+  expect(text).toMatch(/history:\n +fetch.*begin 2.*relay:\n +begin[ -]+ok\n/s);
+});
