@@ -1,4 +1,5 @@
 import { present } from '../base/assert.js';
+import { canonical } from '../base/canonical.js';
 import { StepRefused } from '../engine/player.js';
 import type { Statement } from '../engine/recorder.js';
 import { type Run, runBranch } from '../engine/run.js';
@@ -12,7 +13,8 @@ import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
 import type { Place, ScheduledFault, ScheduledStep } from '../scenario/schedule.js';
 import type { TraceEvent } from '../trace/event.js';
-import { textOf } from './counterexample.js';
+import { type Counterexample, textOf, told } from './counterexample.js';
+import { branchOf } from './stage.js';
 import type { Stop } from './stops.js';
 
 /** The steps of a branch as its author has them. */
@@ -24,14 +26,17 @@ export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
 function inParts(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
   const written = 'step' in step ? steps[step.step] : undefined;
   if (!('step' in step) || written?.action !== 'run') return step;
-  const { actor, until, request, label, firstPartition } = written;
+  return { ...turnOf(written), ...(step.faults ? { faults: step.faults } : {}) };
+}
+
+function turnOf({ actor, until, request, label, firstPartition, faults }: Step & { readonly action: 'run' }) {
   return {
     run: actor,
     ...(until ? { until } : {}),
     ...(request ? { request } : {}),
     ...(label === null ? {} : { label }),
     ...(firstPartition === null ? {} : { firstPartition }),
-    faults: step.faults ?? written.faults.map(withoutLine),
+    faults: faults.map(withoutLine),
   };
 }
 
@@ -107,49 +112,55 @@ export interface Said extends Statement {
   readonly at: number;
 }
 
+/** Drops the author's remarks, questions and checks from step `from` on: after a change they may be false. */
+export function withoutNarration(steps: readonly ScheduledStep[], branch: BranchSpec, from: number): ScheduledStep[] {
+  return steps.flatMap((step, index): ScheduledStep | ScheduledStep[] => {
+    const written = 'step' in step && index >= from ? branch.steps[step.step] : undefined;
+    if (!written) return step;
+    return written.action === 'say' || written.action === 'check' ? labelOnly(written) : { ...step, silent: true };
+  });
+}
+
+/** Replaces a dropped step. Its label has to stay, because a delayed request may wait for it. */
+function labelOnly({ label }: Step): ScheduledStep[] {
+  return label === null ? [] : [{ yaml: `{ advance: 0ms, label: ${JSON.stringify(label)} }` }];
+}
+
 /**
- * The steps without what came to nothing when they were played: steps that nobody could take, pauses that were never reached,
- * faults that hit nothing. Only such steps can be played as a scenario that passes.
+ * The scenario to save, without skipped steps, pauses that were never reached and faults that never fired; null if it does not
+ * pass. All of the author's remarks go, because an early one may announce an end that no longer comes.
  */
-export async function stepsTaken(
+export async function scenarioToSave(
   world: FreeWorld,
   all: readonly ScheduledStep[],
-  branch: BranchSpec,
   server: DatabaseServer,
-): Promise<readonly ScheduledStep[]> {
-  let steps = all;
-  for (let rounds = all.length; rounds > 0; rounds--) {
+): Promise<Counterexample | null> {
+  for (let steps = withoutNarration(all, branchOf(world), 0); ; ) {
     const played = await playByHand(world, steps, server);
-    const less = 'run' in played ? withoutFirstMiss(steps, branch, played.run.trace) : null;
-    if (!less) break;
-    steps = less;
+    if ('problems' in played) return null;
+    const fewer = withoutFirstMiss(steps, played.run);
+    if (!fewer || canonical(fewer) === canonical(steps))
+      return told({ ...world, asWritten: true }, { steps, without: {} }, server);
+    steps = fewer;
   }
-  return steps;
 }
 
 /** Null where every step was taken as it is. */
-function withoutFirstMiss(
-  steps: readonly ScheduledStep[],
-  branch: BranchSpec,
-  trace: readonly TraceEvent[],
-): readonly ScheduledStep[] | null {
+function withoutFirstMiss(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[] | null {
   let number = 0;
   for (const event of trace) {
     if (event.kind === 'step-began') number = event.step;
     if (event.kind !== 'step-skipped' && event.kind !== 'fault-unfired') continue;
     const index = (event.kind === 'fault-unfired' ? event.step : (event.of?.step ?? number)) - 1;
-    const step = steps[index];
-    if (!step) return null;
-    const parts = inParts(step, branch);
-    if (event.kind === 'fault-unfired' && 'faults' in parts) {
-      const faults = parts.faults?.filter((fault) => !isAt(fault, event)) ?? [];
-      return steps.toSpliced(index, 1, { ...parts, faults });
+    const [step, played] = [steps[index], branch.steps[index]];
+    if (!step || !played) return null;
+    if (event.kind === 'fault-unfired') {
+      const faults = played.faults.filter((fault) => !isAt(fault, event)).map(withoutLine);
+      return steps.with(index, { ...step, faults });
     }
-    if (event.kind === 'step-skipped' && event.why === 'never-came' && 'run' in parts) {
-      const { until: _, ...whole } = parts;
-      return steps.toSpliced(index, 1, whole);
-    }
-    return steps.toSpliced(index, 1);
+    if (event.why === 'never-came' && played.action === 'run')
+      return steps.with(index, turnOf({ ...played, until: null }));
+    return steps.toSpliced(index, 1, ...labelOnly(played));
   }
   return null;
 }
@@ -158,6 +169,8 @@ export interface PlayedByHand {
   readonly scenario: Scenario;
   readonly run: Run;
   readonly said: readonly Said[];
+  /** The servers' error messages, by the id of the operation. */
+  readonly messages: ReadonlyMap<number, string>;
 }
 
 /** What somebody has made of a branch cannot be played. */
@@ -187,11 +200,16 @@ export async function playByHand(
   };
   const onStatement = (statement: Statement) => void said.push({ at, ...statement });
   const branch = present(scenario.branches[0], 'branch');
+  let messages: PlayedByHand['messages'] = new Map();
+  const atEnd = (played: World) => {
+    messages = played.recorder.serverWords;
+    visit?.(played);
+  };
   try {
-    const run = await runBranch(scenario, branch, server, { visit, onEvent, onStatement });
+    const run = await runBranch(scenario, branch, server, { visit: atEnd, onEvent, onStatement });
     // Nobody expects anything of what is played by hand, not even that it goes well.
     const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
-    return { scenario, run: { ...run, trace }, said };
+    return { scenario, run: { ...run, trace }, said, messages };
   } catch (error) {
     if (error instanceof StepRefused) return { problems: [], refused: error };
     throw error;

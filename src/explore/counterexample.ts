@@ -9,6 +9,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import { type FreeWorld, scenarioText } from '../scenario/scenario-text.js';
 import type { Schedule, ScheduledStep } from '../scenario/schedule.js';
 import type { WorldState } from '../trace/world-state.js';
+import { type Description, describeRun } from './description.js';
 import { RememberedServers } from './remembered-servers.js';
 import { runsWrongVariant, type Stage } from './stage.js';
 
@@ -181,7 +182,7 @@ export async function told(
   });
   const violated = first.run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
   const end = { ...endOf(first.run.world), violates: violated };
-  const text = textOf(world, { steps, without }, end);
+  const text = textOf(world, { steps, without }, end, describeRun(world, first.scenario, first.run));
   const second = await playAgain(text, server);
   if (second.run.verdict !== 'as-announced') return null;
   const faults = steps.reduce((sum, step) => sum + ('run' in step ? (step.faults?.length ?? 0) : 0), 0);
@@ -231,24 +232,30 @@ function endOf(world: WorldState): Readonly<Record<string, unknown>> {
   };
 }
 
-/** The scenario that a schedule makes; `end` is what must be so when it is over. */
-export function textOf(world: FreeWorld, { steps, without }: Schedule, end: Readonly<Record<string, unknown>>): string {
+/** The scenario that a schedule makes; `end` is what must be so when it is over. A file to save has a `description`. */
+export function textOf(
+  world: FreeWorld,
+  { steps, without }: Schedule,
+  end: Readonly<Record<string, unknown>>,
+  description?: Description,
+): string {
   const { scenario, variant } = world;
   const who = variant ?? scenario.id;
   const violated = Array.isArray(end.violates) ? end.violates.join(', ') : '';
   const what = violated || '-';
+  const story = { steps, without, end, ...description, withoutComments: description !== undefined };
   if (world.asWritten) {
     return scenarioText(world, {
       id: `${scenario.id.slice(0, 56)}-by-hand`,
       title: { en: `${scenario.id}, played by hand`, ru: `${scenario.id}, сыграно вручную` },
       teaches: { en: `Violated: ${what}.`, ru: `Нарушено: ${what}.` },
-      ...{ steps, without, end },
+      ...story,
     });
   }
   return scenarioText(world, {
     id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, 64),
     title: { en: `How ${who} breaks`, ru: `Как ломается ${who}` },
     teaches: { en: `This schedule violates ${what}.`, ru: `Это расписание нарушает ${what}.` },
-    ...{ steps, without, end },
+    ...story,
   });
 }

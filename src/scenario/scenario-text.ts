@@ -36,12 +36,16 @@ export interface Story extends Schedule {
   readonly id: string;
   readonly title: LocalText;
   readonly teaches: LocalText;
+  /** Drops the author's comments, which may describe other steps, branches or variants. */
+  readonly withoutComments?: boolean;
   /** What must be so at the end, as a scenario writes it. */
   readonly end: Readonly<Record<string, unknown>>;
 }
 
 /** Whoever plays by hand, and may write SQL of their own. */
 export const guestName = 'guest';
+
+const noComments = { comment: null, commentBefore: null };
 
 const worldKeys = ['databases', 'topics', 'broker', 'events', 'groups', 'processes', 'actors', 'invariants'] as const;
 
@@ -86,6 +90,7 @@ export function scenarioText(world: FreeWorld, story: Story): string {
       if (isScalar(key) && /^\d+$/.test(String(key.value))) key.value = Number(key.value);
     },
   });
+  if (story.withoutComments) visit(text, { Node: (_, node) => void Object.assign(node, noComments) });
   return text.toString({ lineWidth: 0, flowCollectionPadding: true });
 }
 
@@ -201,7 +206,7 @@ function stepNode(step: ScheduledStep, own: readonly Node[], text: Document<Node
     for (const key of asWritten ? ofTheStory : ofTheOrder) node.delete(key);
     if (step.silent) for (const key of ['say', 'ask']) node.delete(key);
     if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
-    if (step.faults) node.set('fault', text.createNode(faultsNode(step.faults), { flow: true }));
+    if (step.faults) setFaults(node, step.faults, text);
     if (step.errors) node.set('expect', errorNode(step.errors, text));
     if (step.label !== undefined) node.set('label', text.createNode(step.label));
     return node;
@@ -209,6 +214,7 @@ function stepNode(step: ScheduledStep, own: readonly Node[], text: Document<Node
   if ('restart' in step) return text.createNode({ restart: step.restart, ...label });
   if ('yaml' in step) {
     const node = present(parseYaml(step.yaml).document?.contents, 'step') as Node;
+    if (step.faults && isMap(node)) setFaults(node, step.faults, text);
     if (step.errors && isMap(node)) node.set('expect', errorNode(step.errors, text));
     return node;
   }
@@ -218,10 +224,15 @@ function stepNode(step: ScheduledStep, own: readonly Node[], text: Document<Node
   const node = text.createNode({}) as YAMLMap;
   node.set('run', text.createNode(until || request ? turn : run, { flow: true }));
   if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
-  if (faults.length > 0) node.set('fault', text.createNode(faultsNode(faults), { flow: true }));
+  setFaults(node, faults, text);
   if (outcome) node.set('expect', text.createNode({ outcome }, { flow: true }));
   if (step.label !== undefined) node.set('label', text.createNode(step.label));
   return node;
+}
+
+function setFaults(node: YAMLMap, faults: readonly ScheduledFault[], text: Document<Node>): void {
+  if (faults.length === 0) node.delete('fault');
+  else node.set('fault', text.createNode(faultsNode(faults), { flow: true }));
 }
 
 /** That a step comes to errors: one for each of its operations, `-` for none. */

@@ -31,8 +31,8 @@ export type ScheduledStep = {
     }
   | { readonly restart: string }
   | { readonly crash: string }
-  /** Any step, in the words of the scenario language. */
-  | { readonly yaml: string; readonly errors?: readonly string[] }
+  /** Any step, in the words of the scenario language. `faults` replace those in its text. */
+  | { readonly yaml: string; readonly errors?: readonly string[]; readonly faults?: readonly ScheduledFault[] }
   /**
    * A step of the scenario's own, by its place among those of the branch, from 0, and the errors that it comes to. `faults` take
    * the place of those that the author has thought of.

@@ -26,7 +26,7 @@ async function spoilTheCommit(terminal: Terminal, down: number): Promise<void> {
   terminal.choose(deeds.fault);
   await terminal.shown(/What happens to commit\?[\s\S]*↑ ↓/);
   terminal.choose(down);
-  await terminal.shown(/Next: history · commit[\s\S]*↑ ↓/);
+  await terminal.shown(/Next: history · commit\n +Fault armed: [a-z-]+ at commit[\s\S]*↑ ↓/);
 }
 
 describe('run --step', () => {
@@ -40,9 +40,9 @@ describe('run --step', () => {
       const lost = / {5}commit {10}no reply[\s\S]*?checkpoint of\n.*waits\n/;
       expect(lost.exec(step)?.[0]).toBe(lost.exec(twin)?.[0]);
       terminal.choose(deeds.end);
-      await terminal.shown(/✓ drained {16}holds[\s\S]*That was all[\s\S]*↑ ↓/);
+      await terminal.shown(/✓ drained {16}holds[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       terminal.choose(afterAll.save);
-      await terminal.shown(/Under which name\?/);
+      await terminal.shown(/File name/);
       terminal.press('\r');
       await terminal.shown(/Saved as duplicate-900-by-hand\.yaml[\s\S]*↑ ↓/);
       terminal.press('\u0004');
@@ -59,13 +59,13 @@ describe('run --step', () => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await spoilTheCommit(terminal, 0);
       terminal.choose(deeds.end);
-      await terminal.shown(/commit {10}dies[\s\S]*That was all[\s\S]*↑ ↓/);
+      await terminal.shown(/commit {10}dies[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       terminal.choose(afterAll.back);
-      await terminal.shown(/Back to before what\?[\s\S]*6 · history\n[\s\S]*5 · history · commit[\s\S]*↑ ↓/);
+      await terminal.shown(/Go back to which point\?[\s\S]*6 · history\n[\s\S]*5 · history · commit[\s\S]*↑ ↓/);
       terminal.choose(1);
-      await terminal.shown(/Back\. This is what there is now:[\s\S]*Next: history · commit[\s\S]*↑ ↓/);
+      await terminal.shown(/The state at that point:[\s\S]*Next: history · commit[\s\S]*↑ ↓/);
       terminal.choose(deeds.end);
-      const end = await terminal.shown(/As announced[\s\S]*That was all[\s\S]*↑ ↓/);
+      const end = await terminal.shown(/As announced[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       expect(end).toMatch(/commit {10}ok\n/);
       terminal.press('\u0003');
       expect(await terminal.ended).toBe(130);
@@ -78,7 +78,7 @@ describe('run --step', () => {
       await beforeTheCommit(terminal);
       const look = async (view: number) => {
         terminal.choose(deeds.look);
-        await terminal.shown(/At what\?[\s\S]*↑ ↓/);
+        await terminal.shown(/What do you want to see\?[\s\S]*↑ ↓/);
         terminal.choose(view);
       };
       await look(1);
@@ -88,7 +88,7 @@ describe('run --step', () => {
         /history: INSERT INTO inbox[\s\S]*\[event-ticket-900\][\s\S]*Next: history · commit[\s\S]*↑ ↓/,
       );
       await look(3);
-      await terminal.shown(/SQL \(what it changes/);
+      await terminal.shown(/SQL \(its changes/);
       terminal.press('SELECT count(*) FROM inbox\r');
       const found = await terminal.shown(/Next: history · commit[\s\S]*↑ ↓/);
       // History has not committed its marker yet.
@@ -109,7 +109,7 @@ describe('run --step', () => {
       terminal.choose(deeds.on);
       await terminal.shown(/Next: relay · produce[\s\S]*↑ ↓/);
       terminal.choose(deeds.other);
-      await terminal.shown(/What happens first\?[\s\S]*history works[\s\S]*↑ ↓/);
+      await terminal.shown(/What happens first\?[\s\S]*run history[\s\S]*↑ ↓/);
       terminal.choose(0);
       await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
       terminal.choose(deeds.step);
@@ -127,7 +127,7 @@ describe('run --step', () => {
       terminal.choose(deeds.step);
       await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
       terminal.choose(deeds.other);
-      await terminal.shown(/❯ history starts again[\s\S]*- history works \(it is dead\)[\s\S]*↑ ↓/);
+      await terminal.shown(/❯ restart history[\s\S]*- run history \(it has crashed\)[\s\S]*↑ ↓/);
       terminal.choose(0);
       await terminal.shown(/Next: restart history[\s\S]*↑ ↓/);
       terminal.choose(deeds.end);
@@ -142,17 +142,17 @@ describe('run --step', () => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await spoilTheCommit(terminal, 0);
       terminal.choose(deeds.end);
-      await terminal.shown(/That was all[\s\S]*↑ ↓/);
+      await terminal.shown(/End of the scenario[\s\S]*↑ ↓/);
       for (const [name, answer] of [
         ['no-such-folder/a.yaml', /no-such-folder/],
         ['mine.yaml', /Saved as mine\.yaml/],
-        ['package.json', /package\.json is there already/],
+        ['package.json', /package\.json already exists/],
       ] as const) {
         if (name === 'package.json') writeFileSync(join(cwd, name), '{}');
         terminal.choose(afterAll.save);
-        await terminal.shown(/Under which name\?/);
+        await terminal.shown(/File name/);
         terminal.press(`${name}\r`);
-        await terminal.shown(new RegExp(`${answer.source}[\\s\\S]*That was all[\\s\\S]*↑ ↓`));
+        await terminal.shown(new RegExp(`${answer.source}[\\s\\S]*End of the scenario[\\s\\S]*↑ ↓`));
       }
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);
@@ -163,7 +163,7 @@ describe('run --step', () => {
   test.each([
     ['a fault', deeds.fault, /What happens to produce\?[\s\S]*↑ ↓/],
     ['somebody else', deeds.other, /What happens first\?[\s\S]*↑ ↓/],
-    ['a view', deeds.look, /At what\?[\s\S]*↑ ↓/],
+    ['a view', deeds.look, /What do you want to see\?[\s\S]*↑ ↓/],
   ])('Ctrl-C ends it at the question for %s', async (_, deed, question) => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
@@ -181,7 +181,7 @@ describe('run --step', () => {
         const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd, columns });
         await terminal.shown(/Next: publisher: produce[\s\S]*↑ ↓/);
         terminal.choose(deeds.end);
-        await terminal.shown(/That was all[\s\S]*↑ ↓/);
+        await terminal.shown(/End of the scenario[\s\S]*↑ ↓/);
         await ask(terminal);
         terminal.press('\u0003');
         expect(await terminal.ended).toBe(130);
@@ -190,13 +190,13 @@ describe('run --step', () => {
       };
       await at(40, async (terminal) => {
         terminal.choose(afterAll.back);
-        await terminal.shown(/Back to before what\?[\s\S]*↑ ↓/);
+        await terminal.shown(/Go back to which point\?[\s\S]*↑ ↓/);
       });
       await at(200, async (terminal) => {
         terminal.choose(afterAll.look);
-        await terminal.shown(/At what\?[\s\S]*↑ ↓/);
+        await terminal.shown(/What do you want to see\?[\s\S]*↑ ↓/);
         terminal.choose(3);
-        await terminal.shown(/SQL \(what it changes/);
+        await terminal.shown(/SQL \(its changes/);
       });
     });
   });
@@ -210,7 +210,7 @@ describe('run --step', () => {
       await terminal.shown(/Next: crash publisher[\s\S]*↑ ↓/);
       terminal.resize(150, 50);
       terminal.choose(deeds.end);
-      await terminal.shown(/That was all[\s\S]*↑ ↓/);
+      await terminal.shown(/End of the scenario[\s\S]*↑ ↓/);
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);
     });
@@ -220,12 +220,12 @@ describe('run --step', () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step', '--plain'], { cwd });
       await terminal.shown(
-        /Next: publisher: produce event-ticket-900\n1 go on\n2 to the end of this step[\s\S]*A number from 1 to/,
+        /Next: publisher: produce event-ticket-900\n1 continue\n2 to the end of this step[\s\S]*A number from 1 to/,
       );
       terminal.press('99\r');
       await terminal.shown(/That cannot be chosen now\.[\s\S]*A number from 1 to/);
       terminal.press('3\r');
-      await terminal.shown(/That was all\n1 look \.\.\./);
+      await terminal.shown(/End of the scenario\n1 inspect \.\.\./);
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);
     });

@@ -1,5 +1,4 @@
-import { type PlayedByHand, playByHand, stepsTaken } from '../../explore/by-hand.js';
-import { told } from '../../explore/counterexample.js';
+import { type PlayedByHand, playByHand, scenarioToSave } from '../../explore/by-hand.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../model/names.js';
 import type { Language } from '../../model/text.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
@@ -166,9 +165,7 @@ export class Sandbox {
       this.#put([words().sandbox.nothingToSave]);
       return;
     }
-    const branch = this.world.scenario.branches[0];
-    const steps = branch ? await stepsTaken(this.world, stepsOf(this.#lines), branch, this.server) : [];
-    const made = await told(this.world, { steps, without: {} }, this.server);
+    const made = await scenarioToSave(this.world, stepsOf(this.#lines), this.server);
     this.#put([await this.#saved.save(name, made)]);
   }
 

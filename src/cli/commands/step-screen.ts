@@ -17,6 +17,7 @@ import type { StepBegan, TraceEvent } from '../../trace/event.js';
 import { WorldState } from '../../trace/world-state.js';
 import type { Output } from '../output.js';
 import { words } from '../words.js';
+import { stepNotes, unfiredFaults } from './step-notes.js';
 
 /** What somebody sees who goes through a run: each operation as it happens, each step as soon as it is over. */
 export class SteppingScreen {
@@ -75,6 +76,7 @@ export class SteppingScreen {
       if (isInside && event.kind === 'operation')
         this.#put(operationLines(event, this.#step ? [this.#step] : [], this.#context));
     }
+    this.#putNotes(unfiredFaults(trace.slice(this.#shown, at)));
     this.#shown = at;
   }
 
@@ -128,8 +130,10 @@ export class SteppingScreen {
   }
 
   /** One step of another run. */
-  step({ scenario, run }: PlayedByHand, number: number): void {
+  step(played: PlayedByHand, number: number): void {
+    const { scenario, run } = played;
     this.output.put(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
+    this.#putNotes(stepNotes(played, number, this.lang));
   }
 
   /** How it has come out: what the scenario announces counts only where nobody has changed anything. */
@@ -144,6 +148,10 @@ export class SteppingScreen {
   get #context() {
     const { columns, color, tables, shown = limits.report } = this.textOptions;
     return { wording: wordings[this.lang], paint: paintFor(color), columns, tables, shown, language: this.lang };
+  }
+
+  #putNotes(notes: readonly string[]): void {
+    for (const note of notes) this.#put(paragraph(note, 3, this.columns).map(this.#context.paint.doubtful));
   }
 
   #put(lines: readonly string[]): void {

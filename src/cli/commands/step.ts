@@ -2,13 +2,13 @@ import { assert, present } from '../../base/assert.js';
 import {
   type PlayedByHand,
   playByHand,
+  scenarioToSave,
   stepsAsWritten,
-  stepsTaken,
   stepsUpTo,
   withBefore,
   withFault,
+  withoutNarration,
 } from '../../explore/by-hand.js';
-import { told } from '../../explore/counterexample.js';
 import { faultOf } from '../../explore/move.js';
 import { branchOf } from '../../explore/stage.js';
 import { type Stop, stopsOf } from '../../explore/stops.js';
@@ -18,7 +18,7 @@ import type { DatabaseServer } from '../../postgres/ports.js';
 import { stepText } from '../../report/step-text.js';
 import { visible } from '../../report/text/visible.js';
 import { impossible } from '../../scenario/faults.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 import { type FreeWorld, guestName } from '../../scenario/scenario-text.js';
 import type { ScheduledStep } from '../../scenario/schedule.js';
 import { complain } from '../complain.js';
@@ -26,6 +26,7 @@ import { SavedScenarios } from '../saved-scenarios.js';
 import type { Choice, Talk } from '../talk.js';
 import { words } from '../words.js';
 import { whyNotPlayed } from './not-played.js';
+import { armedFaults } from './step-notes.js';
 import type { SteppingScreen } from './step-screen.js';
 
 /** The branch that somebody wants to go through. @throws Dismissed */
@@ -112,13 +113,17 @@ export class Stepping {
   }
 
   #question(stop: Stop | undefined): string {
+    if (!stop) return words().stepping.isOver;
+    const step = present(this.played.run.branch.steps[stop.step], 'step');
+    return [this.#nextLine(stop, step), ...armedFaults(step, stop).map(visible)].join('\n  ');
+  }
+
+  #nextLine(stop: Stop, step: Step): string {
     const texts = words().stepping;
-    if (!stop) return texts.isOver;
     if (stop.done.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
-    const { scenario } = this.played;
-    const step = present(scenario.branches[0]?.steps[stop.step], 'step');
+    const { events } = this.played.scenario;
     this.screen.question(step);
-    const text = step.action === 'say' ? texts.remark : visible(stepText(step, scenario.events));
+    const text = step.action === 'say' ? texts.remark : visible(stepText({ ...step, faults: [] }, events));
     // The question is to stay in one line.
     const most = this.screen.columns - texts.nextStep('').length - marginColumns;
     return texts.nextStep(text.length > most ? `${text.slice(0, most - 1)}…` : text);
@@ -196,9 +201,7 @@ export class Stepping {
     const text = await this.asking.enter(query);
     const step = { yaml: JSON.stringify({ [guestName]: text }) };
     const asked = await playByHand({ ...this.world, guest }, [...upTo, step], this.server);
-    if ('problems' in asked)
-      complain(`${whyNotPlayed(asked, this.screen.lang)}
-`);
+    if ('problems' in asked) complain(`${whyNotPlayed(asked, this.screen.lang)}\n`);
     else this.screen.step(asked, upTo.length + 1);
   }
 
@@ -234,8 +237,7 @@ export class Stepping {
 
   /** Has everything played with other steps; what has happened up to `stop` stays the same. */
   async #change(stop: Stop, steps: readonly ScheduledStep[]): Promise<void> {
-    // What the author says of what follows may be true no more.
-    const silent = steps.map((step, index) => (index < stop.step ? step : { ...step, silent: true }));
+    const silent = withoutNarration(steps, branchOf(this.world), stop.step);
     const played = await playByHand(this.world, silent, this.server);
     if ('problems' in played) {
       complain(`${words().stepping.impossible}\n${whyNotPlayed(played, this.screen.lang)}\n`);
@@ -281,9 +283,7 @@ export class Stepping {
   async #save(): Promise<undefined> {
     const { fileName } = words().stepping;
     const name = await this.asking.enter(fileName, `${this.world.scenario.id}-by-hand.yaml`);
-    const world = { ...this.world, asWritten: true };
-    const steps = await stepsTaken(world, this.#steps, branchOf(this.world), this.server);
-    const made = await told(world, { steps, without: {} }, this.server);
+    const made = await scenarioToSave(this.world, this.#steps, this.server);
     complain(`${await this.#saved.save(name, made)}\n`);
   }
 

@@ -2,9 +2,12 @@ import type { FaultKind } from '../../model/fault.js';
 
 /** What `run --step` says, in one language. */
 export interface SteppingWording {
-  /** Stands in the question what to do: who does what next. */
+  /** The prompt in the middle of a step. */
   readonly next: (actor: string | null, operation: string) => string;
   readonly nextStep: (step: string) => string;
+  /** A line of the prompt: a fault of this step that has not fired yet. */
+  readonly armed: (fault: string, operation: string) => string;
+  readonly unfired: (fault: string, operation: string, step: number) => string;
   readonly isOver: string;
   readonly choices: {
     readonly on: string;
@@ -36,7 +39,7 @@ export interface SteppingWording {
   readonly beginning: string;
   readonly isBack: string;
   readonly fileName: string;
-  /** Goes nowhere, back to the menu before. */
+  /** Returns to the previous menu. */
   readonly nothing: string;
   /** Why something cannot be chosen now. */
   readonly noOperation: string;
