@@ -7,6 +7,8 @@ import { words } from './words.js';
 export interface Choice<T> {
   readonly value: T;
   readonly name: string;
+  /** Replaces a long name once it is chosen. */
+  readonly short?: string;
   /** Why it cannot be chosen. */
   readonly disabled?: string | false;
 }

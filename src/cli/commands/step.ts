@@ -211,7 +211,7 @@ export class Stepping {
     const possible = FAULT_KINDS.filter((kind) => impossible(operation, faultOf(kind, operation)) === null);
     const kind = await this.asking.choose(
       whichFault(operation),
-      this.#orNothing(possible.map((value) => ({ value, name: faults[value] }))),
+      this.#orNothing(possible.map((value) => ({ value, name: faults[value], short: value }))),
     );
     if (kind !== null)
       await this.#change(stop, withFault(this.#steps, branchOf(this.world), stop, faultOf(kind, operation)));
