@@ -26,7 +26,9 @@ export interface FreeWorld {
    */
   readonly asWritten?: boolean;
   /** The database of the actor `guest`, who belongs to nobody's story in this world; absent where there is none. */
-  readonly guest?: string;
+  readonly guest?: string | undefined;
+  /** The group in which `guest` fetches and commits offsets. */
+  readonly guestGroup?: string | undefined;
   /** How many processes do the same work, at least, where that lies in a store: they read one topic, or one outbox. */
   readonly processes: number;
 }
@@ -60,9 +62,9 @@ export function scenarioText(world: FreeWorld, story: Story): string {
   put('id', story.id);
   put('title', text.createNode(story.title));
   put('teaches', text.createNode(story.teaches));
-  if (world.guest !== undefined) {
+  if (world.guest !== undefined || world.guestGroup !== undefined) {
     const actors = mapOf(root.get('actors'));
-    actors.set(guestName, text.createNode({ database: world.guest }));
+    actors.set(guestName, text.createNode({ database: world.guest, group: world.guestGroup }));
     root.set('actors', actors);
   }
   for (const key of worldKeys) {

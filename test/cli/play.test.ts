@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { stepOf } from '../../src/cli/commands/sandbox.js';
 import { cli, type Ended, inFolder } from '../support/cli.js';
 import { SimulatedTerminal } from '../support/terminal.js';
 
@@ -11,19 +10,6 @@ function typed(cwd: string, lines: readonly string[], ...args: string[]): Promis
 }
 
 describe('play', () => {
-  test.each([
-    ['run history', 'run: history'],
-    ['produce event-1', 'publisher: { produce: event-1 }'],
-    ['W1: produce event-1', 'W1: { produce: event-1 }'],
-    ['C1: fetch', 'C1: { fetch: {} }'],
-    ["SELECT 'a: b'", `{"guest":"SELECT 'a: b'"}`],
-    ["W1: UPDATE t SET v = 'a: b'", `{"W1":"UPDATE t SET v = 'a: b'"}`],
-    ['run: history', 'run: history'],
-    ['{ run: history, fault: { commit: lost-reply } }', '{ run: history, fault: { commit: lost-reply } }'],
-  ])('takes %j for a step', (line, yaml) => {
-    expect(stepOf(line)).toBe(yaml);
-  });
-
   test('plays each line behind those before it, takes one back, and saves the rest', async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(cwd, [
@@ -54,7 +40,7 @@ describe('play', () => {
         'save mine.yaml',
       ]);
       expect({ code, err }).toEqual({ code: 0, err: '' });
-      expect(out).toContain('quote a text that begins with "*" or "&"');
+      expect(out.replaceAll('\n', ' ')).toContain('quote a text that begins with "*" or "&"');
       expect(readFileSync(join(cwd, 'mine.yaml'), 'utf8')).toContain('say: "*hello*"');
     });
   });
@@ -104,7 +90,7 @@ describe('play', () => {
       ];
       const { code, out, err } = await typed(cwd, lines);
       expect([code, err]).toEqual([0, '']);
-      expect(out).toMatch(/history has a transaction open[\s\S]*3 {2}history · [\s\S]*commit {10}ok/);
+      expect(out).toMatch(/history has a transaction\sopen[\s\S]*3 {2}history · [\s\S]*commit {10}ok/);
     });
   });
 

@@ -31,7 +31,7 @@ export async function play(wanted: string | undefined, flags: PlayFlags): Promis
   const guest = scenario.databases.find(({ replica }) => replica === null)?.name;
   const world = {
     ...{ source: file.text, scenario, branch: scenario.branches[0]?.name ?? null, variant: flags.variant ?? null },
-    ...{ processes: 1, asWritten: true, ...(guest === undefined ? {} : { guest }) },
+    ...{ processes: 1, asWritten: true, guest, guestGroup: scenario.branches[0]?.groups[0]?.name },
   };
   const options = { target: file.wanted, variant: world.variant, lang, server: null };
   const look = { ...surfaceOf(process.stdout, process.env, false), tables: 'changed' as const };

@@ -1,8 +1,10 @@
 import { type PlayedByHand, playByHand, scenarioToSave } from '../../explore/by-hand.js';
+import { FAULT_KINDS } from '../../model/fault.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../model/names.js';
 import type { Language } from '../../model/text.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import type { RunOptionsShown } from '../../report/report.js';
+import { paragraph } from '../../report/text/layout.js';
 import { holdingsText, type TextOptions, TextReport, textOfStep } from '../../report/text/text.js';
 import { visible } from '../../report/text/visible.js';
 import { type FreeWorld, guestName } from '../../scenario/scenario-text.js';
@@ -11,28 +13,22 @@ import { parseStep } from '../../scenario/syntax.js';
 import type { Output } from '../output.js';
 import { SavedScenarios } from '../saved-scenarios.js';
 import { words } from '../words.js';
-import { whyNotPlayed } from './not-played.js';
+import { stepNotes, unfiredFaults } from './step-notes.js';
 import { byHand } from './step-screen.js';
+import { examplesOf, explainRefusal } from './typed-hints.js';
+import { readStep } from './typed-step.js';
 
-/** What begins a statement. */
-const statement =
-  /^(?:select|insert|update|delete|with|values|table|merge|truncate|begin|commit|rollback|savepoint|release|lock|show|set|explain)(?![\w:-])/i;
+const commandSynonyms = new Map(
+  Object.entries({
+    help: ['?', 'h', '\\?', 'помощь', 'справка'],
+    look: ['ls', 'show', 'state', 'status', 'tables', 'show tables', 'offsets', '\\d', '\\dt'],
+    judge: ['check', 'verify'],
+    undo: ['back', 'отмена'],
+    quit: ['q', ':q', '\\q', 'выход'],
+  }).flatMap(([command, others]) => others.map((other) => [other, command])),
+);
 
-/**
- * A line as a step of the scenario language. Its words are those of a step; where no colon follows the first of them, it is put
- * there: `run history`, `produce event-1`, `W1: SELECT 1`, `SELECT 1`.
- */
-export function stepOf(line: string): string {
-  if (statement.test(line)) return JSON.stringify({ [guestName]: line });
-  const [, actor, rest = ''] = /^([\w.-]+):\s+(.+)$/s.exec(line) ?? [];
-  if (actor !== undefined && statement.test(rest)) return JSON.stringify({ [actor]: rest });
-  const [, first = '', object = ''] = /^([a-z-]+)(?:\s+([^:]+))?$/.exec(rest || line) ?? [];
-  const inner = ACTOR_STEPS.some((name) => name === first) ? `{ ${first}: ${object || '{}'} }` : null;
-  if (inner) return `${actor ?? 'publisher'}: ${inner}`;
-  return actor === undefined && WORLD_STEPS.some((name) => name === first) ? `${first}: ${object}` : line;
-}
-
-/** A world in which somebody types one step after another. Each is played behind all those before it. */
+/** The session of `play`. Each typed step is played after all the earlier ones. */
 export class Sandbox {
   readonly #lines: string[] = [];
   /** The same as they were typed. */
@@ -58,12 +54,23 @@ export class Sandbox {
   get vocabulary(): string[] {
     const { processes, actors, events } = this.world.scenario;
     const names = [...processes, ...actors, ...events].map(({ name }) => name);
-    return [...Object.keys(words().sandbox.commands), ...WORLD_STEPS, ...ACTOR_STEPS, guestName, ...names];
+    return [
+      ...Object.keys(words().sandbox.commands),
+      ...WORLD_STEPS,
+      ...ACTOR_STEPS,
+      ...FAULT_KINDS,
+      'fault',
+      'until',
+      guestName,
+      ...names,
+    ];
   }
 
   /** Does what a line says. Returns false where it says that this is enough. */
   async take(line: string): Promise<boolean> {
-    const [word = '', ...rest] = line.trim().split(/\s+/);
+    const [, ...rest] = line.trim().split(/\s+/);
+    const command = line.trim().toLowerCase().replace(/;$/, '');
+    const [word = ''] = (commandSynonyms.get(command) ?? command).split(/\s+/);
     if (word === '' || word.startsWith('#')) return true;
     if (['quit', 'exit'].includes(word)) return false;
     if (word === 'help') this.help();
@@ -76,26 +83,18 @@ export class Sandbox {
   }
 
   help(): void {
-    const { commands, steps, examples, here } = words().sandbox;
+    const { commands, steps, guest, here } = words().sandbox;
     const { processes, actors, events, databases } = this.world.scenario;
-    const [process, event] = [processes[0]?.name, events[0]?.name];
-    const typical = [
-      event && `produce ${event}`,
-      process && `run ${process}`,
-      process && `crash ${process}`,
-      process && `restart ${process}`,
-    ];
+    const examples = examplesOf(this.world.scenario);
+    const typical = ['produce', 'run', 'fault', 'until', 'crash', 'restart', 'commit-offset', 'advance'] as const;
     const names = (kind: 'processes' | 'actors' | 'events' | 'databases', all: readonly { readonly name: string }[]) =>
       all.length === 0 ? [] : [here(kind, all.map(({ name }) => name).join(', '))];
     this.#put([
       ...Object.entries(commands).map(([word, meaning]) => `${word.padEnd(7)}${meaning}`),
       '',
       steps,
-      ...[...typical, process && `{ run: ${process}, fault: { commit: lost-reply } }`, 'advance 5s'].flatMap((each) =>
-        each ? [`  ${each}`] : [],
-      ),
-      examples,
-      '',
+      ...typical.flatMap((key) => (examples[key] ? `  ${examples[key]}` : [])),
+      ...this.#wrapped([guest(this.world.guest, this.world.guestGroup), here('faults', FAULT_KINDS.join(', '))], 0),
       ...names('processes', processes),
       ...names('actors', actors),
       ...names('events', events),
@@ -104,13 +103,15 @@ export class Sandbox {
   }
 
   async #step(line: string): Promise<void> {
-    const yaml = stepOf(line);
+    // An offset without a partition needs the current state.
+    if (/offset|seek/i.test(line)) await this.#current();
+    const { yaml, verb } = readStep(line, this.world.scenario, (consumer) => this.#defaultPartition(consumer));
     const { diagnostics } = parseStep(yaml);
     const played =
       diagnostics.length > 0 ? { problems: diagnostics, refused: null } : await this.#play([...this.#lines, yaml]);
     const isStopped = 'run' in played && played.run.trace.some(({ kind }) => kind === 'run-stopped');
     if ('problems' in played) {
-      this.#put([whyNotPlayed(played, this.lang)]);
+      this.#put(this.#wrapped(explainRefusal(line, verb, played, this.world.scenario, this.lang), 0));
       return;
     }
     const number = this.#lines.length + 1;
@@ -122,10 +123,32 @@ export class Sandbox {
     }
     const { scenario, run } = played;
     this.output.put(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
+    this.#put(this.#wrapped(stepNotes(played, number, this.lang), 3));
+  }
+
+  /** The consumer's only partition with records or a committed offset. */
+  #defaultPartition(consumer: string): number | null {
+    const { processes, actors } = this.world.scenario;
+    const reader = [...processes, ...actors].find(({ name }) => name === consumer)?.reader;
+    const state = this.#played?.run.world;
+    const group = state?.groups.get(reader?.group ?? this.world.guestGroup ?? '');
+    if (!state || !group) return null;
+    const [only, ...others] = (state.partitions.get(group.topic) ?? [])
+      .filter(({ partition }) => reader?.partitions?.includes(partition) ?? true)
+      .filter(({ partition, end }) => end > 0 || state.committed(group.name, group.topic, partition) !== null);
+    return only && others.length === 0 ? only.partition : null;
+  }
+
+  /** Defines the guest only as far as the steps use it: an idle consumer would show up in reports and saved files. */
+  #worldFor(lines: readonly string[]): FreeWorld {
+    const own = lines.filter((line) => line.includes(guestName));
+    const consumes = own.some((line) => /[:{]\s*(?:fetch|commit-offset|seek)\b/.test(line));
+    const { guest, guestGroup, ...world } = this.world;
+    return own.length === 0 ? world : { ...world, guest, guestGroup: consumes ? guestGroup : undefined };
   }
 
   #play(lines: readonly string[]) {
-    return playByHand(this.world, stepsOf(lines), this.server);
+    return playByHand(this.#worldFor(lines), stepsOf(lines), this.server);
   }
 
   async #undo(): Promise<void> {
@@ -158,6 +181,7 @@ export class Sandbox {
     if (!played) return;
     const text = new TextReport(played.scenario, this.options, this.textOptions).end(byHand(played.run), false);
     this.output.put(text || `${words().sandbox.notJudged}\n`);
+    this.#put(this.#wrapped(unfiredFaults(played.run.trace), 3));
   }
 
   async #save(name: string): Promise<void> {
@@ -165,12 +189,16 @@ export class Sandbox {
       this.#put([words().sandbox.nothingToSave]);
       return;
     }
-    const made = await scenarioToSave(this.world, stepsOf(this.#lines), this.server);
+    const made = await scenarioToSave(this.#worldFor(this.#lines), stepsOf(this.#lines), this.server);
     this.#put([await this.#saved.save(name, made)]);
   }
 
+  #wrapped(texts: readonly string[], indent: number): string[] {
+    return texts.flatMap((text) => paragraph(text, indent, this.textOptions.columns));
+  }
+
   #put(lines: readonly string[]): void {
-    this.output.put(`${lines.join('\n')}\n`);
+    if (lines.length > 0) this.output.put(`${lines.join('\n')}\n`);
   }
 }
 

@@ -1,22 +1,33 @@
 import type { SandboxWording } from './sandbox.js';
 
-const kinds = { processes: 'процессы', actors: 'акторы', events: 'события', databases: 'базы' } as const;
+const kinds = {
+  processes: 'процессы',
+  actors: 'акторы',
+  events: 'события',
+  databases: 'базы',
+  faults: 'сбои',
+} as const;
 
 export const sandbox: SandboxWording = {
-  welcome: 'Ещё ничего не произошло. Введите шаг или "help"; Tab дополняет.',
+  welcome: 'Песочница готова. Введите шаг или "help". Автодополнение — Tab.',
   commands: {
-    help: 'эта справка',
-    look: 'все таблицы, логи и offset',
-    judge: 'всё перезапустить, дать доработать и оценить итог',
+    help: 'показать справку',
+    look: 'показать таблицы, топики и offset',
+    judge: 'проверить инварианты, как в конце сценария',
     undo: 'отменить последний шаг',
-    save: 'save [файл]: записать как сценарий',
-    quit: 'выйти, как и по Ctrl-D',
+    save: 'сохранить шаги как сценарий: save [файл]',
+    quit: 'выйти (или Ctrl-D)',
   },
-  steps: 'Шаг здесь такой же, как в сценарии:',
-  examples: 'SQL — шаг вашей собственной сессии.',
+  steps: 'Вводите SQL или шаги, например:',
+  guest: (database, group) =>
+    `Вы — guest${database ? `, SQL идёт в базу ${database}` : ''}${group ? `, offset коммитится в группу ${group}` : ''}.`,
+  notUnderstood: (line) => `Не понимаю "${line}".`,
+  didYouMean: (line) => `Попробуйте: ${line}`,
+  forExample: (line) => `Например: ${line}`,
+  seeHelp: 'Примеры шагов и список имён — в "help".',
   here: (kind, names) => `${kinds[kind]}: ${names}`,
   undone: (step) => `Отменено: ${step}`,
   nothingToUndo: 'Отменять нечего.',
   nothingToSave: 'Сохранять пока нечего.',
-  notJudged: 'Инвариантов здесь нет.',
+  notJudged: 'В этом сценарии нет инвариантов.',
 };
