@@ -1,13 +1,14 @@
 import { InvalidArgumentError } from 'commander';
 import { formatDuration, parseDuration } from '../base/time.js';
 import { limitBounds } from './commands/run-flags.js';
+import { words } from './words.js';
 
 /** A duration of the machine's own time, in milliseconds. @throws InvalidArgumentError */
 export function timeoutFlag(text: string): number {
   const milliseconds = parseDuration(text);
   const [least, most] = limitBounds.statementTimeout;
   if (milliseconds !== null && milliseconds >= least && milliseconds <= most) return milliseconds;
-  throw new InvalidArgumentError(`It is a duration such as 500ms, 20s or 5m, at most ${formatDuration(most)}.`);
+  throw new InvalidArgumentError(words().usage.duration(formatDuration(most)));
 }
 
 /** @throws InvalidArgumentError */
@@ -24,5 +25,5 @@ export function rowsFlag(text: string): number {
 export function wholeFlag(text: string, [least, most]: readonly [number, number]): number {
   const value = /^\d{1,9}$/.test(text) ? Number(text) : Number.NaN;
   if (value >= least && value <= most) return value;
-  throw new InvalidArgumentError(`It is a whole number from ${least} to ${most}.`);
+  throw new InvalidArgumentError(words().usage.wholeNumber(least, most));
 }

@@ -10,25 +10,26 @@ import { filterFlag, repeatFlag, reporterFlag, type TestFlags, workersFlag } fro
 import type { ValidateFlags } from './commands/validate.js';
 import { complain } from './complain.js';
 import { addExplore, addMenu, addPlay } from './hands-on.js';
+import { exitCodesHelp, setUpHelp } from './help.js';
 import { lang, withLimits } from './shared-options.js';
 import { TEMPLATES } from './templates/template.js';
 import { languageOf } from './terminal.js';
 import { version } from './version.js';
-import { speak } from './words.js';
-
-const exitCodesHelp = `
-Exit codes: 0 as announced, 1 not as announced, 2 wrong use or an invalid scenario,
-3 inconclusive, 70 a bug, 130 interrupted.`;
+import { speak, words } from './words.js';
 
 /** The command line. Each command loads what it needs when it is called, so that help stays instant. */
 export function commandLine(done: (code: number) => void): Command {
+  const { help } = words();
   const program = new Command('inbox-sim')
-    .description('Watch messaging fail, and see why a transactional inbox and outbox hold.')
-    .version(version())
+    .description(help.program.about)
+    .version(version(), '-V, --version', help.program.version)
     .showSuggestionAfterError()
-    .addHelpText('after', `\nStart here:\n  inbox-sim list\n  inbox-sim run duplicate-900\n${exitCodesHelp}`);
+    .addHelpText('after', `\n${help.program.startHere}\n  inbox-sim list\n  inbox-sim run duplicate-900`)
+    .addHelpText('after', `\n${help.program.otherLanguage}`)
+    .addHelpText('after', exitCodesHelp('run'));
   // Both are inherited only by commands that are made afterwards.
   program.exitOverride().configureOutput({ writeErr: complain });
+  setUpHelp(program);
   program.hook('preAction', (_, command) => {
     if (command.options.some(({ long }) => long === '--lang'))
       speak(languageOf(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
@@ -38,15 +39,15 @@ export function commandLine(done: (code: number) => void): Command {
 
   program
     .command('list')
-    .description('list the bundled scenarios')
-    .addOption(new Option('--format <format>', 'form of the list').choices(['text', 'json']).default('text'))
+    .description(help.list.about)
+    .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
     .addOption(lang())
     .action(async (flags: ListFlags) => done(await (await import('./commands/list.js')).list(flags)));
 
   program
     .command('show')
-    .description('show what a scenario does, without running it')
-    .argument('<scenario>', 'the id of a bundled scenario, or the path of a YAML file')
+    .description(help.show.about)
+    .argument('<scenario>', help.shared.scenario)
     .addOption(lang())
     .action(async (scenario: string, flags: ShowFlags) =>
       done(await (await import('./commands/show.js')).show(scenario, flags)),
@@ -54,11 +55,11 @@ export function commandLine(done: (code: number) => void): Command {
 
   program
     .command('explain')
-    .description('explain a term or a code, with examples; list them without one')
-    .argument('[term...]', 'a word of the field, an invariant, a fault, an outcome, or the code of a message')
+    .description(help.explain.about)
+    .argument('[term...]', help.explain.term)
     .addOption(lang())
-    .action(async (words: string[], flags: ExplainFlags) =>
-      done(await (await import('./commands/explain.js')).explain(words, flags)),
+    .action(async (term: string[], flags: ExplainFlags) =>
+      done(await (await import('./commands/explain.js')).explain(term, flags)),
     );
 
   addCompare(program, done);
@@ -71,43 +72,28 @@ export function commandLine(done: (code: number) => void): Command {
 
 /** What most people start with. */
 function addRun(program: Command, done: (code: number) => void): void {
+  const { help } = words();
   withLimits(
     program
       .command('run')
-      .description('run a scenario and judge its end')
-      .argument('<scenario>', 'the id of a bundled scenario, or the path of a YAML file')
-      .option('--variant <name>', 'run another variant of the program, right or wrong on purpose')
-      .addOption(new Option('--format <format>', 'form of the report').choices(['text', 'json']).default('text'))
-      .addOption(
-        new Option('--tables <which>', 'tables shown after each step')
-          .choices(['all', 'changed', 'none'])
-          .default('all'),
-      )
+      .description(help.run.about)
+      .argument('<scenario>', help.shared.scenario)
+      .option('--variant <name>', help.run.variant)
+      .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
+      .addOption(new Option('--tables <which>', help.run.tables).choices(['all', 'changed', 'none']).default('all'))
       .addOption(lang())
-      .option('--out <file>', 'write the report to a file')
+      .option('--out <file>', help.shared.out)
+      .addOption(new Option('--replay <token>', help.run.replay).conflicts('variant'))
+      .addOption(new Option('--step', help.run.step).conflicts(['predict', 'replay', 'out', 'format', 'answers']))
+      .addOption(new Option('--predict', help.run.predict).conflicts(['format', 'out']))
+      .option('--plain', help.run.plain)
       .addOption(
-        new Option('--replay <token>', 'play a schedule that "explore" has found instead').conflicts('variant'),
-      )
-      .addOption(
-        new Option('--step', 'stop before each operation: look, go back, let something go wrong').conflicts([
-          'predict',
-          'replay',
-          'out',
-          'format',
-          'answers',
-        ]),
-      )
-      .addOption(
-        new Option('--predict', 'ask before each decisive step what will come of it').conflicts(['format', 'out']),
-      )
-      .option('--plain', 'ask line by line, for screen readers, with --step and --predict')
-      .addOption(
-        new Option('--answers <file>', 'like --predict, and write what was answered to a file, as JSON').implies({
+        new Option('--answers <file>', help.run.answers).implies({
           predict: true,
         }),
       ),
   )
-    .addHelpText('after', exitCodesHelp)
+    .addHelpText('after', exitCodesHelp('run'))
     .action(async (scenario: string, flags: RunFlags) =>
       done(await (await import('./commands/run.js')).run(scenario, flags)),
     );
@@ -115,89 +101,78 @@ function addRun(program: Command, done: (code: number) => void): void {
 
 /** Two variants side by side. */
 function addCompare(program: Command, done: (code: number) => void): void {
+  const { help } = words();
   withLimits(
     program
       .command('compare')
-      .description('play a scenario on two variants of a program and show where they part')
-      .argument('<scenario>', 'the id of a bundled scenario, or the path of a YAML file')
-      .argument('<variant>', 'a variant of a program of the scenario')
-      .argument('<other>', 'another variant of the same program')
-      .addOption(new Option('--format <format>', 'form of the comparison').choices(['text', 'json']).default('text'))
+      .description(help.compare.about)
+      .argument('<scenario>', help.shared.scenario)
+      .argument('<variant>', help.compare.variant)
+      .argument('<other>', help.compare.other)
+      .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
       .addOption(lang())
-      .option('--out <file>', 'write the comparison to a file'),
+      .option('--out <file>', help.shared.out),
   )
-    .addHelpText(
-      'after',
-      `
-Exit codes: 0 compared, whatever the variants violate; 2 wrong use or an invalid scenario,
-3 nothing could be played, 70 a bug, 130 interrupted.`,
-    )
+    .addHelpText('after', exitCodesHelp('compare'))
     .action(async (scenario: string, left: string, right: string, flags: CompareFlags) =>
       done(await (await import('./commands/compare.js')).compare(scenario, left, right, flags)),
     );
 }
 
-/** What whoever writes scenarios needs. */
+/** Commands for scenario authors. */
 function addWritersCommands(program: Command, done: (code: number) => void): void {
+  const { help } = words();
   program
     .command('validate')
-    .description('check scenario files without running them')
-    .argument('[paths...]', 'files, or folders with *.yaml and *.yml files; all bundled scenarios where none is named')
-    .addOption(new Option('--format <format>', 'form of the result').choices(['text', 'json']).default('text'))
+    .description(help.validate.about)
+    .argument('[paths...]', help.validate.paths)
+    .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
     .addOption(lang())
-    .option('--strict', 'let warnings count as errors')
-    .addHelpText('after', '\nExit codes: 0 all are right, 2 one is not, or cannot be read.')
+    .option('--strict', help.validate.strict)
+    .addHelpText('after', exitCodesHelp('validate'))
     .action(async (paths: string[], flags: ValidateFlags) =>
       done(await (await import('./commands/validate.js')).validate(paths, flags)),
     );
 
   program
     .command('new')
-    .description('write a scenario to start from')
-    .argument('[id]', 'its id, and the name of its file')
-    .addOption(
-      new Option('--template <what>', 'operations: actors and SQL; program: a consumer and a fault').choices(TEMPLATES),
-    )
-    .option('--dir <folder>', 'where to write it', '.')
+    .description(help.new.about)
+    .argument('[id]', help.new.id)
+    .addOption(new Option('--template <what>', help.new.template).choices(TEMPLATES))
+    .option('--dir <folder>', help.new.dir, '.')
     .addOption(lang())
-    .option('--no-input', 'never ask, not even on a terminal')
+    .option('--no-input', help.new.noInput)
     .action(async (id: string | undefined, flags: NewFlags) =>
       done(await (await import('./commands/new.js')).newScenario(id, flags)),
     );
 
   program
     .command('schema')
-    .description('print the JSON Schema of the scenario language, for editors')
+    .description(help.schema.about)
     .action(async () => done(await (await import('./commands/schema.js')).schema()));
 }
 
 /** Scenarios as a suite of tests. */
 function addTest(program: Command, done: (code: number) => void): void {
+  const { help } = words();
   withLimits(
     program
       .command('test')
-      .description('run scenarios as a suite and compare each with its snapshot')
-      .argument(
-        '[paths...]',
-        'files, folders, or patterns such as "lessons/**/*.yaml"; all bundled scenarios where none is named',
-      )
-      .option('-u, --update', 'store what the runs give as their snapshots')
-      .option('--prune', 'remove snapshots that no scenario has')
-      .option('--filter <pattern>', 'run only the cases whose name or file matches a regular expression', filterFlag)
-      .option('--variant <name>', 'run this variant of the program, instead of those that the scenarios announce')
-      .option('--bail', 'end at the first case that does not pass')
-      .option('--repeat <n>', 'run each case so often; every run must come out the same', repeatFlag, 1)
-      .option('--workers <n>', 'how many databases work at the same time', workersFlag, 1)
-      .option('--list', 'list the cases without running them')
-      .option('--watch', 'run again what changes, until you quit')
-      .option(
-        '--reporter <name[:file]>',
-        `${SUITE_REPORTERS.join(', ')}; to a file with junit:FILE; may be given several times`,
-        reporterFlag,
-      ),
+      .description(help.test.about)
+      .argument('[paths...]', help.test.paths)
+      .option('-u, --update', help.test.update)
+      .option('--prune', help.test.prune)
+      .option('--filter <pattern>', help.test.filter, filterFlag)
+      .option('--variant <name>', help.test.variant)
+      .option('--bail', help.test.bail)
+      .option('--repeat <n>', help.test.repeat, repeatFlag, 1)
+      .option('--workers <n>', help.test.workers, workersFlag, 1)
+      .option('--list', help.test.list)
+      .option('--watch', help.test.watch)
+      .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), reporterFlag),
   )
     .addOption(lang())
-    .addHelpText('after', exitCodesHelp)
+    .addHelpText('after', exitCodesHelp('run'))
     .action(async (paths: string[], flags: TestFlags) =>
       done(await (await import('./commands/test.js')).test(paths, flags)),
     );

@@ -1,6 +1,8 @@
 import { CommanderError } from 'commander';
+import { LANGUAGES } from '../model/text.js';
 import { complain } from './complain.js';
 import { exitCodes, UsageError } from './exit.js';
+import { helpLanguage } from './help.js';
 import { forgetInterrupts } from './interrupt.js';
 import { commandLine } from './program.js';
 import { bugText, speak } from './words.js';
@@ -10,20 +12,26 @@ import { bugText, speak } from './words.js';
  * one after another, but not at the same time: they share the language and the standard streams.
  */
 export async function runCommand(args: readonly string[]): Promise<number> {
-  speak('en');
+  speak(helpLanguage(args));
   forgetInterrupts();
   let code: number = exitCodes.asAnnounced;
   const program = commandLine((result) => {
     code = result;
   });
-  // Alone, or with options of the menu alone, it is the menu.
-  const isMenu = args.length === 0 || ['--no-progress', '--plain', '--lang'].includes(args[0] ?? '');
   try {
-    await program.parseAsync(isMenu ? ['menu', ...args] : args, { from: 'user' });
+    await program.parseAsync(withDefaultCommand(args), { from: 'user' });
     return code;
   } catch (error) {
     return explain(error);
   }
+}
+
+/** Without a command, inbox-sim opens the menu. But `--lang ru --help` asks for the general help, not the menu's. */
+function withDefaultCommand(args: readonly string[]): readonly string[] {
+  const [first, language, ...rest] = args;
+  const startsWithLanguage = first === '--lang' && LANGUAGES.some((known) => known === language);
+  if (startsWithLanguage && (rest[0] === 'help' || rest.includes('--help') || rest.includes('-h'))) return rest;
+  return first === undefined || ['--no-progress', '--plain', '--lang'].includes(first) ? ['menu', ...args] : args;
 }
 
 /** Tells the user what went wrong; returns the exit code. */

@@ -8,7 +8,7 @@ import { version } from './version.js';
 
 const wordings: Readonly<Record<Language, CliWording>> = { en, ru };
 
-/** One process speaks one language; until the flags are read it is English, as the messages of commander are. */
+/** A process uses one language at a time: English, until a command sets it. */
 let language: Language = 'en';
 
 export function speak(wanted: Language): void {

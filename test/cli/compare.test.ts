@@ -108,11 +108,15 @@ describe('compare', () => {
 
   test('tells how it is used', async () => {
     const { code, out } = await cli(['compare', '--help']);
-    expect([code, out.split('\n')[0], out.split('\n').slice(-3).join('\n')]).toEqual([
+    expect([code, out.split('\n')[0], out.split('\n').slice(-7).join('\n')]).toEqual([
       0,
       'Usage: inbox-sim compare [options] <scenario> <variant> <other>',
-      `Exit codes: 0 compared, whatever the variants violate; 2 wrong use or an invalid scenario,
-3 nothing could be played, 70 a bug, 130 interrupted.
+      `Exit codes:
+  0    the variants were compared, even if they violate invariants
+  2    wrong usage or an invalid scenario
+  3    the scenario could not run
+  70   a bug in inbox-sim
+  130  interrupted
 `,
     ]);
   });

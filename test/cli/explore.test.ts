@@ -90,8 +90,11 @@ describe('explore', () => {
     [['duplicate-900', '--branch', 'x'], 'there is no branch "x"; this scenario has none.'],
     [['claim-before-work', '--branch', 'marker-firs'], 'there is no branch "marker-firs"; did you mean marker-first?'],
     [['sticky-replica'], 'sticky-replica cannot be explored: its database'],
-    [['duplicate-900', '--faults', 'crash'], 'It is "all", "none", or some of crash-before'],
-    [['duplicate-900', '--budget', 'much'], 'It is a number of schedules, such as 5000, or a duration, such as 30s.'],
+    [['duplicate-900', '--faults', 'crash'], 'Expected "all", "none", or a comma-separated list of crash-before'],
+    [
+      ['duplicate-900', '--budget', 'much'],
+      'Expected a number of schedules, such as 5000, or a duration, such as 30s.',
+    ],
     [['duplicate-900', '--processes', '0'], 'from 1 to 8'],
     [['duplicate-900', '--crashes', '2', '--max-faults', '1'], '2 crashes are more than 1 fault'],
     [['duplicate-900', '--sample', '5', '--budget', '7'], 'cannot be used with option'],

@@ -362,16 +362,16 @@ describe('reporters', () => {
   });
 
   test.each([
-    [['--reporter', 'xml'], 'It is one of default, junit, tap, github, json'],
+    [['--reporter', 'xml'], 'Expected one of default, junit, tap, github, json'],
     [['--reporter', 'junit:'], 'or one of them with a file: junit:FILE.'],
     [
       ['--reporter', 'junit', '--reporter', 'default'],
       'junit and default cannot share the standard output; give junit a file: junit:FILE.',
     ],
     [['--reporter', 'junit:x', '--reporter', 'tap:x'], 'Two reporters cannot write to the same file.'],
-    [['--repeat', '0'], 'It is a whole number from 1 to 1000.'],
-    [['--workers', 'many'], 'It is a whole number from 1 to 16.'],
-    [['--filter', '('], 'It is a regular expression.'],
+    [['--repeat', '0'], 'Expected a whole number from 1 to 1000.'],
+    [['--workers', 'many'], 'Expected a whole number from 1 to 16.'],
+    [['--filter', '('], 'Expected a regular expression.'],
     [['--watch'], '--watch needs a terminal'],
     [['--reporter', 'tap:./a.yaml'], './a.yaml belongs to the scenario itself; the report would overwrite it'],
     [['--reporter', 'junit:no/folder/x.xml'], 'no/folder/x.xml cannot be written: there is no such file or folder'],

@@ -2,6 +2,7 @@ import { InvalidArgumentError } from 'commander';
 import { parseDuration } from '../../base/time.js';
 import { FAULT_KINDS, type FaultKind } from '../../model/fault.js';
 import { wholeFlag } from '../flag-values.js';
+import { words } from '../words.js';
 import type { LimitFlags } from './run-flags.js';
 
 /** The options of `explore`, as the command line gives them. */
@@ -49,9 +50,7 @@ export function faultsFlag(text: string): readonly FaultKind[] {
   const names = text.split(',').map((name) => name.trim());
   const known = FAULT_KINDS.filter((kind) => names.includes(kind));
   if (known.length === names.length) return known;
-  throw new InvalidArgumentError(
-    `It is "all", "none", or some of ${FAULT_KINDS.join(', ')}, with commas between them.`,
-  );
+  throw new InvalidArgumentError(words().usage.faults(FAULT_KINDS.join(', ')));
 }
 
 /** @throws InvalidArgumentError */
@@ -59,5 +58,5 @@ export function budgetFlag(text: string): Budget {
   if (/^[1-9]\d{0,8}$/.test(text)) return { schedules: Number(text) };
   const milliseconds = parseDuration(text);
   if (milliseconds !== null && milliseconds > 0) return { milliseconds };
-  throw new InvalidArgumentError('It is a number of schedules, such as 5000, or a duration, such as 30s.');
+  throw new InvalidArgumentError(words().usage.budget);
 }

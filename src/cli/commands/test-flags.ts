@@ -1,6 +1,7 @@
 import { InvalidArgumentError } from 'commander';
 import { type ReporterName, SUITE_REPORTERS } from '../../report/suite/reporter.js';
 import { wholeFlag } from '../flag-values.js';
+import { words } from '../words.js';
 import type { LimitFlags } from './run-flags.js';
 
 /** The options of `test`, as the command line gives them. */
@@ -35,21 +36,17 @@ export function reporterFlag(text: string, before: readonly ReporterTarget[] = [
   const file = colon < 0 ? null : text.slice(colon + 1);
   const reporter = SUITE_REPORTERS.find((each) => each === name);
   if (!reporter || file === '') {
-    throw new InvalidArgumentError(
-      `It is one of ${SUITE_REPORTERS.join(', ')}, or one of them with a file: junit:FILE.`,
-    );
+    throw new InvalidArgumentError(words().usage.reporter(SUITE_REPORTERS.join(', ')));
   }
   const targets = [...before, { reporter, file }];
   const aloud = targets.filter((target) => target.file === null).map((target) => target.reporter);
   // These two are made of lines that stand for themselves; the others are one document each.
-  const documents = aloud.filter((each) => each !== 'default' && each !== 'github');
-  if (documents.length > 0 && aloud.length > 1) {
-    throw new InvalidArgumentError(
-      `${aloud.join(' and ')} cannot share the standard output; give ${documents[0]} a file: ${documents[0]}:FILE.`,
-    );
+  const document = aloud.find((each) => each !== 'default' && each !== 'github');
+  if (document && aloud.length > 1) {
+    throw new InvalidArgumentError(words().usage.reportersShareStdout(aloud, document));
   }
   if (file !== null && before.some((target) => target.file === file)) {
-    throw new InvalidArgumentError(`Two reporters cannot write to the same file.`);
+    throw new InvalidArgumentError(words().usage.reportersShareFile);
   }
   return targets;
 }
@@ -59,7 +56,7 @@ export function filterFlag(text: string): RegExp {
   try {
     return new RegExp(text, 'i');
   } catch (error) {
-    throw new InvalidArgumentError(`It is a regular expression. ${(error as Error).message}.`);
+    throw new InvalidArgumentError(words().usage.regularExpression((error as Error).message));
   }
 }
 

@@ -1,8 +1,10 @@
 import type { CliWording } from './cli.js';
+import { help } from './help-en.js';
 import { menu } from './menu-en.js';
 import { sandbox } from './sandbox-en.js';
 import { server } from './server-en.js';
 import { stepping } from './stepping-en.js';
+import { usage } from './usage-en.js';
 
 export const en: CliWording = {
   reasons: {
@@ -64,6 +66,8 @@ export const en: CliWording = {
   noArchive:
     'warning: no prepared data directory fits this PGlite, so that initdb has to run, which takes seconds; reinstall inbox-sim, or in a clone run "npm run build".',
 
+  help,
+  usage,
   server,
   stepping,
   menu,

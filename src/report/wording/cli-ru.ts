@@ -1,8 +1,10 @@
 import type { CliWording } from './cli.js';
+import { help } from './help-ru.js';
 import { menu } from './menu-ru.js';
 import { sandbox } from './sandbox-ru.js';
 import { server } from './server-ru.js';
 import { stepping } from './stepping-ru.js';
+import { usage } from './usage-ru.js';
 
 export const ru: CliWording = {
   reasons: {
@@ -63,6 +65,8 @@ export const ru: CliWording = {
   noArchive:
     'предупреждение: к этому PGlite не подходит ни один подготовленный каталог данных, поэтому запускается initdb, а это секунды; переустановите inbox-sim, а в клоне выполните "npm run build".',
 
+  help,
+  usage,
   server,
   stepping,
   menu,

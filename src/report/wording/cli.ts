@@ -1,7 +1,9 @@
+import type { HelpWording } from './help-en.js';
 import type { MenuWording } from './menu.js';
 import type { SandboxWording } from './sandbox.js';
 import type { ServerWording } from './server.js';
 import type { SteppingWording } from './stepping.js';
+import type { UsageWording } from './usage.js';
 
 /** What the command line itself says, in one language. Names come ready to be shown. */
 export interface CliWording {
@@ -38,6 +40,8 @@ export interface CliWording {
   readonly watching: string;
   readonly noArchive: string;
 
+  readonly help: HelpWording;
+  readonly usage: UsageWording;
   readonly server: ServerWording;
   readonly stepping: SteppingWording;
   readonly menu: MenuWording;

@@ -1,0 +1,53 @@
+import { type Command, Help } from 'commander';
+import { LANGUAGES, type Language } from '../model/text.js';
+import type { HelpWording } from '../report/wording/help-en.js';
+import type { Translation } from '../report/wording/usage.js';
+import { UsageError } from './exit.js';
+import { languageOf } from './terminal.js';
+import { words } from './words.js';
+
+/**
+ * Commander prints help and usage errors while it parses, so their language has to come from the raw arguments.
+ * An unknown language is ignored here: help must still work, and the command reports the error later.
+ */
+export function helpLanguage(args: readonly string[]): Language {
+  const options = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  const requested = options.flatMap((arg, index) =>
+    LANGUAGES.filter(
+      (language) => arg === `--lang=${language}` || (arg === '--lang' && options[index + 1] === language),
+    ),
+  );
+  try {
+    return languageOf(requested.at(-1), process.stdout, process.env);
+  } catch (error) {
+    if (error instanceof UsageError) return 'en';
+    throw error;
+  }
+}
+
+/** Call this before adding commands: a command copies these settings when it is created. */
+export function setUpHelp(program: Command): void {
+  const { help, usage } = words();
+  const { headings, optionNotes, errors } = usage.commander;
+  const standard = new Help();
+  program
+    .helpOption('-h, --help', help.program.helpOption)
+    .helpCommand('help [command]', help.program.helpCommand)
+    .configureOutput({ outputError: (text, write) => write(translate(text, errors)) })
+    .configureHelp({
+      styleTitle: (heading) => translate(heading, headings),
+      optionDescription: (option) => translate(standard.optionDescription(option), optionNotes),
+      // With their arguments, the commands leave no room for descriptions at 80 columns.
+      subcommandTerm: (command) => command.name(),
+    });
+}
+
+export function exitCodesHelp(command: keyof HelpWording['exitCodes']): string {
+  const { exitCodesHeading, exitCodes } = words().help;
+  const lines = Object.entries(exitCodes[command]).map(([code, meaning]) => `  ${code.padEnd(5)}${meaning}`);
+  return ['', exitCodesHeading, ...lines].join('\n');
+}
+
+function translate(english: string, translations: readonly Translation[]): string {
+  return translations.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), english);
+}

@@ -1,0 +1,132 @@
+/** Derived from the English texts, so a new option needs only one line in each language. */
+export type HelpWording = typeof help;
+
+const commonExitCodes = {
+  2: 'wrong usage or an invalid scenario',
+  70: 'a bug in inbox-sim',
+  130: 'interrupted',
+};
+
+export const help = {
+  program: {
+    about: 'Simulate messaging failures and see why a transactional inbox and outbox survive them.',
+    version: 'print the version',
+    helpOption: 'show this help',
+    helpCommand: 'show the arguments and options of a command',
+    startHere: 'Start here:',
+    otherLanguage: 'Help in Russian: inbox-sim --help --lang ru',
+  },
+  shared: {
+    scenario: 'the id of a bundled scenario, or the path to a YAML file',
+    format: 'output format',
+    out: 'write the output to a file',
+    lang: 'output language',
+    postgres: 'use this server instead of the embedded PostgreSQL: postgres://user@host/database',
+    statementTimeout: 'time limit for one SQL statement (default: 5s)',
+    scenarioTimeout: 'time limit for all SQL of one scenario (default: 30s)',
+    memoryLimit: 'memory limit for inbox-sim (default: 1536)',
+    maxRows: 'row limit for the result of one statement (default: 10000)',
+  },
+  menu: {
+    about: 'open the menu (on a terminal, "inbox-sim" alone does the same)',
+    noProgress: 'do not save which lessons are done',
+    plain: 'use plain text prompts, for screen readers',
+  },
+  run: {
+    about: 'run a scenario and check the result',
+    variant: 'run another variant of the program, correct or wrong on purpose',
+    tables: 'which tables to show after each step',
+    replay: 'replay a schedule found by "explore" instead of the steps of the scenario',
+    step: 'pause before each operation, so you can see the state, go back or inject a fault',
+    predict: 'quiz: predict the result of each key step',
+    plain: 'use plain text prompts in --step and --predict, for screen readers',
+    answers: 'like --predict, and save your answers to a JSON file',
+  },
+  list: {
+    about: 'list the bundled scenarios',
+  },
+  show: {
+    about: 'show the setup and steps of a scenario without running it',
+  },
+  explain: {
+    about: 'explain a term or an error code, or list them all',
+    term: 'a term, invariant, fault, outcome or error code; omit it to list them all',
+  },
+  compare: {
+    about: 'run a scenario with two variants of a program and compare them',
+    variant: 'a variant of a program that the scenario uses',
+    other: 'another variant of the same program',
+  },
+  explore: {
+    about: 'find the shortest way to break a program',
+    details:
+      'The processes run freely. inbox-sim tries their operations in every order and injects faults at every point. One order with its faults is a schedule. The simulated clock does not advance.',
+    variant: 'explore another variant of the program',
+    against: 'explore this variant too and compare the two',
+    branch: 'the branch of the scenario to explore (default: the first)',
+    faults: 'faults to inject: all, none or a comma-separated list',
+    maxFaults: 'maximum number of faults in one schedule (default: 1)',
+    crashes: 'maximum number of crashes among these faults',
+    processes: 'minimum number of processes that do the same work',
+    budget: 'stop after this many schedules or this much time',
+    sample: 'try this many random schedules instead of all',
+    seed: 'seed for the random schedules',
+    save: 'save the shortest failing schedule as a scenario',
+  },
+  play: {
+    about: 'type steps one at a time and see the result of each',
+    scenario: 'the scenario whose setup to use (default: a small built-in setup)',
+    variant: 'use another variant of the program',
+    plain: 'read plain lines without completion, for screen readers',
+  },
+  validate: {
+    about: 'check scenario files without running them',
+    paths: 'files, or folders with *.yaml and *.yml files (default: all bundled scenarios)',
+    strict: 'treat warnings as errors',
+  },
+  new: {
+    about: 'create a scenario from a template',
+    id: 'the id of the scenario, also used as the file name',
+    template: 'operations: actors and SQL; program: a consumer and a fault',
+    dir: 'the folder for the new file',
+    noInput: 'never prompt, even on a terminal',
+  },
+  schema: {
+    about: 'print the JSON Schema of scenario files, for editors',
+  },
+  test: {
+    about: 'run scenarios as tests and compare them with their snapshots',
+    paths: 'files, folders or patterns such as "lessons/**/*.yaml" (default: all bundled scenarios)',
+    update: 'update the snapshots from this run',
+    prune: 'remove snapshots that belong to no scenario',
+    filter: 'run only the cases whose name or file matches a regular expression',
+    variant: 'run this variant of the program instead of those listed in the scenarios',
+    bail: 'stop at the first case that does not pass',
+    repeat: 'run each case n times; all results must match',
+    workers: 'number of databases that run cases in parallel',
+    list: 'list the cases without running them',
+    watch: 'rerun scenarios when their files change',
+    reporter: (names: string) => `report format: ${names}; junit:FILE writes to a file; can be repeated`,
+  },
+  exitCodesHeading: 'Exit codes:',
+  exitCodes: {
+    run: {
+      ...commonExitCodes,
+      0: 'the run ended as the scenario says',
+      1: 'the run did not end as the scenario says',
+      3: 'the run was inconclusive',
+    },
+    compare: {
+      ...commonExitCodes,
+      0: 'the variants were compared, even if they violate invariants',
+      3: 'the scenario could not run',
+    },
+    explore: {
+      ...commonExitCodes,
+      0: 'a correct variant survived, or a wrong variant broke',
+      1: 'a correct variant broke, or a wrong variant survived',
+      3: 'nothing was explored',
+    },
+    validate: { 0: 'all files are valid', 2: 'a file is invalid or cannot be read' },
+  },
+};
