@@ -14,9 +14,9 @@ describe('explain', () => {
 
   test('a term of several words, in either language', async () => {
     const english = await cli(['explain', 'committed', 'offset']);
-    const russian = await cli(['explain', 'Сохранённый offset', '--lang', 'ru']);
+    const russian = await cli(['explain', 'Закоммиченный offset', '--lang', 'ru']);
     expect(english.out).toMatch(/^committed offset · word\n/);
-    expect(russian.out).toMatch(/^сохранённый offset \(committed-offset\) · термин\n/);
+    expect(russian.out).toMatch(/^закоммиченный offset \(committed-offset\) · термин\n/);
   });
 
   test('without an argument, everything there is', async () => {
@@ -28,7 +28,7 @@ describe('explain', () => {
   test('a slip: exit code 2 and the nearest names', async () => {
     const { code, out, err } = await cli(['explain', 'uknown-key']);
     expect([code, out]).toEqual([2, '']);
-    expect(err).toBe('inbox-sim: nothing is known about "uknown-key"; did you mean unknown-key?\n');
+    expect(err).toBe('inbox-sim: unknown term "uknown-key"; did you mean unknown-key?\n');
   });
 });
 

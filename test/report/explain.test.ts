@@ -133,10 +133,9 @@ test('the nearest names are known for a slip', () => {
 test('a term reads like this', () => {
   expect(renderTerms(findTerms('never-produced', 'en'), 'en', 80)).toBe(`never-produced · warning about a scenario
 
-The scenario describes an event and no step sends it.
+The scenario defines an event, but no step sends it.
 
-Either a step is missing, or an event has been left over from an earlier
-version.
+Either a step is missing, or the event is no longer needed.
 
 Wrong:
     events:
@@ -155,8 +154,9 @@ Right:
 `);
   expect(renderTerms(findTerms('lag', 'ru'), 'ru', 80)).toBe(`лаг (lag) · термин
 
-Конец лога минус сохранённый offset (а не позиция). Лаг 0 говорит, что offset
-дошёл до конца, а не что события применены.
+Отставание группы: конец лога минус закоммиченный offset (не позиция). Нулевой
+лаг значит только, что offset дошёл до конца. События при этом могли остаться
+необработанными.
 
 Посмотреть: inbox-sim run highest-offset-wins
 `);

@@ -60,12 +60,16 @@ export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Outcome | 
 
 /** What people also call a term, in either language. */
 export const alsoCalled: Readonly<Partial<Record<Word | Outcome | InvariantName, readonly string[]>>> = {
-  relay: ['publisher', 'публикатор'],
+  relay: ['publisher', 'паблишер', 'публикатор', 'публикатор outbox'],
+  'committed offset': ['сохранённый offset'],
+  outcome: ['исход'],
+  'idempotent consumer': ['идемпотентный консюмер'],
+  deadlock: ['взаимоблокировка'],
   cdc: ['change data capture'],
   replica: ['replica lag', 'отставание реплики'],
-  unknown: ['unknown outcome', 'неизвестный исход'],
+  unknown: ['unknown outcome', 'результат неизвестен', 'неизвестный результат', 'неизвестный исход'],
   rebalance: ['rebalancing', 'перебалансировка'],
-  'consumer group': ['group', 'группа'],
+  'consumer group': ['group', 'группа', 'группа консьюмеров', 'группа консюмеров'],
   redelivery: ['replay', 'повтор'],
   'optimistic ui': ['оптимистичное обновление ui', 'оптимистичный ui'],
   'dedup key': ['deduplication key'],

@@ -7,7 +7,7 @@ export const en: ExplainWording = {
     word: { one: 'word', many: 'words' },
     outcome: { one: 'outcome', many: 'outcomes' },
     program: { one: 'program', many: 'programs' },
-    knob: { one: 'knob, a key of a process', many: 'knobs of programs' },
+    knob: { one: 'knob, a setting of a process', many: 'knobs of programs' },
     fault: { one: 'fault', many: 'faults' },
     invariant: { one: 'invariant', many: 'invariants' },
     diagnostic: { one: 'error in a scenario', many: 'errors in a scenario' },
@@ -19,60 +19,60 @@ export const en: ExplainWording = {
   example: 'Example:',
   restLeftOut: '(The rest of the scenario is left out.)',
   shownBy: (scenario) => `Watch it: inbox-sim run ${scenario}`,
-  refused: (why, instead) => `The statement is refused, because ${why}. What to do: ${instead}.`,
-  heading: 'inbox-sim explain <term or code> says more about:',
+  refused: (why, instead) => `The statement is refused because ${why}. What to do: ${instead}.`,
+  heading: 'inbox-sim explain <term or code> explains:',
   unknown: (term, nearest) =>
-    `nothing is known about "${term}"; ${nearest.length > 0 ? `did you mean ${nearest.join(', ')}?` : '"inbox-sim explain" lists what there is.'}`,
+    `unknown term "${term}"; ${nearest.length > 0 ? `did you mean ${nearest.join(', ')}?` : '"inbox-sim explain" lists all terms.'}`,
   diagnostics,
   invariants: {
     'one-row-per-event':
-      'For each event there is at most one row in the tables of effect. It is violated where a redelivered record was handled as if it were new: no inbox, or a marker in another transaction than the row.',
+      'Each event has at most one row in the tables with the role "effect". A consumer violates this when it treats a redelivered record as new: it has no inbox, or it writes the marker and the row in separate transactions.',
     'marker-with-row':
-      'A marker stands exactly where a row of effect stands, and the other way round. A marker alone means that an event is taken for done and its row is lost; a row alone means that the next delivery will make a second one.',
+      'Every marker has its row in an "effect" table, and every such row has its marker. With only the marker, the event counts as processed and its row is lost. With only the row, the next delivery adds a second one.',
     'no-lost-event':
-      'Every event is applied or can still be reached: as a row that a relay will still publish, or as a record that the group would still read. It is judged for each event by itself, because totals can agree while one event is lost and another counted twice. It is violated where an offset is committed over a record that nobody applied.',
+      'Every event is processed or still on its way: a relay will publish its row, or the group will read its record. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.',
     'no-phantom-event':
-      'Every event in the log tells of a fact: a row of it was committed in a source. It is violated where somebody publishes before the commit, and the transaction is then rolled back.',
+      'Every event in Kafka has a committed row in a "source" table. A service violates this when it publishes before the commit and the transaction then rolls back.',
     'effect-once':
-      'What is done outside the databases is done at most once for each event: no mail twice, no second charge. No transaction covers such an effect, so that only an idempotency key at the receiver helps.',
+      'An action outside the databases happens at most once per event: no second email, no second charge. A transaction cannot cover such an action, so only an idempotency key at the receiver helps.',
     'key-order':
-      'Events of one key come into the log, and are applied by each group, in the order in which they came to be. Only the first arrival of an event counts: a redelivery comes late by nature.',
+      'Events with the same key reach Kafka in the order they were created, and each group processes them in that order. Only the first arrival of an event counts, because a redelivery is always late.',
     'read-your-writes':
-      'Whoever has been told that it has written something finds that, or something later, when it asks for it. A client is an actor with all its sessions; steps say with "writes" and "reads" what it writes and asks for. It is violated where the answer comes from an asynchronous projection or a lagging replica. Another client, and one that was told nothing, cannot count on it.',
+      'After a write is confirmed, the same client reads that value or a newer one. A client is an actor with all its sessions; "writes" and "reads" in the steps say what it writes and reads. A read from an asynchronous projection or a lagging replica can violate this. The guarantee covers neither other clients nor unconfirmed writes.',
     'monotonic-reads':
-      'Whoever has seen something as it was at some time never sees it as it was before: time does not go back for one client. It is violated where two reads of one client go to replicas of which the second is further behind.',
+      'A client never reads older data than it has already seen. This is violated when two reads of one client go to different replicas and the second replica is further behind.',
     'contiguous-checkpoint':
-      'An offset is committed only over a contiguous prefix of resolved records (applied or already-applied). One record that ended unknown holds the offset of its partition, even when later records are done. It is judged at every commit.',
+      'A consumer commits an offset only if all earlier records are processed (applied or already-applied). One record with an unknown outcome blocks the offset of its partition, even if later records are done. inbox-sim checks this at every offset commit.',
     'honest-outcome':
-      'Whoever says applied or already-applied is right at that moment: the committed row is there. The outcome unknown claims nothing and is never accused.',
+      'When a handler returns applied or already-applied, the committed row exists at that moment. The outcome unknown claims nothing, so it never violates this.',
     'repository-contract':
-      'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order: no row means one rollback and already-applied, an error after begin means one rollback and unknown with that very error, and nothing is rolled back after a successful commit. Only programs that claim it are held to it.',
+      'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked.',
     drained:
-      'After the faults have ended and everything has restarted once, nothing is left to do: no reachable record is unresolved, no row of a source waits, the lag is 0, and nobody waits or holds a transaction open.',
+      'After the faults stop and every process restarts once, no work remains. Every reachable record is processed, no "source" row waits to be published, and the lag is 0. No client is waiting or has an open transaction.',
   },
   faults: {
     'crash-before':
-      'The process dies just before it sends the operation. The server has nothing of it; memory and connections are gone, and what was not committed is rolled back.',
+      'The process crashes just before it sends the operation, so the server never receives it. The process loses its memory and connections, and uncommitted changes are rolled back.',
     'crash-after':
-      'The operation takes effect at the server, and the process dies before it sees the reply. After a commit the row is there and nobody knows.',
+      'The server executes the operation, and the process crashes before it receives the reply. After a commit, the row is stored but the process does not know it.',
     'lost-request':
-      'The request is lost on its way: no effect at the server. The process sees a lost connection (08006 for SQL, REQUEST_TIMED_OUT for Kafka) and cannot tell this from a lost reply.',
+      'The request never reaches the server. The process sees a lost connection (08006 for SQL, REQUEST_TIMED_OUT for Kafka) and cannot tell this from a lost reply.',
     'lost-reply':
-      'The operation takes effect, and only the reply is lost. The process sees the same error as for a lost request; a commit with this fault must end unknown. "noticed: later" lets the server keep the old session and its locks for a while. With produce it is otherwise: the Java client retries by itself, the broker drops the copy of an idempotent producer, and the application sees an error only when delivery.timeout.ms (two minutes) is over.',
+      'The server executes the operation, but the reply is lost. The process sees the same error as for a lost request, so after such a commit the handler must return unknown. With "noticed: later" the server keeps the old session and its locks for a while. A produce is different: the Java client retries by itself, and the broker drops the duplicate if the producer is idempotent. The application sees an error only after delivery.timeout.ms (two minutes).',
     error:
-      'The server refuses the operation and says so: {error: "40001"} with an SQLSTATE, {error: NOT_ENOUGH_REPLICAS} with the name of Kafka. There is no effect. In PostgreSQL the transaction is aborted, as by a real error.',
+      'The server returns an error and does not execute the operation. Give an SQLSTATE, {error: "40001"}, or a Kafka error name, {error: NOT_ENOUGH_REPLICAS}. PostgreSQL aborts the transaction, as after a real error.',
     delay:
-      'The request arrives later: after a duration, at the step with a label, or at the end ("later"). A producer and an offset commit that nobody waits for go on meanwhile; SQL waits.',
+      'The request reaches the server late: after a duration, at a labelled step, or at the end of the run ("later"). After a produce or an asynchronous offset commit, the client keeps working. After an SQL statement, it waits.',
     'late-reply':
-      'The other half of a delay: the operation takes effect at once, and its reply comes later, perhaps after replies to later operations. Whoever waits for it knows nothing meanwhile.',
+      'The server executes the operation at once, but the reply is delayed. It may arrive after the replies to later operations. Until then the client does not know the result.',
   },
   outcomes: {
     applied:
-      'The handler saw that its commit was acknowledged: the effect of the event is stored, by this delivery. The record is resolved.',
+      "The database confirmed the handler's commit, so this delivery stored the data of the event. The record counts as processed.",
     'already-applied':
-      'The handler found the marker of the event: an earlier delivery has stored the effect. No row from INSERT ... ON CONFLICT DO NOTHING is no error. The record is resolved.',
+      'The handler found the marker, so an earlier delivery stored the data of the event. INSERT ... ON CONFLICT DO NOTHING returns no row in this case, which is not an error. The record counts as processed.',
     unknown:
-      'The handler got an error and cannot tell whether the effect is stored: a lost reply of COMMIT may mean either. The record is not resolved and holds the checkpoint; its redelivery finds out.',
+      'The handler got an error and does not know whether the data is stored: a COMMIT without a reply may have succeeded or failed. The record does not count as processed and blocks the checkpoint. A redelivery shows what happened.',
   },
   words,
 };

@@ -4,190 +4,190 @@ import type { ExplainWording } from './explain.js';
 export const words: ExplainWording['words'] = {
   event: {
     name: 'event',
-    text: 'A logical fact with a stable event_id, minted where the fact is written: "ticket-42 was resolved". However many records carry it, it is one event.',
+    text: 'A fact such as "ticket-42 was resolved". The service that stores the fact gives it an event_id, which never changes. Several records with the same event_id are still one event.',
   },
   record: {
     name: 'record',
-    text: 'One entry in a partition: offset, key, value, headers. Its identity is topic, partition and offset, written tickets.status.v1-1@0. Two records can carry one event.',
+    text: 'One message in a partition, with an offset, a key, a value and headers. Topic, partition and offset identify it: tickets.status.v1-1@0. Two records can contain the same event.',
   },
   'committed offset': {
     name: 'committed offset',
-    text: 'The next offset that a group will read in a partition: last processed + 1. It is kept by the broker and outlives every crash. It says "everything before me is done", whether or not that is so: a commit is a blind overwrite. The broker forgets it after offsets.retention.minutes (7 days): counted from when the group became empty where its members subscribe, from the last commit where clients assign themselves partitions.',
+    text: 'The next offset that a group will read in a partition: last processed + 1. The broker stores it, so it survives crashes. It claims that all earlier records are processed, but the broker does not check that: a commit just overwrites the number. It expires after offsets.retention.minutes (7 days). If the consumers subscribe, that time starts when the group becomes empty; if they assign partitions themselves, it starts at the last commit.',
   },
   position: {
     name: 'position',
-    text: 'The next offset that this consumer will fetch. It is memory of the process and moves with every fetch; a crash wipes it, and a restarted consumer begins at the committed offset.',
+    text: 'The next offset that this consumer will fetch. The consumer keeps it in memory and advances it with every fetch. A crash loses the position, so a restarted consumer continues from the committed offset.',
   },
   checkpoint: {
     name: 'checkpoint',
-    text: 'The contiguous prefix of resolved records of a partition, and so the highest offset that may be committed. One unknown record holds it, even when later ones are resolved.',
+    text: 'The point in a partition up to which every record is processed, with no gaps. It is the highest offset that is safe to commit. One record with an unknown outcome stops the checkpoint, even if later records are processed.',
   },
   lag: {
     name: 'lag',
-    text: 'The end of the log minus the committed offset (not minus the position). A lag of 0 says that the offsets are at the end, not that the events were applied.',
+    text: 'The end of the log minus the committed offset (not the position). A lag of 0 only means that the offset has reached the end. It does not prove that the events were processed.',
   },
   redelivery: {
     name: 'redelivery',
-    text: 'The same event reaches a consumer again: because a restart went back to the committed offset, because somebody sought back, or because the relay published it twice. It is normal, and an inbox makes it harmless.',
+    text: 'A consumer receives the same event again. This happens when it restarts from the committed offset, when it seeks back, or when the relay publishes twice. Redelivery is normal, and an inbox makes it harmless.',
   },
   process: {
     name: 'process',
-    text: 'A virtual process of the operating system that runs a program: memory that a crash wipes, and database sessions that a crash closes. Steps let it "run"; faults hit its operations.',
+    text: 'A simulated OS process that runs a program. A crash clears its memory and closes its database sessions. The step "run" lets it work, and faults hit its operations.',
   },
   actor: {
     name: 'actor',
-    text: 'Somebody without a program: the scenario writes out each of its operations, SQL or produce, fetch, commit-offset, ... So any schedule of any service can be shown without code.',
+    text: 'A client without a program. The scenario lists its operations one by one: SQL, produce, fetch, commit-offset and so on. With actors you can show any service in any order of operations without writing code.',
   },
   program: {
     name: 'program',
-    text: 'The code that a process runs, such as the history consumer. It handles a unit of work each time it is run, and has variants.',
+    text: 'The code that a process runs, such as the history consumer. Each "run" step does one unit of work. A program has several variants.',
   },
   operation: {
     name: 'operation',
-    text: 'One request to something outside the process: a statement, a commit, a fetch, a produce, an offset commit. Each is sent, takes effect at the server, and its reply is seen; a fault can come between any two of these.',
+    text: 'One request from a process to another system: an SQL statement, a commit, a fetch, a produce or an offset commit. The client sends it, the server executes it, and the client receives the reply. A fault can happen between any two of these stages.',
   },
   fault: {
     name: 'fault',
-    text: `What happens to one operation on its way: ${FAULT_KINDS.join(', ')}. It counts the occurrences of the operation within its step, from 1.`,
+    text: `A failure that a scenario injects into one operation: ${FAULT_KINDS.join(', ')}. If the step sends that operation several times, the occurrences are numbered from 1.`,
   },
   outcome: {
     name: 'outcome',
-    text: 'What a handler concludes about one record: applied, already-applied or unknown.',
+    text: 'The result that a handler returns for one record: applied, already-applied or unknown.',
   },
   invariant: {
     name: 'invariant',
-    text: 'A property that must hold whatever happens, judged from the trace. A scenario lists those it is about, may add queries of its own that must find no row, and announces which of them are meant to be violated.',
+    text: 'A rule that must hold under any failure. inbox-sim checks it against the trace. A scenario lists the invariants to check and says which of them it expects to be violated. It can add its own: SQL queries that must return no rows.',
   },
   verdict: {
     name: 'verdict',
-    text: 'What an invariant comes to: holds, violated (with evidence), or not-exercised, where the run gave it nothing to judge. A run is as announced, not as announced, or inconclusive, where something that should have happened did not.',
+    text: 'The result of a check. An invariant holds, is violated (with evidence), or is not-exercised if the run gave it nothing to check. A whole run ended as the scenario says (as-announced), ended differently (not-as-announced), or is inconclusive because something planned never happened.',
   },
   variant: {
     name: 'variant',
-    text: 'Another program for the same process, right or wrong on purpose: inbox, no-inbox, split-inbox-first, ... "inbox-sim run <scenario> --variant no-inbox" tries one.',
+    text: 'One implementation of a program, either correct or wrong on purpose: inbox, no-inbox, split-inbox-first and so on. Try one with "inbox-sim run <scenario> --variant no-inbox".',
   },
   schedule: {
     name: 'schedule',
-    text: 'The list of decisions that makes a run: which process moves next, and which fault happens. The steps of a scenario are one schedule.',
+    text: 'The order of a run: which process goes next and which faults happen. The steps of a scenario describe one schedule.',
   },
   trace: {
     name: 'trace',
-    text: 'Everything that happened in a run, in order. Checks and reports read it and nothing else.',
+    text: 'The ordered list of everything that happened in a run. Checks and reports use only the trace.',
   },
   inbox: {
     name: 'inbox',
-    text: 'A table of event ids that were handled. The marker is inserted in the same transaction as the effect, with ON CONFLICT DO NOTHING: both are stored or neither is, and a second delivery finds the marker.',
+    text: 'A table with the ids of processed events. The consumer inserts the id (the marker) with ON CONFLICT DO NOTHING, in the same transaction as its business data. The database stores both or neither, and a second delivery finds the marker.',
   },
   outbox: {
     name: 'outbox',
-    text: 'A table of events to be published, written in the same transaction as the fact. A relay sends them afterwards, so that neither a fact without an event nor an event without a fact remains.',
+    text: 'A table of events to publish. The service writes the event in the same transaction as its business data, and a relay sends it later. So every change has its event, and every event has its change.',
   },
   relay: {
     name: 'relay',
-    text: 'Whoever reads the rows of an outbox, sends them as records and marks them as published. It can die between sending and marking; then it sends again, which is why consumers need an inbox.',
+    text: 'The publisher of an outbox: a process that reads its rows, sends them to Kafka and marks them as published. If it crashes between sending and marking, it sends the row again. That is why consumers need an inbox.',
   },
   'consumer group': {
     name: 'consumer group',
-    text: 'Consumers that share the partitions of a topic and one committed offset for each of them.',
+    text: 'Consumers that divide the partitions of a topic among themselves. The group has one committed offset per partition.',
   },
   rebalance: {
     name: 'rebalance',
-    text: 'The members of a group join anew and get their partitions again, because one came, left, or was too slow. Whoever lost a partition may still be working on its records; the new owner begins at the committed offset.',
+    text: 'When a consumer joins, leaves or is too slow, the members rejoin the group and the partitions are reassigned. The new owner of a partition starts from the committed offset. The old owner may still be processing the same records.',
   },
   replica: {
     name: 'replica',
-    text: 'A database that repeats the commits of another one, its primary, in their order and after some lag: a hot standby. It takes no writes (25006), and shows the primary as it was a moment ago. How far it has come is its pg_last_wal_replay_lsn(), to be compared with pg_current_wal_lsn() of the primary.',
+    text: 'A copy of a database (a hot standby) that replays the commits of the primary in order, with some lag. It rejects writes (25006) and shows slightly old data. To see the lag, compare pg_last_wal_replay_lsn() on the replica with pg_current_wal_lsn() on the primary.',
   },
   'auto.offset.reset': {
     name: 'auto.offset.reset',
-    text: 'Where a group reads a partition from that has no usable committed offset: earliest, latest (the default of Kafka), none (an error), or by_duration. latest passes over records that came before the first commit.',
+    text: "The setting that says where a group starts reading if it has no valid committed offset for a partition: earliest, latest (Kafka's default), none (an error) or by_duration. With latest, a consumer that starts before the group's first commit skips all existing records.",
   },
   drain: {
     name: 'drain',
-    text: 'What happens at the end of a run where the invariant drained is listed: no more faults, everything works on, restarts once, and works until nothing is left to do.',
+    text: 'The last phase of a run that checks the invariant drained. Faults stop, and every process finishes, restarts once and runs until idle.',
   },
   offset: {
     name: 'offset',
-    text: 'The number of a record within its partition, given out by the broker from 0. It says where a record lies. What a group has done with it only an offset that the group commits claims, and even that is a claim.',
+    text: "The number of a record in its partition. The broker assigns it, starting from 0. An offset says where a record is, not whether it was processed. Even a committed offset is only the group's claim, not proof.",
   },
   retention: {
     name: 'retention',
-    text: 'How long, or up to which size, the log keeps records. It goes by their age and asks no group whether it has read them; what is gone cannot be delivered again.',
+    text: 'The time or size limit for records in a log. Kafka deletes the oldest records even if a group has not read them. A deleted record cannot be delivered again.',
   },
   'at-least-once': {
     name: 'at-least-once',
-    text: 'Every event is delivered once or more often: whoever cannot tell whether something has arrived sends it again. It is a guarantee and no fault, and asks of consumers that a second delivery changes nothing.',
+    text: 'Every event is delivered one or more times: a sender that gets no confirmation sends it again. Duplicates are part of this guarantee, not a failure. The consumer must make sure that a second delivery changes nothing.',
   },
   'at-most-once': {
     name: 'at-most-once',
-    text: 'Every event is delivered once or never: the offset is committed, or the row marked, before the work is done. A crash in between loses the event.',
+    text: 'Every event is delivered once or not at all. The consumer commits the offset, or the relay marks the row, before doing the work. A crash in between loses the event.',
   },
   'exactly-once': {
     name: 'exactly-once',
-    text: 'Each event has its effect once. From topic to topic Kafka does this itself: a transaction writes the records and commits the offsets together. No transaction spans PostgreSQL and Kafka; there it takes at-least-once delivery and an idempotent consumer.',
+    text: 'Each event takes effect exactly once. Kafka provides this from topic to topic: one transaction writes the records and commits the offsets. PostgreSQL and Kafka share no transaction, so there you need at-least-once delivery and an idempotent consumer.',
   },
   duplicate: {
     name: 'duplicate',
-    text: 'A second record, or a second delivery of one record, of an event that was delivered before. It is known by its event_id alone.',
+    text: 'An event that arrives again, either in a second record or because the same record is redelivered. Only the event_id identifies a duplicate.',
   },
   'dedup key': {
     name: 'dedup key',
-    text: 'What a consumer knows an event by when it asks whether it has handled it. Only the event_id will do: key, ticket, partition and offset tell where a record lies or what it is about.',
+    text: 'The value that a consumer uses to recognize an event it has already processed. Only the event_id works. The record key and ticket_id say what a record is about, and partition and offset say where it is.',
   },
   marker: {
     name: 'marker',
-    text: 'The row of an inbox that says that an event was handled. It is worth something only when it is committed together with the effect.',
+    text: 'An inbox row that says an event was processed. You can trust it only if it is committed in the same transaction as the business data.',
   },
   'idempotent consumer': {
     name: 'idempotent consumer',
-    text: 'A consumer that comes to the same result when an event is delivered to it several times: it remembers handled events in the transaction in which it handles them.',
+    text: 'A consumer that produces the same result however often an event is delivered. It stores the event_id in the same transaction that processes the event.',
   },
   'lost event': {
     name: 'lost event',
-    text: 'A fact that is stored where it was written, and that a consumer will never hear of, or never handle.',
+    text: 'The source service has stored a change, but the consumer will never receive or never process its event.',
   },
   'phantom event': {
     name: 'phantom event',
-    text: 'A record about something that never happened: it was published, and the transaction that it speaks of was rolled back.',
+    text: 'An event about a change that never happened. The service published the event, and then its database transaction was rolled back.',
   },
   'dual write': {
     name: 'dual write',
-    text: 'Writing to a database and to a broker one after the other. Nothing makes both happen or neither, so a failure in between leaves one of four ends, and no retry mends all of them.',
+    text: 'A service writes to a database and to a broker, one after the other. The two writes are not atomic, so there are four results: both succeed, neither does, only the database has the change (a lost event), or only the broker has it (a phantom event). Retries cannot fix all of them.',
   },
   'transactional outbox': {
     name: 'transactional outbox',
-    text: 'The way out of the dual write: the event is a row of an outbox, written in the transaction that changes the state, and published afterwards by a relay, at least once.',
+    text: 'The pattern that replaces a dual write. The service changes its data and inserts the event into an outbox in one transaction. A relay then publishes the event at least once.',
   },
   cdc: {
     name: 'change data capture',
-    text: 'Reading the commits of a database instead of asking its tables (CDC): in their order, from a position that is confirmed. What was not confirmed before a crash comes again.',
+    text: 'With CDC, a relay reads the stream of commits from a database instead of polling its tables. It receives changes in commit order and confirms its position. After a crash it receives the unconfirmed changes again.',
   },
   'replication slot': {
     name: 'replication slot',
-    text: 'What the database keeps for one reader of its commits: how far that reader has confirmed. It outlives the reader; one that is made anew begins where it is made.',
+    text: 'The place where PostgreSQL stores the position that one CDC client has confirmed. The slot survives a crash of the client. A new slot starts at the moment of its creation and has no earlier changes.',
   },
   projection: {
     name: 'projection',
-    text: 'A table that is fed by events and read instead of the tables of whoever owns the data. It shows a change when the event has come, and not before.',
+    text: 'A table that a consumer builds from events. Clients read it instead of the tables of the service that owns the data. A change appears there only after its event arrives.',
   },
   'eventual consistency': {
     name: 'eventual consistency',
-    text: 'Copies agree some day, when nothing more happens. How late they are nothing bounds, and who reads a copy sees the past.',
+    text: 'Once writes stop, all copies of the data eventually agree. The delay has no upper bound, and until then a client that reads a copy sees old data.',
   },
   'optimistic ui': {
     name: 'optimistic UI',
-    text: 'A screen that shows what its user has asked for before the server has answered, and takes it back when the server rejects it.',
+    text: "The UI shows the user's change before the server replies, and undoes it if the server rejects the request.",
   },
   'sticky session': {
     name: 'sticky session',
-    text: 'Reads of whoever has written stay with the node that took the write until a replica has replayed its position. Of a projection such a position says nothing.',
+    text: 'After a write, the client keeps reading from the node that accepted it, until a replica has replayed that WAL position. This does not help with a projection: the WAL position says nothing about its progress.',
   },
   zombie: {
     name: 'zombie',
-    text: 'A member that the group has given up and that does not know it: it goes on working on its records, its database takes what it writes, and only its offset commits are refused.',
+    text: 'A consumer that the group has removed but that does not know it yet. It keeps processing its records, and its database accepts the writes. Only its offset commits fail.',
   },
   deadlock: {
     name: 'deadlock',
-    text: 'Transactions that wait for each other in a circle. PostgreSQL ends one of them with 40P01; everything it has done is rolled back, and its offsets must stay. Which one that is depends on timing (deadlock_timeout); here it is always the one that closes the circle.',
+    text: 'Transactions wait for each other in a cycle. PostgreSQL aborts one of them with 40P01 and rolls back its work, so that consumer must not commit its offsets. On a real server the victim depends on timing (deadlock_timeout). In inbox-sim it is always the transaction that closes the cycle.',
   },
 };

@@ -2,7 +2,7 @@ import type { DiagnosticCode } from '../../model/diagnostic.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { InvariantName, Outcome } from '../../model/names.js';
 
-/** The words of the field that `explain` knows, by their English names. */
+/** The messaging and simulator terms that `explain` knows, by their English names. */
 export const WORDS = [
   'event',
   'record',
@@ -60,7 +60,7 @@ export interface Meaning {
   readonly why: string;
 }
 
-/** What a term is, in the order in which they are listed. */
+/** The kinds of terms, in the order of the list. */
 export const TERM_KINDS = [
   'word',
   'outcome',
@@ -76,14 +76,14 @@ export type TermKind = (typeof TERM_KINDS)[number];
 
 /** Everything that `explain` says, in one language. */
 export interface ExplainWording {
-  /** What a term is, and the heading above all of its kind. */
+  /** `one` follows the name of a term; `many` is a heading in the list. */
   readonly kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: string }>>;
   readonly wrong: string;
   readonly right: string;
   readonly example: string;
   /** Below an example that is a part of a scenario. */
   readonly restLeftOut: string;
-  /** Where a word can be watched. */
+  /** Points to the scenario that demonstrates the term. */
   readonly shownBy: (scenario: string) => string;
   /** Why a statement is refused, as sentences. */
   readonly refused: (why: string, instead: string) => string;
