@@ -34,16 +34,20 @@ export function renderTermList(language: Language, columns: number): string {
   const isNarrow = terms.some((term) => isTranslated(term) && 2 + width + widthOf(term.called) > columns);
   const blocks = TERM_KINDS.map((kind) => {
     const ofKind = terms.filter((term) => term.kind === kind);
-    const lines = ofKind.every((term) => !isTranslated(term))
-      ? paragraph(ofKind.map(({ called }) => called).join(', '), 2, columns)
-      : ofKind.flatMap(({ name, called }) =>
+    const untranslated = ofKind.filter((term) => !isTranslated(term)).map(({ called }) => called);
+    const lines = [
+      ...paragraph(untranslated.join(', '), 2, columns),
+      ...ofKind
+        .filter(isTranslated)
+        .flatMap(({ name, called }) =>
           isNarrow ? [`  ${name}`, ...paragraph(called, 4, columns)] : [`  ${padEnd(name, width)}${called}`],
-        );
+        ),
+    ];
     return [`${wording.kinds[kind].many}:`, ...lines].join('\n');
   });
   return `${paragraph(wording.heading, 0, columns).join('\n')}\n\n${blocks.join('\n\n')}\n`;
 }
 
 function isTranslated({ name, called }: Term): boolean {
-  return called.replaceAll(' ', '-') !== name;
+  return called !== name && called.toLowerCase().replaceAll(' ', '-') !== name;
 }

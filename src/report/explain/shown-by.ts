@@ -1,8 +1,8 @@
 import type { InvariantName, Outcome } from '../../model/names.js';
-import type { Word } from '../wording/explain.js';
+import type { Identifier, Word } from '../wording/explain.js';
 
 /** The bundled scenario in which a term of the field can be watched; the simulator's own words have none. */
-export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Outcome | InvariantName, string>> = {
+export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Identifier | Outcome | InvariantName, string>> = {
   event: 'two-events-901',
   record: 'duplicate-900',
   'committed offset': 'crash-before-offset-commit',
@@ -40,6 +40,38 @@ export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Outcome | 
   'sticky session': 'sticky-replica',
   zombie: 'concurrent-duplicate',
   deadlock: 'batch-deadlock',
+  broker: 'duplicate-900',
+  topic: 'new-group-replays',
+  partition: 'same-key-different-events',
+  'record key': 'same-key-different-events',
+  payload: 'relay-crash-after-ack',
+  producer: 'published-on-paper',
+  consumer: 'crash-before-offset-commit',
+  ack: 'republish-not-acked',
+  seek: 'manual-seek-recovers',
+  retry: 'retry-is-not-the-cure',
+  crash: 'crash-before-offset-commit',
+  transaction: 'no-shared-transaction',
+  commit: 'commit-without-answer',
+  rollback: 'commit-lost-in-network',
+  'unique constraint': 'select-then-insert-race',
+  'foreign key': 'history-first-refused',
+  'race condition': 'select-then-insert-race',
+  'source of truth': 'read-from-write-side',
+  polling: 'transactional-outbox',
+  wal: 'cdc-relay',
+  debezium: 'cdc-relay',
+  ProcessHistoryOnce: 'duplicate-900',
+  TryInbox: 'duplicate-900',
+  SaveHistory: 'split-transaction-bug',
+  ErrNoRows: 'duplicate-900',
+  'ON CONFLICT': 'concurrent-duplicate',
+  event_id: 'fresh-id-per-publish',
+  ticket_id: 'two-events-901',
+  aggregate_id: 'transactional-outbox',
+  published_at: 'relay-crash-after-ack',
+  history_events: 'two-events-901',
+  processed_events: 'processed-events',
   applied: 'duplicate-900',
   'already-applied': 'duplicate-900',
   unknown: 'commit-lost-in-network',
@@ -56,23 +88,4 @@ export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Outcome | 
   'honest-outcome': 'split-transaction-bug',
   'repository-contract': 'duplicate-900',
   drained: 'history-first-refused',
-};
-
-/** What people also call a term, in either language. */
-export const alsoCalled: Readonly<Partial<Record<Word | Outcome | InvariantName, readonly string[]>>> = {
-  relay: ['publisher', 'паблишер', 'публикатор', 'публикатор outbox'],
-  'committed offset': ['сохранённый offset'],
-  outcome: ['исход'],
-  'idempotent consumer': ['идемпотентный консюмер'],
-  deadlock: ['взаимоблокировка'],
-  cdc: ['change data capture'],
-  replica: ['replica lag', 'отставание реплики'],
-  unknown: ['unknown outcome', 'результат неизвестен', 'неизвестный результат', 'неизвестный исход'],
-  rebalance: ['rebalancing', 'перебалансировка'],
-  'consumer group': ['group', 'группа', 'группа консьюмеров', 'группа консюмеров'],
-  redelivery: ['replay', 'повтор'],
-  'optimistic ui': ['оптимистичное обновление ui', 'оптимистичный ui'],
-  'dedup key': ['deduplication key'],
-  'sticky session': ['sticky sessions'],
-  'read-your-writes': ['read-after-write'],
 };

@@ -4,14 +4,15 @@ import { INVARIANTS, OUTCOMES } from '../../model/names.js';
 import { REFUSAL_CODES } from '../../model/refusal.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
 import { diagnosticWordings } from '../diagnostics.js';
-import { type ExplainWording, type TermKind, WORDS } from '../wording/explain.js';
+import { type ExplainWording, IDENTIFIERS, type TermKind, WORDS } from '../wording/explain.js';
 import { en } from '../wording/explain-en.js';
 import { ru } from '../wording/explain-ru.js';
+import { aliases } from './aliases.js';
 import { diagnosticExamples } from './diagnostic-examples.js';
 import { faultExamples } from './fault-examples.js';
 import { programTerms } from './program-terms.js';
 import { refusalExamples } from './refusal-examples.js';
-import { alsoCalled, shownBy } from './shown-by.js';
+import { shownBy } from './shown-by.js';
 import type { Term } from './term.js';
 
 export const explainWordings: Readonly<Record<Language, ExplainWording>> = { en, ru };
@@ -29,13 +30,14 @@ export function termsIn(language: Language): readonly Term[] {
     right,
     shownBy: null,
   });
-  const watched = (name: keyof typeof shownBy) => ({ also: alsoCalled[name] ?? [], shownBy: shownBy[name] ?? null });
+  const watched = (name: keyof typeof shownBy) => ({ also: aliases[name] ?? [], shownBy: shownBy[name] ?? null });
   return [
     ...WORDS.map((word) => ({
       ...plain('word', word.replaceAll(' ', '-'), wording.words[word].text),
       called: wording.words[word].name,
       ...watched(word),
     })),
+    ...IDENTIFIERS.map((name) => ({ ...plain('identifier', name, wording.identifiers[name]), ...watched(name) })),
     ...OUTCOMES.map((name) => ({ ...plain('outcome', name, wording.outcomes[name]), ...watched(name) })),
     ...programTerms(language),
     ...FAULT_KINDS.map((name) => plain('fault', name, wording.faults[name], faultExamples[name])),
@@ -67,9 +69,9 @@ export function knownNames(language: Language): readonly string[] {
 }
 
 function namesOf({ name, called, also }: Term): readonly string[] {
-  return [name, ...[called, ...also].map(plainName)];
+  return [name, called, ...also].map(plainName);
 }
 
 function plainName(text: string): string {
-  return text.trim().toLowerCase().replace(/\s+/g, '-').replaceAll('ё', 'е');
+  return text.trim().toLowerCase().replace(/\(\)$/, '').replace(/\s+/g, '-').replaceAll('ё', 'е');
 }

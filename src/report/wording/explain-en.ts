@@ -1,10 +1,12 @@
 import type { ExplainWording } from './explain.js';
 import { diagnostics } from './explain-diagnostics-en.js';
+import { identifiers } from './explain-identifiers-en.js';
 import { words } from './explain-words-en.js';
 
 export const en: ExplainWording = {
   kinds: {
     word: { one: 'word', many: 'words' },
+    identifier: { one: 'name in the code of the lessons', many: 'names in the code of the lessons' },
     outcome: { one: 'outcome', many: 'outcomes' },
     program: { one: 'program', many: 'programs' },
     knob: { one: 'knob, a setting of a process', many: 'knobs of programs' },
@@ -68,11 +70,12 @@ export const en: ExplainWording = {
   },
   outcomes: {
     applied:
-      "The database confirmed the handler's commit, so this delivery stored the data of the event. The record counts as processed.",
+      "The database confirmed the handler's commit, so this delivery stored the data of the event. The record counts as processed. In Go code this is OutcomeApplied.",
     'already-applied':
-      'The handler found the marker, so an earlier delivery stored the data of the event. INSERT ... ON CONFLICT DO NOTHING returns no row in this case, which is not an error. The record counts as processed.',
+      'The handler found the marker, so an earlier delivery stored the data of the event. INSERT ... ON CONFLICT DO NOTHING returns no row in this case, which is not an error. The record counts as processed. In Go code this is OutcomeAlreadyApplied.',
     unknown:
-      'The handler got an error and does not know whether the data is stored: a COMMIT without a reply may have succeeded or failed. The record does not count as processed and blocks the checkpoint. A redelivery shows what happened.',
+      'The handler got an error and does not know whether the data is stored: a COMMIT without a reply may have succeeded or failed. The record does not count as processed and blocks the checkpoint. A redelivery shows what happened. In Go code this is OutcomeUnknown.',
   },
   words,
+  identifiers,
 };

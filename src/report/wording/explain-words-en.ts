@@ -1,7 +1,9 @@
 import { FAULT_KINDS } from '../../model/fault.js';
 import type { ExplainWording } from './explain.js';
+import { basics } from './explain-basics-en.js';
 
 export const words: ExplainWording['words'] = {
+  ...basics,
   event: {
     name: 'event',
     text: 'A fact such as "ticket-42 was resolved". The service that stores the fact gives it an event_id, which never changes. Several records with the same event_id are still one event.',
@@ -159,8 +161,8 @@ export const words: ExplainWording['words'] = {
     text: 'The pattern that replaces a dual write. The service changes its data and inserts the event into an outbox in one transaction. A relay then publishes the event at least once.',
   },
   cdc: {
-    name: 'change data capture',
-    text: 'With CDC, a relay reads the stream of commits from a database instead of polling its tables. It receives changes in commit order and confirms its position. After a crash it receives the unconfirmed changes again.',
+    name: 'CDC',
+    text: 'With change data capture, a relay reads the stream of commits from a database instead of polling its tables. It receives changes in commit order and confirms its position. After a crash it receives the unconfirmed changes again.',
   },
   'replication slot': {
     name: 'replication slot',

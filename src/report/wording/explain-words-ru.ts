@@ -1,7 +1,9 @@
 import { FAULT_KINDS } from '../../model/fault.js';
 import type { ExplainWording } from './explain.js';
+import { basics } from './explain-basics-ru.js';
 
 export const words: ExplainWording['words'] = {
+  ...basics,
   event: {
     name: 'событие',
     text: 'Факт, например «ticket-42 решён». Сервис выдаёт событию event_id, когда сохраняет этот факт, и больше его не меняет. Несколько записей с одним event_id — это одно и то же событие.',

@@ -2,6 +2,48 @@ import type { DiagnosticCode } from '../../model/diagnostic.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { InvariantName, Outcome } from '../../model/names.js';
 
+/** Kafka and PostgreSQL terms that the lessons use without defining them. */
+const BASIC_WORDS = [
+  'broker',
+  'topic',
+  'partition',
+  'record key',
+  'payload',
+  'producer',
+  'consumer',
+  'ack',
+  'seek',
+  'retry',
+  'crash',
+  'transaction',
+  'commit',
+  'rollback',
+  'unique constraint',
+  'foreign key',
+  'race condition',
+  'source of truth',
+  'polling',
+  'wal',
+  'debezium',
+] as const;
+export type BasicWord = (typeof BASIC_WORDS)[number];
+
+/** Names from the Go and SQL code that students read with the lessons. They are the same in both languages. */
+export const IDENTIFIERS = [
+  'ProcessHistoryOnce',
+  'TryInbox',
+  'SaveHistory',
+  'ErrNoRows',
+  'ON CONFLICT',
+  'event_id',
+  'ticket_id',
+  'aggregate_id',
+  'published_at',
+  'history_events',
+  'processed_events',
+] as const;
+export type Identifier = (typeof IDENTIFIERS)[number];
+
 /** The messaging and simulator terms that `explain` knows, by their English names. */
 export const WORDS = [
   'event',
@@ -51,6 +93,7 @@ export const WORDS = [
   'sticky session',
   'zombie',
   'deadlock',
+  ...BASIC_WORDS,
 ] as const;
 export type Word = (typeof WORDS)[number];
 
@@ -63,6 +106,7 @@ export interface Meaning {
 /** The kinds of terms, in the order of the list. */
 export const TERM_KINDS = [
   'word',
+  'identifier',
   'outcome',
   'program',
   'knob',
@@ -93,5 +137,6 @@ export interface ExplainWording {
   readonly invariants: Readonly<Record<InvariantName, string>>;
   readonly faults: Readonly<Record<FaultKind, string>>;
   readonly outcomes: Readonly<Record<Outcome, string>>;
+  readonly identifiers: Readonly<Record<Identifier, string>>;
   readonly words: Readonly<Record<Word, { readonly name: string; readonly text: string }>>;
 }
