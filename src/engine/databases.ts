@@ -75,7 +75,7 @@ export function definitionsOf(
 }
 
 /** A variant may bring its own schema to the database that its process uses, and add tables of its own to any. */
-function schemaOf(
+export function schemaOf(
   { name, schema, bindings }: DatabaseSpec,
   processes: readonly ProcessSpec[],
   variant: string | undefined,

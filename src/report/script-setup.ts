@@ -1,5 +1,7 @@
 import { limits } from '../base/limits.js';
 import { formatDuration } from '../base/time.js';
+import { schemaOf } from '../engine/databases.js';
+import { variantOf } from '../engine/variant.js';
 import type { Language } from '../model/text.js';
 import { knobText } from '../programs/knob.js';
 import { programOf } from '../programs/registry.js';
@@ -7,12 +9,14 @@ import type { ActorSpec, ConfigValues, DatabaseSpec, ProcessSpec, ReaderSpec, Sc
 import { rowText } from './expectation-text.js';
 import { eventParts } from './record-text.js';
 import { excerpt } from './text/excerpt.js';
-import { paragraph } from './text/layout.js';
+import { paragraph, widthOf } from './text/layout.js';
+import { visible } from './text/visible.js';
 import type { Wording } from './wording/wording.js';
 
 interface Entry {
   readonly text: string;
-  /** What belongs to it, below it. */
+  /** Lines of a schema, printed between the text and the details. */
+  readonly sql?: readonly string[];
   readonly details: readonly string[];
 }
 
@@ -25,7 +29,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
   );
   const actors = scenario.actors.filter(isDefined);
   const sections: readonly [string, readonly Entry[]][] = [
-    [script.databases, databases.map((database) => databaseEntry(database, wording))],
+    [script.databases, databases.map((database) => databaseEntry(database, processes, wording))],
     [
       script.topics,
       topics.map(({ name, partitions, config }) =>
@@ -55,8 +59,9 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
   ];
   return sections.flatMap(([heading, entries]) => {
     if (entries.length === 0) return [];
-    const lines = entries.flatMap(({ text, details }) => [
+    const lines = entries.flatMap(({ text, sql = [], details }) => [
       ...hanging(excerpt(text, limits.report.passageChars, wording), 3, columns),
+      ...sql.flatMap((line) => sqlLines(excerpt(line, limits.report.passageChars, wording), 6, columns)),
       ...details.flatMap((detail) => hanging(excerpt(detail, limits.report.passageChars, wording), 6, columns)),
     ]);
     return ['', heading, ...lines];
@@ -70,23 +75,30 @@ function hanging(text: string, indent: number, columns: number): string[] {
   return [' '.repeat(indent + own) + first.trimStart(), ...rest];
 }
 
-/** Whoever only sends needs no definition, and there is nothing to say of them. */
+/** A line that fits keeps its spaces, so the types and keys of a table stay aligned. */
+function sqlLines(line: string, indent: number, columns: number): string[] {
+  const aligned = ' '.repeat(indent) + visible(line.trimEnd());
+  return widthOf(aligned) <= columns && !line.includes('\t') ? [aligned] : hanging(line, indent, columns);
+}
+
+/** An actor that only produces needs no definition, so there is nothing to show. */
 function isDefined({ sessions, reader, producer, memory }: ActorSpec): boolean {
   return reader !== null || [sessions, producer, memory].some((part) => Object.keys(part).length > 0);
 }
 
-function databaseEntry({ name, schema, replica, bindings, rows }: DatabaseSpec, { script }: Wording): Entry {
+function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[], { script }: Wording): Entry {
+  const { name, schema, replica, bindings, rows } = database;
   if (replica) {
     const lag = replica.lagMilliseconds === null ? 'manual' : formatDuration(replica.lagMilliseconds);
     return entry(`${name}: ${script.replicaOf(replica.of)}, lag ${lag}`);
   }
   const source =
     schema.kind === 'built-in' ? script.builtIn(schema.name) : schema.from === null ? script.ownSql : schema.from;
-  const inline = schema.kind === 'own' && schema.from === null;
+  const { sql, changedBy } = shownSchema(database, processes);
   return {
-    text: `${name}: ${source}`,
+    text: joinedParts([`${name}: ${source}`, ...changedBy.map((variant) => `variant ${variant}`)]),
+    sql: sql.split('\n').filter((line) => line.trim() !== ''),
     details: [
-      ...(inline ? schema.sql.split('\n').filter((line) => line.trim() !== '') : []),
       ...(bindings ?? []).map(({ role, table, eventColumn, pendingColumns, group }) =>
         joinedParts([
           `${role} ${table} (${eventColumn})`,
@@ -101,6 +113,21 @@ function databaseEntry({ name, schema, replica, bindings, rows }: DatabaseSpec, 
       }),
     ],
   };
+}
+
+/** The schema that a run creates, and the variants that replace or extend it. */
+function shownSchema(database: DatabaseSpec, processes: readonly ProcessSpec[]): { sql: string; changedBy: string[] } {
+  const { name, schema } = database;
+  const variants = processes
+    .filter((spec) => spec.database === name)
+    .map((spec) => variantOf(spec, undefined).variant)
+    .filter((variant) => variant.addition?.sql || (variant.schema && schema.kind === 'built-in'));
+  const changedBy = [...new Set(variants.map((variant) => variant.name))];
+  if (schema.kind === 'built-in') return { sql: schemaOf(database, processes, undefined).sql, changedBy };
+  // A schema file can be a whole pg_dump, so the heading only names it.
+  const inline = schema.from === null ? schema.sql : '';
+  const additions = new Set(variants.flatMap(({ addition }) => addition?.sql ?? []));
+  return { sql: [inline, ...additions].join('\n'), changedBy };
 }
 
 function processText(spec: ProcessSpec, wording: Wording): string {

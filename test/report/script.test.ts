@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ACTOR_STEPS, STEP_MODIFIERS, WORLD_STEPS } from '../../src/model/names.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { renderScript } from '../../src/report/script.js';
-import { bundledScenarios } from '../support/bundled.js';
+import { bundledScenarios, bundledText } from '../support/bundled.js';
 import { scenarioOf } from '../support/play.js';
 
 const text = readFileSync(new URL('every-word.yaml', import.meta.url), 'utf8');
@@ -52,4 +52,39 @@ test('everything that the scenario says is there', () => {
     ...['headers [trace: abc]', 'timestamp 2026-10-03T08:00:00Z', 'no value (a tombstone)', 'without p'],
   ];
   expect(parts.filter((part) => !shown.includes(part))).toEqual([]);
+});
+
+describe('the schema of a database', () => {
+  const show = (id: string, columns = 80) => renderScript(scenarioOf(bundledText(id)), 'en', columns);
+
+  test('a built-in schema shows its keys, aligned', () => {
+    expect(show('duplicate-900')).toContain(`
+   history: built-in schema history
+      CREATE TABLE inbox (
+          event_id text PRIMARY KEY
+      );
+      CREATE TABLE history_events (
+          event_id    text        PRIMARY KEY REFERENCES inbox(event_id),
+          ticket_id   text        NOT NULL,
+`);
+  });
+
+  test('a narrow terminal wraps a line between words', () => {
+    expect(show('duplicate-900', 40)).toContain(`
+          event_id text PRIMARY KEY
+             REFERENCES inbox(event_id),
+`);
+  });
+
+  test('a variant that drops a key is shown without it', () => {
+    expect(show('reserved-twice')).toContain(`
+   keyless: built-in schema inventory, variant select-then-insert-no-key
+      CREATE TABLE processed_events (
+          event_id     text        NOT NULL,
+`);
+  });
+
+  test('the tables that a variant adds are shown', () => {
+    expect(show('relay-meets-a-gap')).toContain('\n      CREATE TABLE relay_cursor (last_seq bigint NOT NULL);\n');
+  });
 });
