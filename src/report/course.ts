@@ -12,7 +12,7 @@ export interface Theme {
 export const course: readonly Theme[] = [
   {
     id: 'twice',
-    title: { en: 'The same event twice', ru: 'Одно событие дважды' },
+    title: { en: 'The same event twice', ru: 'Событие приходит дважды' },
     scenarios: [
       ...['duplicate-900', 'two-events-901', 'crash-before-offset-commit', 'same-key-different-events'],
       ...['offset-is-not-processing', 'ticket-db-cannot-tell'],
@@ -20,7 +20,7 @@ export const course: readonly Theme[] = [
   },
   {
     id: 'one-transaction',
-    title: { en: 'One transaction for the pair', ru: 'Одна транзакция на пару' },
+    title: { en: 'Marker and data in one transaction', ru: 'Маркер и данные в одной транзакции' },
     scenarios: [
       ...['split-transaction-bug', 'history-first-refused', 'claim-before-work', 'storage-unavailable'],
       'no-shared-transaction',
@@ -28,7 +28,7 @@ export const course: readonly Theme[] = [
   },
   {
     id: 'unknown',
-    title: { en: 'An unknown outcome', ru: 'Неизвестный исход' },
+    title: { en: 'When the outcome is unknown', ru: 'Результат неизвестен' },
     scenarios: [
       ...['commit-lost-in-network', 'commit-never-arrived', 'commit-without-answer', 'unknown-holds-checkpoint'],
       'highest-offset-wins',
@@ -36,7 +36,7 @@ export const course: readonly Theme[] = [
   },
   {
     id: 'replay',
-    title: { en: 'What can come again', ru: 'Что может прийти ещё раз' },
+    title: { en: 'Redelivery and its limits', ru: 'Когда возможна повторная доставка' },
     scenarios: [
       ...['offset-before-commit', 'manual-seek-recovers', 'new-group-replays', 'crash-before-first-commit'],
       ...['retention-before-restart', 'group-position-gone', 'inbox-forgets-first'],
@@ -44,17 +44,17 @@ export const course: readonly Theme[] = [
   },
   {
     id: 'concurrency',
-    title: { en: 'Two at the same moment', ru: 'Двое в один момент' },
+    title: { en: 'Concurrent consumers', ru: 'Гонки между консьюмерами' },
     scenarios: ['select-then-insert-race', 'concurrent-duplicate', 'batch-deadlock', 'inbox-without-consumer'],
   },
   {
     id: 'dual-write',
-    title: { en: 'Two writes, and an outbox', ru: 'Двойная запись и outbox' },
+    title: { en: 'Dual writes and the outbox', ru: 'Двойная запись и outbox' },
     scenarios: ['dual-write-four-outcomes', 'retry-is-not-the-cure', 'transactional-outbox'],
   },
   {
     id: 'relay',
-    title: { en: 'From the outbox to the log', ru: 'Из outbox в лог' },
+    title: { en: 'From the outbox to Kafka', ru: 'Из outbox в Kafka' },
     scenarios: [
       ...['relay-crash-after-ack', 'republish-not-acked', 'fresh-id-per-publish', 'relay-marks-first'],
       ...['published-on-paper', 'sequence-gap', 'relay-meets-a-gap', 'two-relays-skip-locked', 'cdc-relay'],
@@ -62,12 +62,12 @@ export const course: readonly Theme[] = [
   },
   {
     id: 'idempotent-consumer',
-    title: { en: 'Handled as if once', ru: 'Обработано как один раз' },
+    title: { en: 'Idempotent consumers', ru: 'Идемпотентные консьюмеры' },
     scenarios: ['processed-events', 'reserved-twice'],
   },
   {
     id: 'reads',
-    title: { en: "Reading one's own writes", ru: 'Прочитать свою запись' },
+    title: { en: 'Reading your own writes', ru: 'Как увидеть свои изменения' },
     scenarios: ['stale-dashboard', 'read-from-write-side', 'optimistic-ui', 'sticky-replica'],
   },
 ];
@@ -78,7 +78,7 @@ export interface Chapter<Entry> {
   readonly entries: readonly Entry[];
 }
 
-const others: Theme = { id: 'others', title: { en: 'Others', ru: 'Другие' }, scenarios: [] };
+const others: Theme = { id: 'others', title: { en: 'Other scenarios', ru: 'Другие сценарии' }, scenarios: [] };
 
 /** `entries` by theme, in the order of the course; those that stand in none come last. */
 export function chaptersOf<Entry extends { readonly id: string }>(entries: readonly Entry[]): Chapter<Entry>[] {

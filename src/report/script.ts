@@ -42,8 +42,7 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
     const heading = used.length > 1 ? paragraph(`${program}: ${does[language]}`, 0, columns) : [];
     const lines = variants.flatMap(({ name, correct, summary }) => {
       const text = `${summary[language]}${correct ? '' : ` (${wording.wrongOnPurpose})`}`;
-      const [first = '', ...rest] = paragraph(text, 27, columns);
-      return [padEnd(`${own.has(name) ? ' * ' : '   '}${name}`, 27) + first.trimStart(), ...rest];
+      return labelledLines(`${own.has(name) ? ' * ' : '   '}${name}`, text, columns);
     });
     return [...heading, ...lines];
   });
@@ -59,14 +58,20 @@ function knobLines({ processes }: Scenario, language: Language, columns: number)
       const words = range.kind === 'words' ? Object.entries(range.words) : [];
       return [
         ...paragraph(heading, 3, columns),
-        ...words.flatMap(([word, meaning]) => {
-          const [first = '', ...rest] = paragraph(meaning[language], 27, columns);
-          return [padEnd(`${word === knob.initial ? '     * ' : '       '}${word}`, 27) + first.trimStart(), ...rest];
-        }),
+        ...words.flatMap(([word, meaning]) =>
+          labelledLines(`${word === knob.initial ? '     * ' : '       '}${word}`, meaning[language], columns),
+        ),
       ];
     }),
   );
   return lines.length === 0 ? [] : [wordings[language].script.knobs, ...lines];
+}
+
+/** A label that is too long for its column gets a line of its own. */
+function labelledLines(label: string, text: string, columns: number): string[] {
+  const indent = 27;
+  const [first = '', ...rest] = paragraph(text, indent, columns);
+  return label.length < indent ? [padEnd(label, indent) + first.trimStart(), ...rest] : [label, first, ...rest];
 }
 
 function branchLines(scenario: Scenario, branch: BranchSpec, language: Language, columns: number): string[] {

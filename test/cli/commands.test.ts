@@ -276,8 +276,8 @@ describe('list and show', () => {
       'The foreign key refuses a history row without a marker. Nothing wrong is stored,',
       'but the event never is either.',
       '',
-      '   inbox                   marker and history row in one transaction, the offset',
-      '                           after it',
+      '   inbox                   commits the marker and the history row together, then',
+      '                           the offset',
       '   split-inbox-first       commits the marker first, then the history row in a',
       '                           second transaction (wrong on purpose)',
     ]);

@@ -54,6 +54,12 @@ test('everything that the scenario says is there', () => {
   expect(parts.filter((part) => !shown.includes(part))).toEqual([]);
 });
 
+test('a long variant name does not run into its summary', () => {
+  expect(renderScript(scenarioOf(bundledText('reserved-twice')), 'en', 80)).toMatch(
+    / select-then-insert-no-key\n {27}runs /,
+  );
+});
+
 describe('the schema of a database', () => {
   const show = (id: string, columns = 80) => renderScript(scenarioOf(bundledText(id)), 'en', columns);
 

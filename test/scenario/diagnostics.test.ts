@@ -495,13 +495,13 @@ const cases: Case[] = [
     'knobs-conflict',
     'program: history, group: g, database: history}',
     'program: relay, topic: t, database: history, strategy: cdc, interval: 5s}',
-    '11:77 error knobs-conflict: a relay cannot have "interval: 5s" with "strategy: cdc": a slot is streamed, and nothing is polled; leave "interval" out',
+    '11:77 error knobs-conflict: a relay cannot have "interval: 5s" with "strategy: cdc": cdc streams from a slot and does not poll; remove "interval"',
   ],
   [
     'knobs-conflict',
     'program: history, group: g, database: history}',
     'program: relay, topic: t, database: history, strategy: claim, mark: before-send}',
-    '11:75 error knobs-conflict: a relay cannot have "mark: before-send" with "strategy: claim": a claim is held until the record is sent, and its mark is committed with it; take after-ack or on-enqueue',
+    '11:75 error knobs-conflict: a relay cannot have "mark: before-send" with "strategy: claim": claim keeps its transaction open until the record is sent, so it cannot commit the mark earlier; use after-ack or on-enqueue',
   ],
   [
     'knobs-conflict',

@@ -10,10 +10,14 @@ import { words } from '../knob.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import { chargeOnce, type Remembers } from './charge.js';
 
-const remembers = words('remembers', { en: 'what it knows of earlier charges', ru: 'что помнит о прежних списаниях' }, {
-  events: { en: 'the ids of processed events', ru: 'event_id обработанных событий' },
-  nothing: { en: 'nothing', ru: 'ничего' },
-} satisfies Record<Remembers, unknown>);
+const remembers = words(
+  'remembers',
+  { en: 'what billing remembers about earlier charges', ru: 'что billing помнит о прошлых списаниях' },
+  {
+    events: { en: 'the ids of processed events', ru: 'event_id обработанных событий' },
+    nothing: { en: 'nothing', ru: 'ничего' },
+  } satisfies Record<Remembers, unknown>,
+);
 
 const offsets: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
 
@@ -24,8 +28,8 @@ const variants: readonly BillingVariant[] = [
     name: 'charge-once',
     correct: true,
     summary: {
-      en: 'charges once for each event_id that it has not processed',
-      ru: 'списывает один раз за каждый ещё не обработанный event_id',
+      en: 'charges only if the event_id is new',
+      ru: 'списывает деньги, только если event_id новый',
     },
     // The charge is no part of the transaction that remembers it.
     beyond: ['effect-once'],
@@ -33,7 +37,10 @@ const variants: readonly BillingVariant[] = [
   {
     name: 'charge-every-time',
     correct: false,
-    summary: { en: 'charges for every record', ru: 'списывает за каждую запись' },
+    summary: {
+      en: 'charges on every delivery, even a duplicate',
+      ru: 'списывает деньги при каждой доставке, даже повторной',
+    },
     knobs: { remembers: 'nothing' },
     sends: { begin: 0, tryInbox: 0, commit: 0, rollback: 0 },
   },
@@ -43,8 +50,8 @@ const variants: readonly BillingVariant[] = [
 export const billing: Program = {
   name: 'billing',
   summary: {
-    en: 'charges customers for the orders that it reads of',
-    ru: 'списывает деньги за заказы, о которых читает',
+    en: 'reads order events and charges the customers',
+    ru: 'читает события о заказах и списывает деньги',
   },
   ports: ['database', 'consumer', 'effects'],
   knobs: [onUnknown, remembers],

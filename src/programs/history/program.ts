@@ -4,18 +4,22 @@ import { type ConsumerMemory, consumeOnce, newConsumerMemory, type OnUnknown } f
 import { historyVariants } from './variants.js';
 
 /** What the consumer does after `unknown`. */
-export const onUnknown = words('on-unknown', { en: 'what it does after unknown', ru: 'что делает после unknown' }, {
-  continue: { en: 'goes on with the next record', ru: 'переходит к следующей записи' },
-  'seek-back': { en: 'reads the same record again', ru: 'читает ту же запись снова' },
-  stop: { en: 'reads no more until a restart', ru: 'больше не читает до перезапуска' },
-} satisfies Record<OnUnknown, unknown>);
+export const onUnknown = words(
+  'on-unknown',
+  { en: 'what the consumer does after an unknown outcome', ru: 'что делает консьюмер, если результат неизвестен' },
+  {
+    continue: { en: 'continues with the next record', ru: 'переходит к следующей записи' },
+    'seek-back': { en: 'reads the same record again', ru: 'перечитывает ту же запись' },
+    stop: { en: 'stops reading until a restart', ru: 'останавливается до перезапуска' },
+  } satisfies Record<OnUnknown, unknown>,
+);
 
 /** The consumer of ticket transitions, round the handler of the repository. */
 export const history: Program = {
   name: 'history',
   summary: {
-    en: 'reads transitions of tickets and keeps one row of each event',
-    ru: 'читает переходы Ticket и хранит по одной строке на событие',
+    en: 'reads ticket status changes and stores one row per event',
+    ru: 'читает смены статусов тикетов и пишет по строке на событие',
   },
   ports: ['database', 'consumer'],
   knobs: [onUnknown],

@@ -31,8 +31,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'processed-events',
     correct: true,
     summary: {
-      en: 'event and reservation in one transaction, ON CONFLICT DO NOTHING',
-      ru: 'событие и резерв в одной транзакции, ON CONFLICT DO NOTHING',
+      en: 'writes the marker (ON CONFLICT DO NOTHING) and the reservation in one transaction',
+      ru: 'пишет маркер (ON CONFLICT DO NOTHING) и резерв в одной транзакции',
     },
     handle: claimAndReserve,
     sends: { sql: 0, mark: 0 },
@@ -41,8 +41,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'select-then-insert',
     correct: true,
     summary: {
-      en: 'looks with SELECT, then inserts, in one transaction; the primary key decides',
-      ru: 'сначала SELECT, потом INSERT в одной транзакции; решает первичный ключ',
+      en: 'runs SELECT, then INSERT, in one transaction; the primary key stops duplicates',
+      ru: 'делает SELECT и INSERT в одной транзакции; от дублей защищает первичный ключ',
     },
     handle: lookAndReserve,
     sends: { tryInbox: 0 },
@@ -51,8 +51,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'select-then-insert-no-key',
     correct: false,
     summary: {
-      en: 'the same, and nothing keeps an event from being inserted twice',
-      ru: 'то же самое, но ничто не мешает вставить событие дважды',
+      en: 'runs SELECT, then INSERT, with no primary key to stop duplicates',
+      ru: 'делает SELECT и INSERT, но без первичного ключа дубль может пройти',
     },
     schema: keylessInventory,
     handle: lookAndReserve,
@@ -62,8 +62,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'reserve-then-mark',
     correct: false,
     summary: {
-      en: 'commits the reservation before it writes down that the event was processed',
-      ru: 'коммитит резерв раньше, чем записывает, что событие обработано',
+      en: 'commits the reservation first, then the marker',
+      ru: 'сначала коммитит резерв, потом маркер',
     },
     handle: reserveThenMark,
     sends: { mark: 0, begin: 2, commit: 2 },
@@ -72,8 +72,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'mark-then-reserve',
     correct: false,
     summary: {
-      en: 'commits that the event was processed before it reserves anything',
-      ru: 'коммитит отметку об обработке раньше, чем сам резерв',
+      en: 'commits the marker first, then the reservation',
+      ru: 'сначала коммитит маркер, потом резерв',
     },
     handle: markThenReserve,
     sends: { sql: 0, mark: 0, begin: 2, commit: 2 },
@@ -81,7 +81,10 @@ const variants: readonly InventoryVariant[] = [
   {
     name: 'reserve-every-time',
     correct: false,
-    summary: { en: 'remembers no event', ru: 'не помнит ни одного события' },
+    summary: {
+      en: 'keeps no markers and reserves on every delivery',
+      ru: 'не хранит маркеры и резервирует товар при каждой доставке',
+    },
     handle: reserveEveryTime,
     sends: { sql: 0, mark: 0, tryInbox: 0 },
   },
@@ -99,8 +102,8 @@ async function handle(sql: SqlClient, record: ConsumedRecord, handler: Handler):
 export const inventory: Program = {
   name: 'inventory',
   summary: {
-    en: 'reads placed orders and adds to what is reserved of a product',
-    ru: 'читает принятые заказы и увеличивает резерв товара',
+    en: 'reads order events and reserves the products',
+    ru: 'читает события о заказах и резервирует товар',
   },
   ports: ['database', 'consumer'],
   knobs: [onUnknown],

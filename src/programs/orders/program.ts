@@ -5,9 +5,9 @@ import { placeOrderOnce, type Write } from './place-order.js';
 
 const write = words(
   'write',
-  { en: 'where an order and its event are written', ru: 'куда пишутся заказ и его событие' },
+  { en: 'where the service writes an order and its event', ru: 'куда сервис пишет заказ и событие' },
   {
-    outbox: { en: 'both to the database, in one transaction', ru: 'оба в базу, в одной транзакции' },
+    outbox: { en: 'both to the database, in one transaction', ru: 'только в базу, одной транзакцией' },
     'dual-db-first': { en: 'to the database, then to the broker', ru: 'сначала в базу, затем в брокер' },
     'dual-broker-first': { en: 'to the broker, then to the database', ru: 'сначала в брокер, затем в базу' },
   } satisfies Record<Write, unknown>,
@@ -63,8 +63,8 @@ const variants: readonly OrderVariant[] = [
 export const orderService: Program = {
   name: 'order-service',
   summary: {
-    en: 'places orders that clients ask for, and lets others know',
-    ru: 'принимает заказы от клиентов и сообщает о них остальным',
+    en: 'accepts orders from clients and notifies other services',
+    ru: 'принимает заказы и сообщает о них другим сервисам',
   },
   ports: ['database', 'producer', 'requests'],
   knobs: [write],

@@ -16,34 +16,54 @@ const strategies: Readonly<Record<string, Polling | null>> = {
 
 const strategy = words(
   'strategy',
-  { en: 'how it finds rows that are not published', ru: 'как находит неопубликованные строки' },
+  { en: 'how the relay finds unpublished rows', ru: 'как relay ищет неотправленные строки' },
   {
     flag: { en: 'rows whose published_at is NULL', ru: 'строки, где published_at IS NULL' },
-    'id-cursor': { en: 'rows above the highest number so far', ru: 'строки с номером больше последнего' },
-    'timestamp-cursor': { en: 'rows later than the latest so far', ru: 'строки позже последней метки времени' },
-    xmin: {
-      en: 'rows of transactions below the oldest open one',
-      ru: 'строки транзакций старше самой старой открытой',
+    'id-cursor': {
+      en: 'rows with a higher number than the last one sent',
+      ru: 'строки с номером больше, чем у последней отправленной',
     },
-    claim: { en: 'locked rows, FOR UPDATE SKIP LOCKED', ru: 'строки под блокировкой, FOR UPDATE SKIP LOCKED' },
-    cdc: { en: 'commits, from a replication slot', ru: 'коммиты, из слота репликации' },
+    'timestamp-cursor': {
+      en: 'rows with a later timestamp than the last one sent',
+      ru: 'строки, созданные позже последней отправленной',
+    },
+    xmin: {
+      en: 'rows from transactions older than any open one',
+      ru: 'строки из транзакций, которые старше всех открытых',
+    },
+    claim: {
+      en: 'rows that it locks with FOR UPDATE SKIP LOCKED',
+      ru: 'строки, захваченные через FOR UPDATE SKIP LOCKED',
+    },
+    cdc: { en: 'committed changes from a replication slot', ru: 'закоммиченные изменения из слота репликации' },
   },
 );
 
-const mark = words('mark', { en: 'when a row counts as published', ru: 'когда строка считается опубликованной' }, {
-  'after-ack': { en: 'after the ack of the broker', ru: 'после ack от брокера' },
-  'before-send': { en: 'before the record is sent', ru: 'до отправки записи' },
-  'on-enqueue': { en: 'once the producer has taken the record', ru: 'как только продюсер принял запись' },
-} satisfies Record<Mark, unknown>);
+const mark = words(
+  'mark',
+  { en: 'when the relay marks a row as published', ru: 'когда relay помечает строку как опубликованную' },
+  {
+    'after-ack': { en: "after the broker's ack", ru: 'после ack от брокера' },
+    'before-send': { en: 'before the record is sent', ru: 'до отправки записи' },
+    'on-enqueue': {
+      en: "as soon as the record is in the producer's buffer",
+      ru: 'как только запись попала в буфер продюсера',
+    },
+  } satisfies Record<Mark, unknown>,
+);
 
-const eventId = words('event-id', { en: 'where the id of the event comes from', ru: 'откуда берётся event_id' }, {
-  row: { en: 'from the row, which keeps it', ru: 'из строки, которая его хранит' },
-  publish: { en: 'minted with each publish', ru: 'создаётся при каждой публикации' },
+const eventId = words('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
+  row: { en: 'stored in the outbox row', ru: 'хранится в строке outbox' },
+  publish: { en: 'generated on every publish', ru: 'генерируется при каждой отправке' },
 } satisfies Record<EventIdSource, unknown>);
 
-const batch = rowCount('batch', { en: 'rows of one poll, at most', ru: 'сколько строк берёт за один опрос' }, 100);
+const batch = rowCount(
+  'batch',
+  { en: 'maximum number of rows per poll', ru: 'размер батча: максимум строк за один опрос' },
+  100,
+);
 
-const interval = duration('interval', { en: 'from one poll to the next', ru: 'интервал между опросами' }, 1000);
+const interval = duration('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
 
 function designOf(knobs: KnobValues): RelayDesign {
   return {
@@ -66,15 +86,18 @@ const variants: readonly RelayVariant[] = [
     name: 'after-ack',
     correct: true,
     summary: {
-      en: 'takes rows whose published_at is NULL, marks each one after the ack',
-      ru: 'берёт строки, где published_at IS NULL, и отмечает каждую после ack',
+      en: 'sends rows whose published_at is NULL and marks each after the ack',
+      ru: 'отправляет строки с published_at IS NULL и помечает каждую после ack',
     },
     sends: polls,
   },
   {
     name: 'before-send',
     correct: false,
-    summary: { en: 'marks a row before it sends the record', ru: 'отмечает строку до отправки записи' },
+    summary: {
+      en: 'marks a row as published before sending it',
+      ru: 'помечает строку как опубликованную ещё до отправки',
+    },
     knobs: { mark: 'before-send' },
     sends: polls,
   },
@@ -82,8 +105,8 @@ const variants: readonly RelayVariant[] = [
     name: 'on-enqueue',
     correct: false,
     summary: {
-      en: 'marks a row as soon as the producer has taken the record, without waiting for the ack',
-      ru: 'отмечает строку, как только продюсер принял запись, не дожидаясь ack',
+      en: "marks a row once the record is in the producer's buffer, without waiting for the ack",
+      ru: 'помечает строку, как только запись попала в буфер продюсера, и не ждёт ack',
     },
     knobs: { mark: 'on-enqueue' },
     sends: polls,
@@ -91,7 +114,7 @@ const variants: readonly RelayVariant[] = [
   {
     name: 'fresh-id',
     correct: false,
-    summary: { en: 'mints a new event_id with each publish', ru: 'создаёт новый event_id при каждой публикации' },
+    summary: { en: 'generates a new event_id on every publish', ru: 'генерирует новый event_id при каждой отправке' },
     knobs: { 'event-id': 'publish' },
     sends: polls,
   },
@@ -99,8 +122,8 @@ const variants: readonly RelayVariant[] = [
     name: 'id-cursor',
     correct: false,
     summary: {
-      en: 'takes rows above the highest number that it has published',
-      ru: 'берёт строки с номером больше последнего опубликованного',
+      en: 'sends rows with a higher number than the last one sent',
+      ru: 'берёт строки с номером больше, чем у последней отправленной',
     },
     knobs: { strategy: 'id-cursor' },
     addition: additions['id-cursor'],
@@ -110,8 +133,8 @@ const variants: readonly RelayVariant[] = [
     name: 'timestamp-cursor',
     correct: false,
     summary: {
-      en: 'takes rows later than the latest that it has published',
-      ru: 'берёт строки позже последней опубликованной',
+      en: 'sends rows with a later timestamp than the last one sent',
+      ru: 'берёт строки, созданные позже последней отправленной',
     },
     knobs: { strategy: 'timestamp-cursor' },
     addition: additions['timestamp-cursor'],
@@ -121,8 +144,8 @@ const variants: readonly RelayVariant[] = [
     name: 'xmin',
     correct: true,
     summary: {
-      en: 'takes rows of transactions older than every open one',
-      ru: 'берёт строки транзакций старше всех открытых',
+      en: 'sends rows from transactions older than any open one',
+      ru: 'берёт строки из транзакций, которые старше всех открытых',
     },
     knobs: { strategy: 'xmin' },
     addition: additions.xmin,
@@ -132,8 +155,8 @@ const variants: readonly RelayVariant[] = [
     name: 'claim',
     correct: true,
     summary: {
-      en: 'locks the rows of a poll until they are published and marked; others skip them',
-      ru: 'блокирует строки опроса, пока не опубликует и не отметит; остальные их пропускают',
+      en: 'locks a batch until it is sent and marked; other relays skip those rows',
+      ru: 'блокирует батч, пока не отправит и не пометит его; другие relay эти строки пропускают',
     },
     knobs: { strategy: 'claim' },
     sends: { ...noSlot, begin: 1, commit: 1, rollback: 1 },
@@ -155,8 +178,8 @@ const variants: readonly RelayVariant[] = [
 export const relay: Program = {
   name: 'relay',
   summary: {
-    en: 'publishes the rows of an outbox to a topic',
-    ru: 'публикатор: отправляет строки outbox в топик',
+    en: 'publishes outbox rows to a topic',
+    ru: 'паблишер, который отправляет строки outbox в топик',
   },
   ports: ['database', 'producer', 'changes'],
   knobs: [strategy, batch, interval, mark, eventId],
@@ -188,8 +211,8 @@ function conflict(knobs: KnobValues, given: readonly string[]): KnobConflict | n
       knob: 'interval',
       other: 'strategy',
       why: {
-        en: 'a slot is streamed, and nothing is polled; leave "interval" out',
-        ru: 'из слота идёт поток, опроса нет; уберите "interval"',
+        en: 'cdc streams from a slot and does not poll; remove "interval"',
+        ru: 'cdc читает поток из слота и таблицу не опрашивает; уберите "interval"',
       },
     };
   }
@@ -198,8 +221,8 @@ function conflict(knobs: KnobValues, given: readonly string[]): KnobConflict | n
       knob: 'mark',
       other: 'strategy',
       why: {
-        en: 'a claim is held until the record is sent, and its mark is committed with it; take after-ack or on-enqueue',
-        ru: 'строки держатся до отправки, и отметка коммитится вместе с ними; возьмите after-ack или on-enqueue',
+        en: 'claim keeps its transaction open until the record is sent, so it cannot commit the mark earlier; use after-ack or on-enqueue',
+        ru: 'claim держит транзакцию до конца отправки, и раньше пометку не закоммитить; укажите after-ack или on-enqueue',
       },
     };
   }

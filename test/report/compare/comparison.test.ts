@@ -99,8 +99,8 @@ describe('a comparison', () => {
     const idle = smallWorld('  - publisher: {produce: e1}', 'actors: {publisher: {}}');
     const text = renderComparison(await compared(idle, ['inbox', 'no-inbox']), { columns: 120, color: 0 });
     expect(text).toBe(`small · small
-variant inbox: marker and history row in one transaction, the offset after it
-variant no-inbox (wrong on purpose): knows no inbox; every delivery makes a row
+variant inbox: commits the marker and the history row together, then the offset
+variant no-inbox (wrong on purpose): has no inbox, so every delivery adds a row
 
 = 1  publisher · produce e1
 Both do the same in every step.
