@@ -338,7 +338,7 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
   [
     'run p',
     '16:5 error wrong-type: expected a step, such as "run: history" (with the colon); found "run p"',
-    '16:5 ошибка wrong-type: здесь нужно: шаг, например "run: history" (с двоеточием); найдено: «run p»',
+    '16:5 ошибка wrong-type: не понимаю эту строку; нужен шаг, например "run: history" (с двоеточием); найдено: «run p»',
   ],
   [
     'W1: SELECT 1\n   as: x',

@@ -89,7 +89,7 @@ export const ru: CliWording = {
   askTemplate: 'С чего начать?',
   templates: {
     operations: 'operations: акторы, чьи SQL и операции Kafka написаны в шагах',
-    program: 'program: консюмер с готовой программой и сбой',
+    program: 'program: консьюмер с готовой программой и сбой',
   },
   nothingWritten: 'прервано; ничего не записано',
 

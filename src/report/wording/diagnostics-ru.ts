@@ -124,7 +124,8 @@ export const ru: DiagnosticWording = {
 };
 
 function expectation(expected: DiagnosticArgs['wrong-type']['expected'], found: DiagnosticArgs['wrong-type']['found']) {
-  const wanted = `здесь нужно: ${parts.expected(expected)}`;
+  const lead = expected === 'step' ? 'не понимаю эту строку; нужен' : 'здесь нужно:';
+  const wanted = `${lead} ${parts.expected(expected)}`;
   return found === null ? wanted : `${wanted}; найдено: ${parts.found(found)}`;
 }
 
