@@ -43,7 +43,7 @@ describe('a run that PostgreSQL cannot go on with', () => {
     const { code, out, err } = await run(stopping, '--statement-timeout', '1s');
     expect({ code, err }).toEqual({ code: 3, err: '' });
     expect(out).toContain('1  A · INSERT INTO t VALUES (1)\n     sql             INSERT 0 1\n');
-    expect(out).toContain('     a statement took longer than 1s (--statement-timeout allows more)\n');
+    expect(out).toContain('     a statement took longer than 1s (--statement-timeout raises the limit)\n');
     expect(out).toContain('   line 11: step 2 was stopped: a statement took longer than 1s\n');
     expect(out).not.toContain('SELECT 1\n');
     expect(out).not.toContain('shop.t: expected');
@@ -71,12 +71,16 @@ describe('a run that PostgreSQL cannot go on with', () => {
   });
 
   test.each([
-    [['--max-rows', '10'], 'SELECT * FROM generate_series(1, 11)', 'more than 10 rows (--max-rows allows more)'],
-    [['--scenario-timeout', '1s'], endless, 'longer than 1s for this scenario (--scenario-timeout allows more)'],
+    [['--max-rows', '10'], 'SELECT * FROM generate_series(1, 11)', 'more than 10 rows (--max-rows raises the limit)'],
+    [
+      ['--scenario-timeout', '1s'],
+      endless,
+      'the SQL of this scenario took longer than 1s (--scenario-timeout raises the limit)',
+    ],
     [
       ['--memory-limit', '1400'],
       "SELECT array_agg(repeat(repeat('x', 1000), 1000) || g) FROM generate_series(1, 100000) g",
-      'more than 1400 MiB of memory (--memory-limit allows more)',
+      'more than 1400 MiB of memory (--memory-limit raises the limit)',
     ],
   ])('%j', async (flags, statement, words) => {
     const { code, out } = await run(scenario(`  - A: ${JSON.stringify(statement)}`), ...flags);
@@ -102,7 +106,7 @@ describe('a run that PostgreSQL cannot go on with', () => {
     const { code, err } = await run(scenario('  - A: SELECT 1', { schema }), '--statement-timeout', '1s');
     expect(code).toBe(3);
     expect(err).toBe(
-      'inbox-sim: own.yaml:5: databases: shop: a statement took longer than 1s (--statement-timeout allows more)\n',
+      'inbox-sim: own.yaml:5: databases: shop: a statement took longer than 1s (--statement-timeout raises the limit)\n',
     );
   });
 
@@ -236,7 +240,7 @@ describe('what PostgreSQL does not take', () => {
     // An invariant is asked when the steps have been played; without databases there is no report to begin.
     if (message.includes(': databases: ')) expect(out).toBe('');
     else {
-      expect(out.replace(/\s+/g, ' ')).toContain('own.yaml:7: invariants: none: PostgreSQL does not take it');
+      expect(out.replace(/\s+/g, ' ')).toContain('own.yaml:7: invariants: none: PostgreSQL rejects this SQL');
       expect(out).toMatch(/\n\nThe run stopped after the steps; nothing was judged\.\n$/);
     }
   });

@@ -68,7 +68,7 @@ describe('snapshots', () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
       const ci = await cli(['test', 'a.yaml'], { cwd: folder, env: inCi });
       expect([ci.code, readdirSync(folder)]).toEqual([1, ['a.yaml']]);
-      expect(ci.out).toContain('__snapshots__/a.txt is missing, and in CI none is written');
+      expect(ci.out).toContain('__snapshots__/a.txt is missing, and snapshots are not written in CI');
       expect(await run('a.yaml')).toMatchObject({
         code: 0,
         out: '✓ a · snapshot written\n\n1 case: 1 passed\nsnapshots: 1 written\n',
@@ -90,8 +90,8 @@ not passed
 ✗ a · failed
   a.yaml:7
    7 |   - A: "INSERT INTO t VALUES (2)"
-    __snapshots__/a.txt has something else (- stored, + this run). If this run
-      is right, "inbox-sim test -u" stores it.
+    __snapshots__/a.txt does not match (- stored, + this run). If this run is
+      right, "inbox-sim test -u" stores it.
       a · a
       a
 
@@ -129,7 +129,7 @@ not passed
     await suite({ 'a.yaml': tiny('a'), '__snapshots__/a.txt': conflict }, async (run) => {
       const { code, out } = await run('a.yaml');
       expect(code).toBe(1);
-      expect(out).toContain('__snapshots__/a.txt:2 has the marks of a merge conflict');
+      expect(out).toContain('__snapshots__/a.txt:2 has merge conflict markers');
       expect((await run('a.yaml', '-u')).out).toContain('1 updated');
     });
   });
@@ -154,12 +154,12 @@ not passed
       '__snapshots__/a.test.ts.snap': 'exports[`a`] = ``',
     };
     await suite(files, async (run, folder) => {
-      const told = 'no scenario has; --prune removes them:\n  __snapshots__/a.inbox.txt\n  __snapshots__/gone.txt\n';
+      const told = '2 unused snapshots; --prune removes them:\n  __snapshots__/a.inbox.txt\n  __snapshots__/gone.txt\n';
       const { code, out } = await run('a.yaml');
       expect(code).toBe(0);
       expect(out).toContain(told);
       expect(snapshots(folder)).toHaveLength(7);
-      expect((await run('a.yaml', '--prune')).out).toContain('\nremoved 2 snapshots that no scenario has:\n');
+      expect((await run('a.yaml', '--prune')).out).toContain('\nremoved 2 unused snapshots:\n');
       expect(snapshots(folder)).toEqual(['a.test.ts.snap', 'a.txt', 'b.txt', 'c.txt', 'other.txt']);
     });
   });
@@ -259,7 +259,7 @@ describe('what goes wrong', () => {
         '  b.yaml:2\n   2 | step: []\n     | ^^^^\n    unknown-key: "step" is not known here; did you mean steps?\n',
       );
       expect(out).toContain('  missing.yaml\n    missing.yaml cannot be read: there is no such file or folder\n');
-      expect(out.replace(/\s+/g, ' ')).toContain('d.yaml:1 1 | id: a the id "a" is also that of a.yaml;');
+      expect(out.replace(/\s+/g, ' ')).toContain('d.yaml:1 1 | id: a the id "a" is already used by a.yaml;');
       expect(out).toMatch(/\n\n5 cases: 2 passed, 3 invalid\nsnapshots: 2 written\n$/);
     });
   });
@@ -293,7 +293,7 @@ describe('what goes wrong', () => {
     await suite(files, async (run, folder) => {
       const { code, out } = await run('.', '--bail', '--workers', '2');
       expect([code, lines(out)]).toEqual([1, ['✓ a · snapshot written', '✗ b · failed']]);
-      expect(out).toMatch(/\n\n4 cases: 1 passed, 1 failed, 2 not run\nsnapshots: 1 written\nEnded at the first/);
+      expect(out).toMatch(/\n\n4 cases: 1 passed, 1 failed, 2 not run\nsnapshots: 1 written\nStopped at the first/);
       expect(snapshots(folder)[0]).toBe('a.txt');
     });
   });
@@ -317,7 +317,7 @@ describe('what goes wrong', () => {
       const { code, out } = await run('.', '--repeat', '3');
       expect([code, lines(out)]).toEqual([1, ['✓ a · snapshot written', '✗ b · failed']]);
       expect(out).toMatch(
-        / {2}b\.yaml:7\n.*\n {4}run 2 came out otherwise than the first \(- run 1, \+ run 2\):\n {4}- {4}\+ 0\.\d+\n {4}\+ {4}\+ 0\.\d+\n/,
+        / {2}b\.yaml:7\n.*\n {4}run 2 differs from the first \(- run 1, \+ run 2\):\n {4}- {4}\+ 0\.\d+\n {4}\+ {4}\+ 0\.\d+\n/,
       );
       expect(snapshots(folder)).toEqual(['a.txt']);
     });

@@ -98,12 +98,18 @@ test('an invariant with a long name has its verdict apart, and a query names no 
 });
 
 test.each([
-  ['${found}', 'there are 2 rows with the columns id, n; write first, last or a number from 0, then one of these'],
-  ['${found.7.id}', 'there are 2 rows with the columns id, n; write first, last or a number from 0, then one of these'],
+  [
+    '${found}',
+    'there are 2 rows with the columns id, n; write first, last or a number from 0, then one of these names',
+  ],
+  [
+    '${found.7.id}',
+    'there are 2 rows with the columns id, n; write first, last or a number from 0, then one of these names',
+  ],
   ['${none.first.id}', 'there are no rows'],
   [
     '${poll.0.nope}',
-    'there is 1 record with the parts topic, partition, offset, next, key, event, value, headers; write first, last or a number from 0, then one of these',
+    'there is 1 record with the fields topic, partition, offset, next, key, event, value, headers; write first, last or a number from 0, then one of these names',
   ],
 ])('%s has no value, and what there is instead is said', async (expression, said) => {
   const lines = await printed(`  - C1: SELECT * FROM (VALUES (1, 2), (3, 4)) AS rows (id, n)
@@ -115,5 +121,5 @@ test.each([
     as: poll
   - C1: SELECT ${expression}::text`);
   const text = lines.map((line) => line.trim()).join(' ');
-  expect(text).toContain(`not taken: ${expression} has no value here: ${said}`);
+  expect(text).toContain(`skipped: ${expression} has no value here: ${said}`);
 });

@@ -70,7 +70,7 @@ test('a run that was stopped says so, and nothing of the invariants that it has 
     'actors: {A: {database: history}}\nprocesses:',
   );
   expect(await textsOf(world)).toEqual([
-    'line 14: step 1 was stopped: a statement answered more than 3 rows (--max-rows allows more)',
+    'line 14: step 1 was stopped: a statement returned more than 3 rows (--max-rows raises the limit)',
   ]);
 });
 

@@ -23,7 +23,7 @@ const results: readonly CaseResult[] = [
     snapshot: 'differs',
     findings: [
       { code: 'expectation', line: 7, text: `line 7: ${evil}`, frame: [' 7 | expect: x'] },
-      { code: 'snapshot', line: null, text: 's.txt has something else:\n  same\n- old\n+ new', frame: [] },
+      { code: 'snapshot', line: null, text: 's.txt does not match:\n  same\n- old\n+ new', frame: [] },
     ],
   },
   {
@@ -75,7 +75,7 @@ describe('the reporter for people', () => {
       pruned: true,
     } as const;
     expect(told(defaultReporter(wordings.en, plain), pruned)).toBe(
-      '✓ one\n\nremoved 2 snapshots that no scenario has:\n  a.txt\n  b.txt\n\n1 case: 1 passed\n',
+      '✓ one\n\nremoved 2 unused snapshots:\n  a.txt\n  b.txt\n\n1 case: 1 passed\n',
     );
   });
 
@@ -138,7 +138,7 @@ test('JUnit', () => {
             type: 'failed',
             message: 'line 7: a "b" <c> & ::error:: 50% # \\u{1b}[31m \\u{fffe}',
             '#text':
-              'lessons/two.yaml:7\n 7 | expect: x\nline 7: a "b" <c> & ::error:: 50% # \\u{1b}[31m \\u{fffe}\n\nlessons/two.yaml\ns.txt has something else:\n  same\n- old\n+ new',
+              'lessons/two.yaml:7\n 7 | expect: x\nline 7: a "b" <c> & ::error:: 50% # \\u{1b}[31m \\u{fffe}\n\nlessons/two.yaml\ns.txt does not match:\n  same\n- old\n+ new',
           },
         },
       ],
@@ -260,10 +260,10 @@ describe('TAP', () => {
 test('annotations of GitHub', () => {
   expect(told(githubReporter(wordings.en)).split('\n')).toEqual([
     '::error file=lessons/two.yaml,line=7,title=two%3A failed::line 7: a "b" <c> & ::error:: 50%25 # \\u{1b}[31m \ufffe',
-    '::error file=lessons/two.yaml,title=two%3A failed::s.txt has something else:%0A  same%0A- old%0A+ new',
+    '::error file=lessons/two.yaml,title=two%3A failed::s.txt does not match:%0A  same%0A- old%0A+ new',
     '::error file=lessons/three%2C or%3A four.yaml,line=3,title=three%3A inconclusive::line 3: it never fired',
     '::error file=five.yaml,line=1,title=five.yaml%3A invalid::empty: there is nothing',
-    '::warning file=lessons/__snapshots__/gone.txt::no scenario has this snapshot; --prune removes it',
+    '::warning file=lessons/__snapshots__/gone.txt::no scenario uses this snapshot; --prune removes it',
     '::warning::Interrupted: 1 did not run.',
     '',
   ]);

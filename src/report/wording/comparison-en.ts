@@ -2,14 +2,14 @@ import type { ComparisonWording } from './comparison.js';
 
 export const comparison: ComparisonWording = {
   firstDifference: 'the first difference',
-  noDifference: 'Both do the same in every step.',
-  sameLeft: 'Both leave the same.',
-  left: 'what is left',
-  notTaken: 'not come to',
+  noDifference: 'Both variants do the same in every step.',
+  sameLeft: 'The final state is the same.',
+  left: 'final state',
+  notTaken: 'not reached',
   furtherRows: (count) => `... ${count} more`,
-  notJudged: 'No invariant is judged here.',
-  violatesNothing: (variant) => `${variant} violates nothing.`,
+  notJudged: 'No invariants are checked here.',
+  violatesNothing: (variant) => `${variant} violates no invariants.`,
   violates: (variant, invariants) => `${variant} violates ${invariants}.`,
   inconclusive: (variant) =>
-    `${variant}: a step was not taken, a fault never fired, or something was never judged; "run" tells which.`,
+    `${variant}: a step was skipped, a fault never fired or a check never ran; "run" shows which.`,
 };

@@ -3,13 +3,13 @@ import type { ComparisonWording } from './comparison.js';
 export const comparison: ComparisonWording = {
   firstDifference: 'первое различие',
   noDifference: 'Оба варианта делают на каждом шаге одно и то же.',
-  sameLeft: 'После обоих остаётся одно и то же.',
-  left: 'что осталось',
+  sameLeft: 'Итоговое состояние одинаковое.',
+  left: 'итоговое состояние',
   notTaken: 'не дошёл',
   furtherRows: (count) => `... ещё ${count}`,
   notJudged: 'Инварианты здесь не проверяются.',
-  violatesNothing: (variant) => `${variant} ничего не нарушает.`,
+  violatesNothing: (variant) => `${variant} не нарушает инварианты.`,
   violates: (variant, invariants) => `${variant} нарушает ${invariants}.`,
   inconclusive: (variant) =>
-    `${variant}: какой-то шаг не выполнен, сбой не сработал или что-то осталось непроверенным; подробности покажет run.`,
+    `${variant}: пропущен шаг, не сработал сбой или не выполнилась проверка; подробности покажет run.`,
 };

@@ -3,15 +3,15 @@ export interface ComparisonWording {
   /** Above the step in which two variants begin to differ. */
   readonly firstDifference: string;
   readonly noDifference: string;
-  /** What is left when all is over: the same, or above what differs. */
+  /** `sameLeft` says that the final states match; `left` is the heading above their differences. */
   readonly sameLeft: string;
   readonly left: string;
   readonly notTaken: string;
   readonly furtherRows: (count: number) => string;
-  /** Where a branch claims no invariant. */
+  /** For a branch without invariants. */
   readonly notJudged: string;
   readonly violatesNothing: (variant: string) => string;
   readonly violates: (variant: string, invariants: string) => string;
-  /** Where something that the script asks for did not happen with this variant. */
+  /** For a variant that missed a step, a fault or a check of the scenario. */
   readonly inconclusive: (variant: string) => string;
 }

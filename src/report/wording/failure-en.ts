@@ -1,14 +1,15 @@
 import { engineRefusalsEn, waitObstaclesEn } from './engine-refusals-en.js';
 import type { Wording } from './wording.js';
 
-/** What keeps a scenario from being played to its end. */
+/** Errors that stop a run. `postgresSays` and `note` also appear in the `notes` of `runScenario()`. */
 export const failure: Wording['failure'] = {
   postgresSays: (message) => `PostgreSQL says: ${message}`,
   refused: (words) => `${words} is refused`,
-  changesSomething: (message) => `an invariant only asks, and this would change something; PostgreSQL says: ${message}`,
-  noQuery: 'an invariant is a query, and this statement answers no rows',
-  postgresRefuses: 'PostgreSQL does not take it; its words are on the standard error.',
-  transactionLeftOpen: 'it leaves a transaction open',
+  changesSomething: (message) =>
+    `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
+  noQuery: 'an invariant must be a query, but this statement has no result set',
+  postgresRefuses: 'PostgreSQL rejects this SQL; see stderr for its message.',
+  transactionLeftOpen: 'the schema leaves a transaction open',
   noTable: (table, known) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,
   noColumn: (table, column, known) => `${table} has no column "${column}"; it has ${known}`,
   afterTheSteps: 'after the steps',
@@ -17,12 +18,12 @@ export const failure: Wording['failure'] = {
   obstacles: waitObstaclesEn,
   stopped: {
     'statement-time': (limit) => `a statement took longer than ${limit}`,
-    'scenario-time': (limit) => `PostgreSQL has worked longer than ${limit} for this scenario`,
-    memory: (limit) => `the program took more than ${limit} of memory`,
-    'answer-rows': (limit) => `a statement answered more than ${limit} rows`,
-    'answer-bytes': (limit) => `a statement answered more than ${limit}; ask for less`,
-    broken: () => 'PostgreSQL has stopped answering: a statement has ended its session or broken the engine',
+    'scenario-time': (limit) => `the SQL of this scenario took longer than ${limit}`,
+    memory: (limit) => `inbox-sim used more than ${limit} of memory`,
+    'answer-rows': (limit) => `a statement returned more than ${limit} rows`,
+    'answer-bytes': (limit) => `a statement returned more than ${limit}; select less data`,
+    broken: () => 'PostgreSQL stopped responding: a statement ended its session or crashed the engine',
     'server-gone': () => 'the connection to the server was lost',
   },
-  raise: (flag) => ` (${flag} allows more)`,
+  raise: (flag) => ` (${flag} raises the limit)`,
 };

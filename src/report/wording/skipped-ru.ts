@@ -1,30 +1,29 @@
 import type { StepSkipped } from '../../trace/skip-event.js';
 import type { Wording } from './wording.js';
 
-/** Why a step was not taken, or not judged. */
+/** Why a step was skipped or not checked. */
 export const skipped: Wording['step']['skipped'] = {
-  dead: (subject) => `шаг не выполнен: ${subject} не запущен, сначала нужен restart`,
-  waiting: (subject) => `шаг не выполнен: ${subject} ждёт ответа`,
-  frozen: (subject) => `шаг не выполнен: ${subject} замер, сначала нужен thaw`,
-  'not-frozen': (subject) => `шаг не выполнен: ${subject} не замирал`,
-  endless: (subject) => `остановлено: ${subject} находит работу снова и снова, это не кончится`,
+  dead: (subject) => `шаг пропущен: ${subject} не запущен, сначала нужен restart`,
+  waiting: (subject) => `шаг пропущен: ${subject} ждёт ответа`,
+  frozen: (subject) => `шаг пропущен: ${subject} заморожен, сначала нужен thaw`,
+  'not-frozen': (subject) => `шаг пропущен: ${subject} не заморожен`,
+  endless: (subject) => `остановлено: ${subject} зациклился, работа у него не кончается`,
   'never-came': (subject) => `единица работы закончилась, а до операции ${subject} дело не дошло`,
-  'no-value': (subject, holds) => `шаг не выполнен: у ${subject} здесь нет значения${holds ? held(holds) : ''}`,
-  'nothing-to-replay': (subject) =>
-    `шаг не выполнен: у ${subject} не осталось столько коммитов, чтобы их воспроизвести`,
+  'no-value': (subject, holds) => `шаг пропущен: у ${subject} здесь нет значения${holds ? held(holds) : ''}`,
+  'nothing-to-replay': (subject) => `шаг пропущен: у ${subject} в очереди меньше коммитов, чем нужно накатить`,
   'item-in-transaction': (subject) =>
-    `не проверено: у ${subject} открыта транзакция; writes стоит рядом с оператором, который коммитит, reads — рядом с отдельным запросом`,
+    `не проверено: у ${subject} открыта транзакция; ставьте writes на шаг с коммитом, а reads — на запрос вне транзакции`,
   'no-column': (subject, holds) =>
-    `не проверено: в ответе нет столбца ${subject}${holds ? `; есть ${holds.columns.join(', ') || 'ни одного'}` : ''}`,
-  refused: (subject) => `шаг не выполнен: Kafka отказывает, ${subject}`,
+    `не проверено: в ответе нет столбца ${subject}${holds ? `; столбцы: ${holds.columns.join(', ') || 'нет'}` : ''}`,
+  refused: (subject) => `шаг пропущен: Kafka вернула ошибку ${subject}`,
   'transaction-open': (subject) =>
-    `свои инварианты сценария нельзя проверить, пока у ${subject} открыта транзакция; сначала завершите её`,
-  'no-session': (subject) => `шаг не выполнен: у ${subject} нет открытой сессии`,
+    `SQL-инварианты сценария нельзя проверить, пока у ${subject} открыта транзакция; сначала завершите её`,
+  'no-session': (subject) => `шаг пропущен: у ${subject} нет открытой сессии`,
 };
 
-/** What there is where a step has looked for something else, and how to get at it. */
+/** Describes the saved value, so the author can correct the expression. */
 function held({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
   if (count === 0) return what === 'rows' ? ': строк там нет' : ': записей там нет';
-  const all = what === 'rows' ? `строк там ${count}, столбцы` : `записей там ${count}, части`;
+  const all = what === 'rows' ? `строк там ${count}, столбцы` : `записей там ${count}, поля`;
   return `: ${all} ${columns.join(', ')}; напишите first, last или номер от 0, а затем одно из этих имён`;
 }

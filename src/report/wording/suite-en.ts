@@ -15,16 +15,17 @@ export const suite: SuiteWording = {
   updated: 'snapshot updated',
 
   differs: (name) =>
-    `${name} has something else (- stored, + this run). If this run is right, "inbox-sim test -u" stores it.`,
+    `${name} does not match (- stored, + this run). If this run is right, "inbox-sim test -u" stores it.`,
   missing: (name) =>
-    `${name} is missing, and in CI none is written: run "inbox-sim test" where CI is not set, and commit what it writes.`,
+    `${name} is missing, and snapshots are not written in CI: run "inbox-sim test" without the CI variable and commit the new files.`,
   conflict: (name, line) =>
-    `${name}:${line} has the marks of a merge conflict: settle it, or let "inbox-sim test -u" write it anew.`,
+    `${name}:${line} has merge conflict markers: resolve the conflict, or rewrite the file with "inbox-sim test -u".`,
   unreadable: (name, reason) => `${name} cannot be read: ${reason}`,
   unwritable: (name, reason) => `${name} cannot be written: ${reason}`,
 
-  unlike: (run) => `run ${run} came out otherwise than the first (- run 1, + run ${run}):`,
-  sameId: (id, other) => `the id "${id}" is also that of ${other}; give one of them another, since results bear it`,
+  unlike: (run) => `run ${run} differs from the first (- run 1, + run ${run}):`,
+  sameId: (id, other) =>
+    `the id "${id}" is already used by ${other}; change one of them, because results are named by id`,
 
   failures: 'not passed',
   totals: (counts, notRun) => {
@@ -40,11 +41,11 @@ export const suite: SuiteWording = {
     return `snapshots: ${parts.join(', ')}`;
   },
   obsolete: (count) =>
-    `${count === 1 ? 'a snapshot that no scenario has' : `${count} snapshots that no scenario has`}; --prune removes ${count === 1 ? 'it' : 'them'}:`,
-  pruned: (count) => `removed ${count === 1 ? 'a snapshot' : `${count} snapshots`} that no scenario has:`,
-  isObsolete: 'no scenario has this snapshot; --prune removes it',
+    `${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}; --prune removes ${count === 1 ? 'it' : 'them'}:`,
+  pruned: (count) => `removed ${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}:`,
+  isObsolete: 'no scenario uses this snapshot; --prune removes it',
   notRun: {
     interrupted: (count) => `Interrupted: ${count} did not run.`,
-    bail: (count) => `Ended at the first that did not pass (--bail): ${count} did not run.`,
+    bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
   },
 };

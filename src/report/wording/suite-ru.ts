@@ -4,9 +4,9 @@ import type { SuiteWording } from './suite.js';
 const status: SuiteWording['status'] = {
   passed: 'прошло',
   failed: 'не прошло',
-  inconclusive: 'без вывода',
+  inconclusive: 'не проверено',
   invalid: 'с ошибкой в файле',
-  bug: 'остановлено ошибкой программы',
+  bug: 'прервано багом inbox-sim',
 };
 
 export const suite: SuiteWording = {
@@ -15,16 +15,16 @@ export const suite: SuiteWording = {
   updated: 'снимок обновлён',
 
   differs: (name) =>
-    `в ${name} другое (- сохранено, + этот прогон). Если прав этот прогон, его сохранит "inbox-sim test -u".`,
+    `результат не совпал с ${name} (- снимок, + этот запуск). Если так и должно быть, обновите снимок: "inbox-sim test -u".`,
   missing: (name) =>
-    `${name} нет, а в CI снимки не записываются: выполните "inbox-sim test" там, где не задано CI, и закоммитьте записанное.`,
+    `нет снимка ${name}, а в CI снимки не создаются: запустите "inbox-sim test" без переменной CI и закоммитьте новые файлы.`,
   conflict: (name, line) =>
-    `в ${name}:${line} стоят метки конфликта слияния: разрешите его или запишите снимок заново: "inbox-sim test -u".`,
-  unreadable: (name, reason) => `${name} не читается: ${reason}`,
-  unwritable: (name, reason) => `${name} не записать: ${reason}`,
+    `в ${name}:${line} остался merge-конфликт: исправьте файл или пересоздайте его через "inbox-sim test -u".`,
+  unreadable: (name, reason) => `не удалось прочитать ${name}: ${reason}`,
+  unwritable: (name, reason) => `не удалось записать ${name}: ${reason}`,
 
-  unlike: (run) => `прогон ${run} вышел не таким, как первый (- прогон 1, + прогон ${run}):`,
-  sameId: (id, other) => `id "${id}" есть и у ${other}; дайте одному из них другой: по нему названы результаты`,
+  unlike: (run) => `запуск ${run} отличается от первого (- запуск 1, + запуск ${run}):`,
+  sameId: (id, other) => `id "${id}" уже занят в ${other}; поменяйте один из них, иначе результаты не различить`,
 
   failures: 'не прошли',
   totals: (counts, notRun) => {
@@ -39,11 +39,11 @@ export const suite: SuiteWording = {
     const parts = [...(written > 0 ? [`записано ${written}`] : []), ...(updated > 0 ? [`обновлено ${updated}`] : [])];
     return `снимки: ${parts.join(', ')}`;
   },
-  obsolete: (count) => `снимки, которых нет ни у одного сценария (${count}); их удалит --prune:`,
-  pruned: (count) => `удалены снимки, которых нет ни у одного сценария (${count}):`,
-  isObsolete: 'такого снимка нет ни у одного сценария; его удалит --prune',
+  obsolete: (count) => `лишние снимки (${count}); их удалит --prune:`,
+  pruned: (count) => `удалены лишние снимки (${count}):`,
+  isObsolete: 'для этого снимка нет сценария; его удалит --prune',
   notRun: {
     interrupted: (count) => `Прервано: не запускалось ${count}.`,
-    bail: (count) => `Закончено на первом, которое не прошло (--bail): не запускалось ${count}.`,
+    bail: (count) => `Остановлено на первом непрошедшем тесте (--bail): не запускалось ${count}.`,
   },
 };

@@ -1,6 +1,6 @@
 import type { CaseStatus } from '../suite/status.js';
 
-/** How many of each there are. */
+/** The number of cases with each status. */
 export type StatusCounts = Readonly<Record<CaseStatus, number>>;
 
 /** What a suite of scenarios says, in one language. Names come ready to be shown. */
@@ -9,21 +9,21 @@ export interface SuiteWording {
   readonly written: string;
   readonly updated: string;
 
-  /** Of a snapshot; `name` is that of its file. */
+  /** `name` is the name of the snapshot file. */
   readonly differs: (name: string) => string;
   readonly missing: (name: string) => string;
   readonly conflict: (name: string, line: number) => string;
   readonly unreadable: (name: string, reason: string) => string;
   readonly unwritable: (name: string, reason: string) => string;
 
-  /** `run` is that which came out otherwise, from 2. */
+  /** `run` is the number of the repetition that differs, from 2. */
   readonly unlike: (run: number) => string;
   readonly sameId: (id: string, other: string) => string;
 
   readonly failures: string;
   readonly totals: (counts: StatusCounts, notRun: number) => string;
   readonly snapshots: (written: number, updated: number) => string;
-  /** Above the names of snapshots that no scenario has. */
+  /** Above the names of unused snapshots. */
   readonly obsolete: (count: number) => string;
   readonly pruned: (count: number) => string;
   readonly isObsolete: string;

@@ -103,10 +103,10 @@ variant inbox: commits the marker and the history row together, then the offset
 variant no-inbox (wrong on purpose): has no inbox, so every delivery adds a row
 
 = 1  publisher · produce e1
-Both do the same in every step.
-Both leave the same.
+Both variants do the same in every step.
+The final state is the same.
 
-No invariant is judged here.
+No invariants are checked here.
 `);
   });
 
@@ -117,10 +117,10 @@ No invariant is judged here.
     );
     const text = renderComparison(await compared(fault, ['inbox', 'no-inbox']), { columns: 120, color: 0 });
     expect(text.split('\n').slice(-5)).toEqual([
-      'inbox violates nothing.',
+      'inbox violates no invariants.',
       'no-inbox violates one-row-per-event.',
       '   e1 has 2 rows in history.history_events. (step 5)',
-      '   no-inbox: a step was not taken, a fault never fired, or something was never judged; "run" tells which.',
+      '   no-inbox: a step was skipped, a fault never fired or a check never ran; "run" shows which.',
       '',
     ]);
   });
