@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Rule } from '../rules/lab.js';
+import { Producer } from '../../../src/kafka/producer.js';
+import { clusterWith, newRecord, type Rule } from '../rules/lab.js';
 import { differs, refusedBeforehand } from './differs.js';
 import { recordingsOf } from './rules.js';
 import { simulate } from './simulated.js';
@@ -21,6 +22,16 @@ describe('the simulation comes to what Kafka came to', () => {
     else if (name in differs) expect(simulated, 'It agrees now: take it out of differs.ts.').not.toBe(recorded);
     else expect(simulated).toBe(recorded);
   });
+});
+
+it('records without a key stay in a partition as long as with the Java client', () => {
+  const lines = [100, 1000, 5000].map((bytes) => {
+    const producer = new Producer(clusterWith(0, 0));
+    const record = newRecord({ key: null, partition: null, value: 'x'.repeat(bytes) });
+    const partitions = Array.from({ length: 200 }, () => producer.enqueue(record).record.partition);
+    return `${bytes} bytes: ${partitions.indexOf(1)} records\n`;
+  });
+  expect(lines.join('')).toBe(read('../keyless-batches.txt'));
 });
 
 /** The rules of Kafka as `test/kafka/rules` numbers them, also those that the simulated log does not follow. */

@@ -28,7 +28,7 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
   C15: 'It is advice for applications: keep the offsets in the database.',
   G1: ['members-share', 'rebalance-asked'],
   G2: ['first-rebalance-waits'],
-  G3: ['members-share', 'commit-after-rebalance'],
+  G3: ['members-share', 'follower-rejoins', 'commit-after-rebalance'],
   G4: ['session-timeout', 'session-too-short', 'heartbeat-too-slow', 'zombie'],
   G5: ['poll-too-late', 'static-polls-too-late'],
   G6: ['members-share'],

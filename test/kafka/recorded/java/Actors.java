@@ -119,10 +119,13 @@ final class Actors {
     if (producer != null) producer.close();
   }
 
-  /** Lets all members of a group join anew. */
-  void rebalance(String group) {
+  /** Lets the members of a group join anew, but for those in "without". */
+  void rebalance(JsonNode what) {
+    String group = what.isTextual() ? what.asText() : what.path("group").asText();
+    List<String> without = new ArrayList<>();
+    what.path("without").forEach(name -> without.add(name.asText()));
     consumers.forEach((actor, consumer) -> {
-      if (groupOf(actor).equals(group)) consumer.joinAnew();
+      if (groupOf(actor).equals(group) && !without.contains(actor)) consumer.joinAnew();
     });
   }
 

@@ -31,6 +31,8 @@ public final class Recorder {
           .toList();
       complete = true;
       for (Future<Boolean> each : played) complete &= each.get();
+      if (names.length == 0 || List.of(names).contains(KeylessBatches.NAME))
+        Files.write(schedules.resolveSibling(KeylessBatches.NAME + ".txt"), KeylessBatches.measure(gateway));
     }
     // Clients that a schedule has let crash still have threads.
     System.exit(complete ? 0 : 1);

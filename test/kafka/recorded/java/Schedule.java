@@ -59,7 +59,7 @@ final class Schedule implements AutoCloseable {
       case "crash" -> actors.crash(what.asText());
       case "restart" -> actors.restart(what.asText());
       case "add-partitions" -> cluster.addPartitions(what.path("topic").asText(), what.path("partitions").asInt());
-      case "rebalance" -> actors.rebalance(what.asText());
+      case "rebalance" -> actors.rebalance(what);
       case "broker" -> cluster.change(what);
       case "delete-records" -> cluster.deleteRecords(what);
       case "say" -> { }
