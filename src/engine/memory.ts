@@ -1,3 +1,4 @@
+import { present } from '../base/assert.js';
 import { lastHeader } from '../kafka/headers.js';
 import type { Enqueued } from '../kafka/producer.js';
 import { eventIdOf, type LogRecord } from '../model/record.js';
@@ -41,6 +42,8 @@ export class NoValue extends Error {
 /** What an actor remembers. A crash wipes it. */
 export class ActorMemory {
   readonly #values = new Map<string, Remembered>();
+  /** Joined with the value when it is read: a step may add 100,000 records, one by one. */
+  readonly #added = new Map<string, Remembered[]>();
 
   constructor(initial: Readonly<Record<string, string | null>>) {
     for (const [name, value] of Object.entries(initial)) this.#values.set(name, { kind: 'value', value });
@@ -48,36 +51,40 @@ export class ActorMemory {
 
   set(name: string, value: Remembered): void {
     this.#values.set(name, value);
+    this.#added.delete(name);
   }
 
   /** Adds rows or records to those of the same kind that are under `name`. */
   add(name: string, value: Remembered): void {
-    this.#values.set(name, joined(this.#values.get(name), value));
+    if (this.#values.get(name)?.kind !== value.kind) this.set(name, value);
+    else if (this.#added.has(name)) this.#added.get(name)?.push(value);
+    else this.#added.set(name, [value]);
   }
 
   get(name: string): Remembered | undefined {
+    const [first, added] = [this.#values.get(name), this.#added.get(name)];
+    if (first && added) this.set(name, joined([first, ...added]));
     return this.#values.get(name);
   }
 
   /** The rows or records under `name`, each by itself. */
   itemsOf(name: string): Remembered[] {
-    const items = itemsIn(this.#values.get(name));
+    const items = itemsIn(this.get(name));
     if (items) return items;
     throw new NoValue(referenceText({ name, path: [] }));
   }
 }
 
-function joined(first: Remembered | undefined, second: Remembered): Remembered {
-  if (first?.kind === 'rows' && second.kind === 'rows') {
-    return { ...second, rows: [...first.rows, ...second.rows], own: [...first.own, ...second.own] };
-  }
-  if (first?.kind === 'records' && second.kind === 'records') {
-    return { kind: 'records', records: [...first.records, ...second.records] };
-  }
-  if (first?.kind === 'queued' && second.kind === 'queued') {
-    return { kind: 'queued', enqueued: [...first.enqueued, ...second.enqueued] };
-  }
-  return second;
+/** Parts of one kind as one. */
+function joined(parts: readonly Remembered[]): Remembered {
+  const last = present(parts.at(-1), 'last part');
+  if (last.kind === 'records')
+    return { ...last, records: parts.flatMap((part) => ('records' in part ? part.records : [])) };
+  if (last.kind === 'queued')
+    return { ...last, enqueued: parts.flatMap((part) => ('enqueued' in part ? part.enqueued : [])) };
+  if (last.kind === 'value') return last;
+  const answers = parts.filter((part) => part.kind === 'rows');
+  return { ...last, rows: answers.flatMap(({ rows }) => rows), own: answers.flatMap(({ own }) => own) };
 }
 
 /** Everything that a list holds, each as a list of one; null for what is no list. */
