@@ -1,16 +1,20 @@
 id: batch-deadlock
 title:
-  en: Two batches, opposite order
-  ru: Две пачки, обратный порядок
+  en: Two batches with the same events in opposite order
+  ru: "Два батча: события те же, порядок обратный"
 teaches:
-  en: Two batches that mark the same events in opposite order wait for each other. PostgreSQL ends one of them, and whoever is ended must not commit its offsets.
-  ru: Две пачки, которые отмечают одни и те же события в обратном порядке, ждут друг друга. PostgreSQL обрывает одну из них, и её offset подтверждать нельзя.
+  en: >-
+    Two batches took the same markers in opposite order, and PostgreSQL aborted one. That consumer must retry the whole
+    batch before it commits the offset. Inserting markers in event_id order avoids this deadlock.
+  ru: >-
+    Две транзакции вставляли одни и те же маркеры в разном порядке, и PostgreSQL прервал одну из них. Её батч нужно
+    повторить целиком и лишь потом коммитить offset. Если вставлять маркеры по порядку event_id, такого дедлока не будет.
 
 databases:
   stock:
     schema: |
       CREATE TABLE processed_events (event_id text PRIMARY KEY);
-      -- Without a unique key on purpose: what is done twice must show.
+      -- No unique key, so that a duplicate shows as a second row.
       CREATE TABLE reservations (event_id text NOT NULL);
     roles: { marker: processed_events, effect: reservations }
 topics:
@@ -36,8 +40,12 @@ steps:
   - publisher: { produce: { event: order-2, partition: 0 } }
   - publisher: { produce: { event: order-2, partition: 1 } }
     say:
-      en: The publisher has seen no ack and sends both again, without a key. They land in another partition, in another order.
-      ru: Публикатор не увидел ack и отправляет обе записи снова, без ключа. Они попадают в другую partition и в другом порядке.
+      en: >-
+        Suppose the acks were lost, and the publisher's own code sends both events again. They have no key, so the copies
+        can land in another partition, in another order.
+      ru: >-
+        Допустим, паблишер не получил ack и заново вызывает send для обоих событий. Ключа у них нет, и копии могут попасть
+        в другую партицию в другом порядке.
   - publisher: { produce: { event: order-1, partition: 1 } }
   - publisher: { produce: { event: order-3, partition: 1 } }
   - C1: fetch
@@ -49,35 +57,48 @@ steps:
   - C1: BEGIN
     say:
       en: Each consumer handles its whole batch in one transaction.
-      ru: Каждый консюмер обрабатывает всю пачку в одной транзакции.
+      ru: Каждый консьюмер обрабатывает весь батч в одной транзакции.
   - C2: BEGIN
   - C1: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
     expect: { count: 1 }
 
 branches:
   retry:
-    title: { en: the victim rolls back and retries, ru: жертва откатывается и повторяет }
+    title: { en: "deadlock, C2 retries the batch", ru: "дедлок, C2 повторяет батч" }
     steps:
       - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 1 }
       - C1: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { blocked: C2, count: 1 }
         say:
-          en: C1 needs the marker that C2 holds, and waits.
-          ru: C1 нужен маркер, который держит C2, и он ждёт.
+          en: C2 has inserted this marker and may still commit or roll back.
+          ru: Этот маркер уже вставил C2, и его транзакция ещё открыта.
       - C2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
         expect: { error: 40P01, resumed: { C1: 1 } }
         ask:
-          en: C2 needs the marker that C1 holds, and C1 waits for C2. How does this end?
-          ru: C2 нужен маркер, который держит C1, а C1 ждёт C2. Чем это кончится?
-        say:
-          en: PostgreSQL finds that each waits for the other, and ends one of them with 40P01.
-          ru: PostgreSQL обнаруживает, что каждый ждёт другого, и обрывает одного из них ошибкой 40P01.
+          question:
+            en: C1 waits for C2. Now C2 inserts the marker order-1, which C1 holds. What happens?
+            ru: C1 ждёт C2. Теперь C2 вставляет маркер order-1, который занял C1. Что произойдёт?
+          answers:
+            - {
+                en: "DO NOTHING skips the marker, and C2 continues",
+                ru: "DO NOTHING пропустит маркер, и C2 пойдёт дальше",
+              }
+            - { en: "One transaction fails, and the other continues", ru: "Одна транзакция упадёт, другая продолжится" }
+            - {
+                en: Both wait until one of the clients disconnects,
+                ru: "Оба будут ждать, пока один из них не отключится",
+              }
+          right: 2
+          because:
+            en: >-
+              PostgreSQL detects the deadlock. Here the victim is C2; a real server checks after deadlock_timeout, so
+              timing decides which one fails.
+            ru: >-
+              PostgreSQL обнаружит дедлок. Здесь жертва — C2. Настоящий сервер ищет дедлок спустя deadlock_timeout, и
+              жертва зависит от тайминга.
       - C1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
         expect: { count: 2 }
-        say:
-          en: PostgreSQL has undone the transaction of C2. The marker order-2 is free, and C1 goes on.
-          ru: PostgreSQL отменил транзакцию C2. Маркер order-2 свободен, и C1 продолжает.
       - C1: COMMIT
         expect: { tag: COMMIT }
         concludes: { outcome: applied, record: "${batch}" }
@@ -85,8 +106,8 @@ branches:
       - C2: ROLLBACK
         expect: { offsets: { stock: { orders: { 1: 0 } } } }
         say:
-          en: Nothing of the batch of C2 is stored. Its offset stays, and the whole batch begins anew.
-          ru: От пачки C2 не сохранено ничего. Offset остаётся на месте, и вся пачка начинается заново.
+          en: C2 has stored nothing, so it commits no offset and retries the whole batch.
+          ru: C2 ничего не сохранил, поэтому offset не коммитит и повторяет весь батч.
       - C2: BEGIN
       - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 0 }
@@ -110,7 +131,7 @@ branches:
       log: { orders: { 0: [order-1, order-2], 1: [order-2, order-1, order-3] } }
       violates: []
   offset-after-deadlock:
-    title: { en: the victim commits its offset all the same, ru: жертва всё равно подтверждает offset }
+    title: { en: "deadlock, C2 ignores the error", ru: "дедлок, C2 игнорирует ошибку" }
     steps:
       - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 1 }
@@ -118,6 +139,9 @@ branches:
         expect: { blocked: C2, count: 1 }
       - C2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
         expect: { error: 40P01, resumed: { C1: 1 } }
+        say:
+          en: Here the victim is C2. On a real server timing decides which one fails.
+          ru: Здесь жертва — C2. На настоящем сервере это зависит от тайминга.
       - C1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
         expect: { count: 2 }
       - C1: COMMIT
@@ -127,18 +151,25 @@ branches:
       - C2: COMMIT
         expect: { tag: ROLLBACK }
         ask:
-          en: The transaction of C2 has failed, and C2 sends COMMIT all the same. What will PostgreSQL answer?
-          ru: Транзакция C2 прервана ошибкой, но C2 всё равно отправляет COMMIT. Что ответит PostgreSQL?
-        say:
-          en: C2 logs the error and commits. Look at the tag of the answer.
-          ru: C2 пишет ошибку в журнал и делает COMMIT. Посмотрите на тег ответа.
+          question:
+            en: C2 only logs the deadlock error and sends COMMIT anyway. What will PostgreSQL do?
+            ru: C2 просто логирует ошибку и всё равно отправляет COMMIT. Что сделает PostgreSQL?
+          answers:
+            - { en: Commit what C2 did before the error, ru: "Закоммитит то, что C2 успел до ошибки" }
+            - { en: Return the deadlock error once more, ru: Ещё раз вернёт ошибку дедлока }
+            - { en: Roll back and return no error, ru: Сделает rollback и ошибки не вернёт }
+          right: 3
+          because:
+            en: >-
+              An aborted transaction cannot commit. The server says so only with the command tag ROLLBACK; some drivers
+              turn that into an error.
+            ru: >-
+              Прерванную транзакцию закоммитить нельзя. Сервер сообщает об этом только тегом ROLLBACK; некоторые драйверы
+              превращают его в ошибку.
       - C2: { commit-offset: 3 }
-        ask:
-          en: C2 moves on past its batch. C1 has stored order-1 and order-2. Who will store order-3?
-          ru: C2 уходит дальше своей пачки. order-1 и order-2 сохранил C1. А кто сохранит order-3?
         say:
-          en: It reads no tag and commits the offset. For the group order-3 is done, and nobody has stored it.
-          ru: Тег он не читает и подтверждает offset. Для группы order-3 обработан, хотя его никто не сохранил.
+          en: C2 ignores the tag. Only its batch had order-3, so that event is lost.
+          ru: C2 тег не проверяет. Событие order-3 было только в его батче и теперь потеряно.
     end:
       tables:
         stock.processed_events: [[order-1], [order-2]]
@@ -148,22 +179,28 @@ branches:
       log: { orders: { 0: [order-1, order-2], 1: [order-2, order-1, order-3] } }
       violates: [no-lost-event, contiguous-checkpoint]
   sorted:
-    title: { en: both sort their keys first, ru: оба сначала сортируют ключи }
+    title: { en: both sort by event_id, ru: оба сортируют по event_id }
     steps:
       - C2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
         expect: { blocked: C1, count: 0 }
         concludes: { outcome: already-applied, record: "${batch.1}" }
-        ask:
-          en: This time C2 marks its events in the order of their keys, as C1 does. Can they still wait for each other?
-          ru: Теперь C2 отмечает события в порядке ключей, как и C1. Могут ли они всё ещё ждать друг друга?
         say:
-          en: Both begin with order-1, so C2 waits here, at its first marker.
-          ru: Оба начинают с order-1, поэтому C2 ждёт здесь, на первом же маркере.
+          en: C2 has sorted its batch by event_id, so it also starts with order-1.
+          ru: C2 отсортировал батч по event_id и тоже начинает с order-1.
       - C1: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 1, blocked: false }
-        say:
-          en: C2 holds nothing yet that C1 needs.
-          ru: У C2 ещё нет ничего, что нужно C1.
+        ask:
+          question:
+            en: C2 waits for C1. Now C1 inserts the marker order-2, which is in both batches. What happens?
+            ru: C2 ждёт C1. Теперь C1 вставляет маркер order-2, а это событие есть в обоих батчах. Что произойдёт?
+          answers:
+            - { en: C1 inserts the marker without waiting, ru: C1 вставит маркер без ожидания }
+            - { en: "C1 waits for C2, and they deadlock", ru: "C1 станет ждать C2, и будет дедлок" }
+            - { en: C1 skips the marker as a duplicate, ru: C1 пропустит маркер как дубль }
+          right: 1
+          because:
+            en: C2 stopped at its first marker, so it holds nothing that C1 needs.
+            ru: C2 остановился на первом же маркере и ничего занять не успел.
       - C1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
         expect: { count: 2 }
       - C1: COMMIT

@@ -1,10 +1,14 @@
 id: cdc-relay
 title:
-  en: A relay that reads the log of commits
-  ru: Relay, который читает журнал коммитов
+  en: The relay reads the WAL instead of polling
+  ru: Relay читает WAL вместо опроса таблицы
 teaches:
-  en: "Change data capture polls nothing: a replication slot hands out committed outbox rows in the order of their commits and keeps a confirmed position. A crash costs second copies, as with any relay, and a slot that is made anew begins where it is made and skips what nobody has read."
-  ru: "CDC ничего не опрашивает: слот репликации отдаёт закоммиченные строки outbox в порядке коммитов и хранит подтверждённую позицию. Падение, как у любого relay, стоит повторных копий, а созданный заново слот начинается с момента создания и пропускает всё, что ещё никто не прочитал."
+  en: >-
+    A replication slot delivers rows in commit order, so a late commit is not skipped. After a crash the unconfirmed
+    events come again. A recreated slot misses the unread events that were committed before it existed.
+  ru: >-
+    Слот репликации отдаёт строки в порядке коммитов, поэтому поздний commit не теряется. Если relay упадёт,
+    неподтверждённые события придут снова. А если слот пересоздать, непрочитанные события в него уже не попадут.
 
 databases:
   tickets: { schema: tickets }
@@ -34,27 +38,39 @@ steps:
       INSERT INTO outbox (event_id, ticket_id, payload) VALUES ('event-ticket-700', 'ticket-7',
         '{"event_id": "event-ticket-700", "ticket_id": "ticket-7", "from_status": "open", "to_status": "closed", "changed_at": "2026-10-03T08:00:30Z"}')
     say:
-      en: W1 has taken number 1 and not committed. W2 takes number 2 and commits at once.
-      ru: W1 получила номер 1 и не закоммитила. W2 получает номер 2 и коммитит сразу.
+      en: W1 holds seq 1 in an open transaction. W2 gets seq 2 and commits at once.
+      ru: W1 получил seq 1 и держит транзакцию. W2 получает seq 2 и сразу коммитит.
 
 branches:
   commit-order:
-    title: { en: the order of commits, ru: порядок коммитов }
+    title: { en: the lower seq commits later, ru: меньший seq коммитится позже }
     steps:
       - run: relay
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700] } } }
         say:
-          en: The slot hands out what is committed. W1's row is not.
-          ru: Слот отдаёт то, что закоммичено. Строка W1 ещё не закоммичена.
+          en: >-
+            This is change data capture (CDC), as in Debezium. The relay reads the write-ahead log (WAL) through a
+            replication slot. It does not set published_at: it confirms its position to the slot.
+          ru: >-
+            Это CDC (change data capture), как в Debezium: relay читает журнал PostgreSQL (WAL) через слот репликации.
+            Строки он не отмечает, а подтверждает слоту позицию, до которой всё отправил.
       - W1: COMMIT
       - run: relay
-        ask:
-          en: A relay with a cursor over numbers would look above 2 now. Where does this one go on?
-          ru: Relay с курсором по номерам искал бы теперь выше 2. Откуда продолжит этот?
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700, event-ticket-900] } } }
-        say:
-          en: Behind the commit that it has confirmed. Number 1 comes second, because it was committed second.
-          ru: После того коммита, который подтвердил. Номер 1 идёт вторым, потому что закоммичен вторым.
+        ask:
+          question:
+            en: >-
+              Row 1 was inserted first, but the relay has already sent row 2 and confirmed its position. What will the
+              slot deliver now?
+            ru: Строку 1 вставили первой, но relay уже отправил строку 2 и подтвердил позицию. Что теперь отдаст слот?
+          answers:
+            - { en: "Nothing: the position is past row 1", ru: "Ничего: позиция уже дальше строки 1" }
+            - { en: "Row 1, as the next transaction", ru: Строку 1 как следующую транзакцию }
+            - { en: "Both rows, this time in seq order", ru: "Обе строки, теперь по порядку seq" }
+          right: 2
+          because:
+            en: The slot follows the order of commits, not of INSERTs, and W1 committed second.
+            ru: Слот идёт по порядку COMMIT, а не INSERT, и W1 закоммитил вторым.
       - run: { process: history, until: idle }
         expect: { outcome: applied }
     end:
@@ -72,24 +88,27 @@ branches:
       ledger: []
       violates: []
   crash:
-    title: { en: a crash before the position is confirmed, ru: падение до подтверждения позиции }
+    title: { en: the relay crashes before it confirms, ru: "relay падает, не подтвердив позицию" }
     steps:
       - W1: COMMIT
       - run: relay
         fault: { confirm: { kind: crash-before, occurrence: 2 } }
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700, event-ticket-900] } } }
-        say:
-          en: Both records are acknowledged. The relay has confirmed the first commit and dies before it confirms the second.
-          ru: Обе записи подтверждены брокером. Relay подтвердил первый коммит и падает, не подтвердив второй.
       - restart: relay
       - run: relay
-        ask:
-          en: The slot outlives the relay. What does it hand out to the next connection?
-          ru: Слот переживает падение relay. Что он отдаст новому соединению?
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700, event-ticket-900, event-ticket-900] } } }
-        say:
-          en: Everything behind the confirmed position, event-ticket-900 again. It is at-least-once here too.
-          ru: Всё после подтверждённой позиции — снова event-ticket-900. Доставка и здесь at-least-once.
+        ask:
+          question:
+            en: Kafka has acknowledged both events. The restarted relay connects to the same slot. What will it get?
+            ru: На оба события Kafka ответила ack. После рестарта relay подключается к тому же слоту. Что он получит?
+          answers:
+            - { en: "Nothing: a slot delivers each change once", ru: "Ничего: слот отдаёт каждое изменение один раз" }
+            - { en: "Both events: their published_at is NULL", ru: "Оба события: у них пустой published_at" }
+            - { en: "Only event-ticket-900, a second time", ru: "Только event-ticket-900, второй раз" }
+          right: 3
+          because:
+            en: The slot resumes from the confirmed position, so CDC is at-least-once too.
+            ru: Слот продолжает с подтверждённой позиции, так что CDC — тоже at-least-once.
       - run: { process: history, until: idle }
         expect: { outcome: already-applied }
     end:
@@ -107,26 +126,32 @@ branches:
       ledger: []
       violates: []
   slot-recreated:
-    title: { en: the slot is made anew, ru: слот создан заново }
+    title: { en: the slot is lost and recreated, ru: слот потеряли и пересоздали }
     steps:
       - run: relay
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700] } } }
       - W1: COMMIT
       - recreate-slot: relay
         say:
-          en: Before the relay reads on, the slot is lost in a failover, and somebody makes it anew.
-          ru: Прежде чем relay прочитал дальше, слот потерян при failover, и кто-то создаёт его заново.
+          en: A failover loses the slot before the relay has read W1's commit.
+          ru: Слот пропал при failover, и relay не успел прочитать транзакцию W1.
       - W2: |
           INSERT INTO outbox (event_id, ticket_id, payload) VALUES ('event-ticket-901', 'ticket-42',
             '{"event_id": "event-ticket-901", "ticket_id": "ticket-42", "from_status": "resolved", "to_status": "closed", "changed_at": "2026-10-03T08:01:00Z"}')
       - run: relay
-        ask:
-          en: The relay connects without complaint. Which events does it get?
-          ru: Relay подключается без единой ошибки. Какие события он получит?
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700, event-ticket-901] } } }
-        say:
-          en: Only what was committed after the slot was made. event-ticket-900 lies in the outbox, and nobody will publish it.
-          ru: Только закоммиченное после создания слота. event-ticket-900 лежит в outbox, и никто его не опубликует.
+        ask:
+          question:
+            en: The relay connects to the new slot and takes no snapshot of the table. Which events will it get?
+            ru: Relay подключается к новому слоту, снапшот таблицы он не делает. Какие события он получит?
+          answers:
+            - { en: "Only 901, the newest event", ru: "Только 901, самое новое" }
+            - { en: "900 and 901, the two unsent events", ru: "900 и 901, оба неотправленных" }
+            - { en: "All three, from the start of the WAL", ru: "Все три, с начала WAL" }
+          right: 1
+          because:
+            en: A slot starts at the moment it is created. Event 900 stays in the outbox unsent, and the relay sees no error.
+            ru: Слот не видит коммитов, сделанных до его создания. Событие 900 не уйдёт, а relay даже не получит ошибки.
       - run: { process: history, until: idle }
         expect: { outcome: applied }
     end:

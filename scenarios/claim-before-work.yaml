@@ -3,8 +3,12 @@ title:
   en: The marker first, the work later
   ru: Сначала маркер, потом работа
 teaches:
-  en: A marker that is committed before the work says "done" of work that may never happen. A kill in between drops the event in silence, and no error handler gets the time to take the marker back.
-  ru: Маркер, закоммиченный до работы, говорит «сделано» о работе, которой может и не быть. Если процесс убит между ними, событие молча теряется, и никакой обработчик ошибок не успеет убрать маркер.
+  en: >-
+    If "done" is committed before the work, a crash in between loses the event without an error. A killed process cannot
+    delete its marker. Commit "done" in the same transaction as the work.
+  ru: >-
+    Если закоммитить done до самой работы, то при падении событие молча потеряется: убитый процесс свой маркер уже не
+    удалит. Отметку done нужно коммитить в одной транзакции с работой.
 
 databases:
   billing:
@@ -32,16 +36,19 @@ steps:
   - C1: fetch
     as: record
     expect: { records: [order-placed-7] }
+    say:
+      en: The consumer C1 must charge the customer once for this order.
+      ru: Консьюмер C1 должен один раз списать деньги за этот заказ.
 
 branches:
   marker-first:
-    title: { en: the marker has a transaction of its own, ru: у маркера своя транзакция }
+    title: { en: marker committed first, ru: маркер коммитится первым }
     steps:
       - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
         say:
-          en: The marker is committed before the handler has done anything.
-          ru: Маркер закоммичен раньше, чем обработчик что-либо сделал.
+          en: There is no BEGIN, so the marker is committed at once, before the charge.
+          ru: BEGIN не было, поэтому маркер коммитится сразу, ещё до списания.
       - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
         fault: crash-before
       - restart: C1
@@ -52,8 +59,17 @@ branches:
         expect: { rows: [] }
         concludes: already-applied
         ask:
-          en: The event comes again, and the marker is there. What does the consumer conclude, and is it true?
-          ru: Событие приходит снова, маркер на месте. Какой вывод сделает консюмер и верен ли он?
+          question:
+            en: The customer has not been charged, and C1 starts again with the marker. What will it do?
+            ru: Деньги не списаны, и C1 снова начинает со вставки маркера. Что он сделает?
+          answers:
+            - { en: Skip the event as already applied, ru: Пропустит событие как обработанное }
+            - { en: Finish the work and charge the customer, ru: Доделает работу и спишет деньги }
+            - { en: Fail on the primary key and retry, ru: Упадёт на первичном ключе и пойдёт в retry }
+          right: 1
+          because:
+            en: The marker has survived the crash, so the INSERT returns no row. C1 never makes the charge.
+            ru: Маркер пережил падение, и INSERT не вернул строку. Списания так и не будет.
       - C1: { commit-offset: 1 }
     end:
       tables:
@@ -64,20 +80,29 @@ branches:
       lag: { billing: { orders: { 0: 0 } } }
       violates: [marker-with-row, no-lost-event, honest-outcome]
   deleted-on-error:
-    title: { en: the marker is deleted when the handler fails, ru: "если обработчик упал с ошибкой, маркер удаляется" }
+    title: { en: marker deleted on error, ru: при ошибке маркер удаляется }
     steps:
       - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
       - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
         fault: { error: 57014 }
         say:
-          en: The handler runs into a timeout of its statement, and the consumer is about to take its marker back.
-          ru: Запрос обработчика прерван по таймауту, и консюмер собирается убрать свой маркер.
+          en: The statement times out. For such errors C1 has code that deletes the marker.
+          ru: Запрос прерван по таймауту. При ошибке C1 должен удалить свой маркер.
       - C1: DELETE FROM inbox WHERE event_id = ${record.event}
         fault: crash-before
         ask:
-          en: This is the clean-up after an error. What if the process is killed right here?
-          ru: Это уборка после ошибки. Что, если процесс убьют именно здесь?
+          question:
+            en: The process is killed just before it sends the DELETE. What happens to the marker?
+            ru: Процесс убьют прямо перед отправкой DELETE. Что будет с маркером?
+          answers:
+            - { en: PostgreSQL rolls it back, ru: Его откатит PostgreSQL }
+            - { en: A defer or finally block deletes it, ru: Его удалит defer или finally }
+            - { en: It stays in the inbox table, ru: Он останется в таблице inbox }
+          right: 3
+          because:
+            en: The marker is committed, and a killed process runs no clean-up code.
+            ru: Маркер закоммичен, а убитый процесс никакой код уже не выполнит.
       - restart: C1
       - C1: fetch
         as: record
@@ -85,6 +110,9 @@ branches:
       - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [] }
         concludes: already-applied
+        say:
+          en: The leftover marker makes C1 skip an order that it has never charged for.
+          ru: Из-за оставшегося маркера C1 пропускает заказ, хотя деньги не списаны.
       - C1: { commit-offset: 1 }
     end:
       tables:
@@ -102,9 +130,6 @@ branches:
         expect: { rows: [[order-placed-7]] }
       - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
         fault: crash-before
-        say:
-          en: The same crash. PostgreSQL rolls the marker back together with the work.
-          ru: То же падение. PostgreSQL откатывает маркер вместе с работой.
       - restart: C1
       - C1: fetch
         as: record
@@ -113,8 +138,17 @@ branches:
       - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
         ask:
-          en: The event comes again. What does the INSERT of the marker return this time?
-          ru: Событие приходит снова. Что на этот раз вернёт INSERT маркера?
+          question:
+            en: C1 inserted this marker after BEGIN and then crashed. What will the same INSERT return now?
+            ru: C1 уже вставлял этот маркер после BEGIN, а потом упал. Что вернёт тот же INSERT теперь?
+          answers:
+            - { en: "No rows: the marker is already there", ru: "Ничего: маркер уже есть" }
+            - { en: "One row: the marker is new", ru: "Одну строку: маркер новый" }
+            - { en: "An error: the marker is still locked", ru: "Ошибку: маркер ещё заблокирован" }
+          right: 2
+          because:
+            en: The crash closed the connection, and PostgreSQL rolled back the open transaction.
+            ru: При падении соединение закрылось, и PostgreSQL откатил открытую транзакцию.
       - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
       - C1: COMMIT
         expect: { tag: COMMIT }
@@ -129,7 +163,7 @@ branches:
       lag: { billing: { orders: { 0: 0 } } }
       violates: []
   pending-then-done:
-    title: { en: the marker has two states, ru: у маркера два состояния }
+    title: { en: "marker pending, then done", ru: "маркер сначала pending, потом done" }
     steps:
       - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'pending') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
@@ -142,18 +176,30 @@ branches:
       - C1: SELECT status FROM inbox WHERE event_id = ${record.event}
         expect: { rows: [[pending]] }
         say:
-          en: Pending is no "done". The consumer takes the work up again, and must be sure that nobody else is still at it.
-          ru: Pending — ещё не «сделано». Консюмер берётся за работу снова и должен быть уверен, что её не делает кто-то другой.
+          en: C1 skips an event only if its marker is "done". On "pending" it tries again.
+          ru: C1 пропускает событие только при статусе done, а при pending пробует снова.
       - C1: BEGIN
       - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
       - C1: UPDATE inbox SET status = 'done' WHERE event_id = ${record.event} AND status = 'pending'
         expect: { count: 1 }
-        ask:
-          en: In which transaction must "done" be written?
-          ru: В какой транзакции нужно записать «сделано»?
+        say:
+          en: If this changes no row, another consumer has finished first, and C1 must roll back its own charge.
+          ru: Если UPDATE не изменит строку, значит, другой консьюмер успел раньше, и C1 должен откатить своё списание.
       - C1: COMMIT
         expect: { tag: COMMIT }
         concludes: applied
+        ask:
+          question:
+            en: C1 has inserted the charge and set the marker to "done". What will this COMMIT make visible to other sessions?
+            ru: C1 вставил списание и перевёл маркер в done. Что станет видно другим сессиям после этого COMMIT?
+          answers:
+            - { en: 'The charge and "done", both at once', ru: Списание и done одновременно }
+            - { en: 'Only "done": the charge is visible already', ru: "Только done: списание уже видно" }
+            - { en: 'Only the charge: "done" is visible already', ru: "Только списание: done уже видно" }
+          right: 1
+          because:
+            en: They share a transaction, so no crash can leave one without the other.
+            ru: Они в одной транзакции, и никакое падение их не разделит.
       - C1: { commit-offset: 1 }
     end:
       tables:

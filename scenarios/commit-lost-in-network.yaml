@@ -1,10 +1,14 @@
 id: commit-lost-in-network
 title:
-  en: The commit is applied, its reply is lost
-  ru: Commit применён, ответ потерян
+  en: The reply to COMMIT is lost
+  ru: Ответ на COMMIT потерялся
 teaches:
-  en: A lost reply leaves the outcome unknown. The offset stays, and the redelivery finds out that the pair is there.
-  ru: Потерянный ответ оставляет исход неизвестным. Offset не двигается, и повторная доставка выясняет, что пара уже есть.
+  en: >-
+    PostgreSQL stored the event, but its reply was lost, so History could not know that and did not commit the offset.
+    When the record came again, History found the event_id in its inbox and wrote no second row.
+  ru: >-
+    PostgreSQL сохранил событие, но ответ потерялся: History не знал результата и не стал коммитить offset. Когда запись
+    пришла снова, он нашёл event_id в inbox и вторую строку не записал.
 
 databases:
   history: { schema: history }
@@ -39,11 +43,24 @@ steps:
     fault: { commit: lost-reply }
     expect: { outcome: unknown }
     ask:
-      en: PostgreSQL will commit, and its answer will get lost on the way. What does the client know then?
-      ru: PostgreSQL выполнит COMMIT, а его ответ потеряется в сети. Что тогда знает клиент?
-    say:
-      en: PostgreSQL commits, and the answer gets lost on its way.
-      ru: PostgreSQL коммитит, а ответ теряется в сети.
+      question:
+        en: >-
+          History will write the event to PostgreSQL, but the connection will break before the reply to COMMIT arrives.
+          What will History know?
+        ru: >-
+          History запишет событие в PostgreSQL, но соединение оборвётся раньше, чем придёт ответ на COMMIT. Что будет
+          знать History?
+      answers:
+        - { en: "That the event is stored, since COMMIT was sent", ru: "Что событие сохранено, раз COMMIT отправлен" }
+        - { en: "That the event is not stored, since COMMIT failed", ru: "Что событие не сохранено, раз пришла ошибка" }
+        - {
+            en: Only that the event may or may not be stored,
+            ru: "Только то, что событие могло сохраниться, а могло и нет",
+          }
+      right: 3
+      because:
+        en: A COMMIT that never reached the server would give the same error.
+        ru: Ту же ошибку он получил бы, если бы COMMIT вообще не дошёл до сервера.
   - check:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -51,17 +68,30 @@ steps:
       offsets:
         history: { tickets.status.v1: { 1: 0 } }
     say:
-      en: "The rollback could undo nothing: the pair is in the database, and the offset is where it was."
-      ru: "Rollback ничего не смог отменить: пара в базе, offset на прежнем месте."
+      en: >-
+        We see the rows, but History saw only an error. It leaves the offset at 0: if the rows were missing, moving on
+        would lose the event.
+      ru: >-
+        Мы строки видим, а History видел только ошибку. Offset он не двигает: если бы строк не оказалось, событие бы
+        потерялось.
   - restart: history
+    say:
+      en: A restart is one way to get the record again.
+      ru: Перезапуск — один из способов получить запись ещё раз.
   - run: history
     expect: { outcome: already-applied }
     ask:
-      en: The outcome was unknown, and the record comes again. How many rows will there be?
-      ru: Исход остался неизвестным, и запись приходит снова. Сколько строк будет в базе?
-    say:
-      en: The record comes again. Compare commit-never-arrived, where the client saw exactly the same.
-      ru: "Запись приходит снова. Сравните с commit-never-arrived: там клиент видел в точности то же самое."
+      question:
+        en: The same record comes again. What will History do?
+        ru: Та же запись приходит снова. Что сделает History?
+      answers:
+        - { en: Store nothing and commit the offset, ru: Ничего не запишет и закоммитит offset }
+        - { en: Store a second row and commit the offset, ru: Запишет вторую строку и закоммитит offset }
+        - { en: Return unknown again and leave the offset alone, ru: Снова вернёт unknown и не тронет offset }
+      right: 1
+      because:
+        en: The event_id is in inbox, so the first COMMIT did go through.
+        ru: Раз event_id есть в inbox, первый COMMIT всё-таки прошёл.
 
 end:
   tables:
@@ -72,5 +102,5 @@ end:
   log: { tickets.status.v1: { 0: [], 1: [event-ticket-900], 2: [] } }
   violates:
     inbox: []
-    wrapped-error: [repository-contract]
     unknown-advances: [contiguous-checkpoint]
+    wrapped-error: [repository-contract]

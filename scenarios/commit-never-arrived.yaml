@@ -1,10 +1,14 @@
 id: commit-never-arrived
 title:
-  en: The commit never arrives
-  ru: Commit не доходит до сервера
+  en: COMMIT never reaches the server
+  ru: COMMIT не дошёл до сервера
 teaches:
-  en: For the client this is the same as a lost reply. The redelivery applies the event, because nothing was stored.
-  ru: Для клиента это неотличимо от потерянного ответа. Повторная доставка применяет событие, потому что ничего не было сохранено.
+  en: >-
+    COMMIT was lost and nothing was stored, but History saw the same error as after a lost reply. It did not commit the
+    offset, so the record came again, and this time the event was stored.
+  ru: >-
+    COMMIT не дошёл, и ничего не сохранилось, но History получил ту же ошибку, что и при потере ответа. Offset он не
+    закоммитил, поэтому запись пришла снова, и со второй попытки событие сохранилось.
 
 databases:
   history: { schema: history }
@@ -38,9 +42,6 @@ steps:
   - run: history
     fault: { commit: lost-request }
     expect: { outcome: unknown }
-    say:
-      en: COMMIT is lost before PostgreSQL sees it. The server notices the lost connection and rolls back.
-      ru: COMMIT теряется раньше, чем его увидит PostgreSQL. Сервер замечает разрыв соединения и откатывает транзакцию.
   - check:
       tables:
         history.inbox: []
@@ -48,17 +49,25 @@ steps:
       offsets:
         history: { tickets.status.v1: { 1: 0 } }
     say:
-      en: The client knows no more than in commit-lost-in-network. The database knows that there is nothing.
-      ru: Клиент знает не больше, чем в commit-lost-in-network. База знает, что в ней ничего нет.
+      en: >-
+        History got error 08006, just as in commit-lost-in-network. The error does not say whether the request or the
+        reply was lost.
+      ru: "Ошибка 08006 та же, что в уроке commit-lost-in-network. По ней не понять, что потерялось: запрос или ответ."
   - restart: history
   - run: history
     expect: { outcome: applied }
     ask:
-      en: The client has seen the same as in commit-lost-in-network. Will the redelivery end in the same way?
-      ru: Клиент видел то же самое, что в commit-lost-in-network. Так же ли закончится повторная доставка?
-    say:
-      en: The offset has waited, so the event is not lost.
-      ru: Offset подождал, поэтому событие не потеряно.
+      question:
+        en: In the first attempt tryInbox returned true. Now the record comes again. What will History do?
+        ru: В первой попытке tryInbox вернул true. Теперь запись приходит снова. Что сделает History?
+      answers:
+        - { en: Skip the event as already applied, ru: Пропустит событие как обработанное }
+        - { en: Store the event as a new one, ru: Сохранит событие как новое }
+        - { en: Resend COMMIT for the old transaction, ru: Повторит COMMIT старой транзакции }
+      right: 2
+      because:
+        en: PostgreSQL noticed the broken connection and rolled back both the marker and the row.
+        ru: PostgreSQL заметил обрыв соединения и откатил и маркер, и строку.
 
 end:
   tables:
@@ -69,5 +78,5 @@ end:
   log: { tickets.status.v1: { 0: [], 1: [event-ticket-900], 2: [] } }
   violates:
     inbox: []
-    wrapped-error: [repository-contract]
     unknown-advances: [no-lost-event, contiguous-checkpoint]
+    wrapped-error: [repository-contract]

@@ -1,10 +1,14 @@
 id: commit-without-answer
 title:
-  en: COMMIT, and no answer
-  ru: COMMIT без ответа
+  en: No reply to COMMIT, with and without an inbox
+  ru: "COMMIT без ответа: с inbox и без него"
 teaches:
-  en: "A commit that was applied and one that never arrived look the same to the client. The outcome is unknown, the offset stays, and the inbox finds out at the redelivery. Without an inbox it is a matter of luck."
-  ru: "Применённый commit и commit, который не дошёл, клиенту видятся одинаково. Исход неизвестен, offset остаётся, и при повторной доставке всё выясняет inbox. Без inbox это дело случая."
+  en: >-
+    A lost COMMIT and a lost reply give the same error, so C1 leaves the offset alone and retries. With an inbox the
+    customer pays once either way. Without one, a lost reply means a second charge.
+  ru: >-
+    При потере COMMIT и при потере ответа ошибка одна и та же, поэтому C1 не коммитит offset и повторяет обработку. С
+    inbox списание в обоих случаях одно. Без inbox при потере ответа покупатель платит дважды.
 
 databases:
   billing:
@@ -32,10 +36,13 @@ steps:
   - C1: fetch
     as: record
     expect: { records: [order-placed-7] }
+    say:
+      en: The consumer C1 must charge the customer once for this order.
+      ru: Консьюмер C1 должен один раз списать деньги за этот заказ.
 
 branches:
   applied:
-    title: { en: the commit was applied, ru: commit применён }
+    title: { en: "reply lost, with an inbox", ru: "потерян ответ, inbox есть" }
     steps:
       - C1: BEGIN
       - C1: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
@@ -44,8 +51,8 @@ branches:
       - C1: SELECT pg_current_xact_id() AS xid
         as: transaction
         say:
-          en: The consumer notes the number of its transaction, to ask about it later.
-          ru: Консюмер запоминает номер своей транзакции, чтобы потом о ней спросить.
+          en: C1 remembers the transaction id, to ask about it later.
+          ru: C1 запоминает id транзакции, чтобы потом узнать её статус.
       - C1: COMMIT
         fault: lost-reply
         expect:
@@ -56,13 +63,24 @@ branches:
           offsets: { billing: { orders: { 0: 0 } } }
         concludes: unknown
         ask:
-          en: The connection breaks during COMMIT. Is the charge stored?
-          ru: Соединение обрывается во время COMMIT. Сохранено ли списание?
+          question:
+            en: >-
+              COMMIT will reach PostgreSQL, but the connection will break before the reply gets back. What happens to
+              the charge?
+            ru: COMMIT дойдёт до PostgreSQL, но ответ пропадёт из-за обрыва соединения. Что будет со списанием?
+          answers:
+            - { en: "It is rolled back, because the client is gone", ru: "Оно откатится: клиент ведь отключился" }
+            - { en: "It is stored, but C1 gets an error", ru: "Оно сохранится, но C1 получит ошибку" }
+            - { en: It stays pending until C1 reconnects, ru: "Оно повиснет, пока C1 не подключится снова" }
+          right: 2
+          because:
+            en: PostgreSQL commits first and replies afterwards.
+            ru: PostgreSQL сначала коммитит, а потом отвечает.
       - C1: SELECT pg_xact_status(${transaction.xid}::xid8)
         expect: { rows: [[committed]] }
         say:
-          en: Whoever still has the number can ask PostgreSQL. After a crash the number is gone, too.
-          ru: Пока номер не забыт, можно спросить PostgreSQL. После падения нет и номера.
+          en: With the id, C1 can ask on a new connection. But the id is only in memory, and a crash or a restart wipes it.
+          ru: По id статус можно узнать в новом соединении. Но id хранится в памяти и не переживёт ни падения, ни рестарта.
       - restart: C1
       - C1: fetch
         as: record
@@ -71,8 +89,8 @@ branches:
       - C1: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [] }
         say:
-          en: "No row came back: the commit had been applied."
-          ru: "Строка не вернулась: тот commit был применён."
+          en: "The inbox needs no transaction id: the marker is there, so the charge is too."
+          ru: "Здесь id транзакции не нужен: раз в inbox есть маркер, есть и списание."
       - C1: ROLLBACK
         concludes: already-applied
       - C1: { commit-offset: 1 }
@@ -85,7 +103,7 @@ branches:
       lag: { billing: { orders: { 0: 0 } } }
       violates: []
   not-applied:
-    title: { en: the commit never arrived, ru: commit не дошёл }
+    title: { en: "COMMIT lost, with an inbox", ru: "потерян COMMIT, inbox есть" }
     steps:
       - C1: BEGIN
       - C1: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
@@ -94,8 +112,8 @@ branches:
       - C1: SELECT pg_current_xact_id() AS xid
         as: transaction
         say:
-          en: The consumer notes the number of its transaction, to ask about it later.
-          ru: Консюмер запоминает номер своей транзакции, чтобы потом о ней спросить.
+          en: C1 remembers the transaction id, to ask about it later.
+          ru: C1 запоминает id транзакции, чтобы потом узнать её статус.
       - C1: COMMIT
         fault: lost-request
         expect:
@@ -105,11 +123,20 @@ branches:
           outcome: unknown
           offsets: { billing: { orders: { 0: 0 } } }
         concludes: unknown
-        ask:
-          en: The client sees exactly the same. Is the charge stored?
-          ru: Клиент видит в точности то же самое. Сохранено ли списание?
       - C1: SELECT pg_xact_status(${transaction.xid}::xid8)
         expect: { rows: [[aborted]] }
+        ask:
+          question:
+            en: COMMIT never arrived, and PostgreSQL has noticed the broken connection. What is the status of the transaction?
+            ru: COMMIT не дошёл, а обрыв соединения PostgreSQL уже заметил. В каком статусе транзакция?
+          answers:
+            - { en: "In progress: it still waits for COMMIT", ru: "In progress: она всё ещё ждёт COMMIT" }
+            - { en: "Committed: both INSERTs succeeded", ru: "Committed: оба INSERT прошли" }
+            - { en: "Aborted: the server rolled it back", ru: "Aborted: сервер её откатил" }
+          right: 3
+          because:
+            en: An open transaction ends with its session.
+            ru: Открытая транзакция не переживает свою сессию.
       - restart: C1
       - C1: fetch
         as: record
@@ -118,8 +145,8 @@ branches:
       - C1: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
         say:
-          en: "A row came back: nothing had been applied, and the work is done now."
-          ru: "Строка вернулась: ничего применено не было, и работа выполняется сейчас."
+          en: The marker is new, so the first attempt stored nothing. C1 can charge safely.
+          ru: "Маркер новый: от первой попытки ничего не осталось, можно списывать."
       - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
       - C1: COMMIT
         concludes: applied
@@ -133,7 +160,7 @@ branches:
       lag: { billing: { orders: { 0: 0 } } }
       violates: []
   applied-without-inbox:
-    title: { en: "the commit was applied, and there is no inbox", ru: "commit применён, inbox нет" }
+    title: { en: "reply lost, no inbox", ru: "потерян ответ, inbox нет" }
     steps:
       - C1: BEGIN
       - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
@@ -152,11 +179,20 @@ branches:
         expect: { records: [order-placed-7] }
       - C1: BEGIN
       - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-        ask:
-          en: Nothing in the database tells the consumer that it has been here before. What will the customer pay?
-          ru: Ничто в базе не говорит консюмеру, что он здесь уже был. Сколько заплатит клиент?
       - C1: COMMIT
         concludes: applied
+        ask:
+          question:
+            en: C1 uses no inbox and is about to commit its retry. How much will the customer pay for an order that costs 100?
+            ru: C1 работает без inbox и сейчас закоммитит вторую попытку. Сколько покупатель заплатит за заказ стоимостью 100?
+          answers:
+            - { en: "200 in total: both attempts count", ru: "Заплатит 200: сохранятся обе попытки" }
+            - { en: "100 in total: the first attempt failed", ru: "Заплатит 100: первая попытка не удалась" }
+            - { en: "100 in total: PostgreSQL refuses the duplicate", ru: "Заплатит 100: PostgreSQL отклонит дубль" }
+          right: 1
+          because:
+            en: The first COMMIT went through, and no marker or unique key stops the second charge.
+            ru: Первый COMMIT прошёл, а от повтора не защищают ни маркер, ни уникальный ключ.
       - C1: { commit-offset: 1 }
     end:
       tables:
@@ -167,7 +203,7 @@ branches:
       lag: { billing: { orders: { 0: 0 } } }
       violates: [one-row-per-event]
   not-applied-without-inbox:
-    title: { en: "the commit never arrived, and there is no inbox", ru: "commit не дошёл, inbox нет" }
+    title: { en: "COMMIT lost, no inbox", ru: "потерян COMMIT, inbox нет" }
     steps:
       - C1: BEGIN
       - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
@@ -186,11 +222,20 @@ branches:
         expect: { records: [order-placed-7] }
       - C1: BEGIN
       - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-        ask:
-          en: The same steps as in the branch before. Are they right this time?
-          ru: Те же шаги, что и в прошлой ветке. Верны ли они на этот раз?
       - C1: COMMIT
         concludes: applied
+        ask:
+          question:
+            en: C1 uses no inbox and is about to commit its retry. How much will the customer pay for an order that costs 100?
+            ru: C1 работает без inbox и сейчас закоммитит вторую попытку. Сколько покупатель заплатит за заказ стоимостью 100?
+          answers:
+            - { en: "200 in total: both attempts count", ru: "Заплатит 200: сохранятся обе попытки" }
+            - { en: "100 in total: the first attempt was rolled back", ru: "Заплатит 100: первая попытка откатилась" }
+            - { en: "100 in total: PostgreSQL refuses the duplicate", ru: "Заплатит 100: PostgreSQL отклонит дубль" }
+          right: 2
+          because:
+            en: "That is luck: after a lost reply the same code charges twice."
+            ru: "Просто повезло: при потере ответа тот же код спишет деньги дважды."
       - C1: { commit-offset: 1 }
     end:
       tables:

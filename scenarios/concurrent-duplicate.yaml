@@ -1,10 +1,14 @@
 id: concurrent-duplicate
 title:
-  en: Two consumers, one event, the same moment
-  ru: Два консюмера, одно событие, один момент
+  en: Two consumers handle one event at once
+  ru: Одно событие сразу у двух консьюмеров
 teaches:
-  en: ON CONFLICT DO NOTHING waits for a marker that is not committed yet. Only the end of the other transaction decides who has applied the event.
-  ru: ON CONFLICT DO NOTHING ждёт, если маркер ещё не закоммичен. Кто применил событие, решает только конец чужой транзакции.
+  en: >-
+    ON CONFLICT DO NOTHING waited for the transaction that held the marker. If that one commits, the second consumer skips
+    the event; if it rolls back, the second consumer stores it. Either way there is one row.
+  ru: >-
+    ON CONFLICT DO NOTHING дождался конца транзакции, которая заняла маркер. После её commit второй консьюмер пропускает
+    событие, после rollback сохраняет сам. Строка в любом случае одна.
 
 databases:
   history: { schema: history }
@@ -25,6 +29,8 @@ groups:
 processes:
   history-1: { program: history, variant: inbox, group: history, database: history, subscribe: true }
   history-2: { program: history, variant: inbox, group: history, database: history, subscribe: true }
+actors:
+  observer: { database: history }
 invariants:
   - one-row-per-event
   - marker-with-row
@@ -38,39 +44,67 @@ steps:
   - publisher: { produce: event-ticket-900 }
   - advance: 6s
     expect: { assignment: { history: { history-1: [0], history-2: [] } } }
-    say:
-      en: Two instances of History join the group. The only partition goes to the first.
-      ru: В группу вступают два экземпляра History. Единственная partition достаётся первому.
   - run: { process: history-1, until: saveHistory }
     say:
-      en: It inserts the marker and stalls. Its transaction stays open, and nobody else can see the marker.
-      ru: Он вставляет маркер и зависает. Его транзакция открыта, и маркера не видит никто, кроме него.
+      en: It hangs right after inserting the marker.
+      ru: Он вставил маркер и завис.
+  - observer: SELECT event_id FROM inbox
+    expect: { rows: [] }
+    say:
+      en: Other sessions cannot read the marker until it is committed.
+      ru: Пока маркер не закоммичен, другие сессии его не видят.
   - advance: 5m
     expect: { assignment: { history: { history-2: [0] } } }
     say:
-      en: Five minutes without a poll, and the group gives the partition to the second instance. The offset is still 0.
-      ru: Пять минут без poll — и группа отдаёт partition второму экземпляру. Offset по-прежнему 0.
+      en: The partition moves to history-2 while history-1 is still on the record.
+      ru: Партиция переходит к history-2, хотя history-1 ещё обрабатывает запись.
 
 branches:
   commit:
-    title: { en: the first one commits, ru: первый делает commit }
+    title: { en: history-1 commits, ru: history-1 делает commit }
     steps:
       - run: history-2
         expect: { blocked: history-1, outcome: already-applied }
         ask:
-          en: The second takes the same record. The marker of the first is inserted and not committed. Is it there, or not?
-          ru: Второй берёт ту же запись. Маркер первого вставлен, но не закоммичен. Есть он или нет?
-        say:
-          en: PostgreSQL cannot tell yet, so the INSERT waits.
-          ru: PostgreSQL пока не знает, и INSERT ждёт.
+          question:
+            en: history-2 inserts the same marker with ON CONFLICT DO NOTHING. What will its tryInbox do?
+            ru: history-2 вставляет тот же маркер с ON CONFLICT DO NOTHING. Что сделает его tryInbox?
+          answers:
+            - {
+                en: "Return true at once: it cannot see the other marker",
+                ru: "Сразу вернёт true: чужого маркера не видно",
+              }
+            - { en: "Return false at once: the key is taken", ru: "Сразу вернёт false: ключ занят" }
+            - { en: Wait until history-1 ends its transaction, ru: Будет ждать конца транзакции history-1 }
+          right: 3
+          because:
+            en: The key is already in the unique index, but history-1 may still roll back.
+            ru: Ключ уже в уникальном индексе, но history-1 ещё может откатиться.
       - run: history-1
         expect: { outcome: applied, resumed: { history-2: 0 } }
         ask:
-          en: The first wakes up and commits. What will the waiting INSERT answer, 1 row or 0?
-          ru: Первый просыпается и делает commit. Что ответит ждущий INSERT — 1 строку или 0?
-        say:
-          en: The marker of the first is committed, and the waiting INSERT adds none.
-          ru: Маркер первого закоммичен, и ждущий INSERT ничего не добавляет.
+          question:
+            en: >-
+              history-1, now out of the group, wakes up and sends COMMIT. What will the waiting tryInbox return in READ
+              COMMITTED?
+            ru: >-
+              history-1, уже выбывший из группы, оживает и отправляет COMMIT. Что вернёт tryInbox у history-2 в READ
+              COMMITTED?
+          answers:
+            - { en: "False: history-1 has stored the event", ru: "False: событие сохранил history-1" }
+            - {
+                en: "True: only the partition's owner can commit",
+                ru: "True: commit пройдёт только у владельца партиции",
+              }
+            - { en: "An error: the primary key is violated", ru: "Ошибку: нарушен первичный ключ" }
+          right: 1
+          because:
+            en: >-
+              PostgreSQL knows nothing about the group, so only the offset commit of history-1 fails. DO NOTHING turns the
+              conflict into an empty result.
+            ru: >-
+              PostgreSQL о группе не знает, так что у history-1 не проходит только коммит offset. А DO NOTHING при
+              конфликте просто не возвращает строк.
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -80,22 +114,28 @@ branches:
       log: { tickets.status.v1: { 0: [event-ticket-900] } }
       violates: []
   rollback:
-    title: { en: the first one rolls back, ru: первый откатывается }
+    title: { en: history-1 rolls back, ru: history-1 делает rollback }
     steps:
       - run: history-2
         expect: { blocked: history-1, outcome: applied }
-        say:
-          en: The second takes the same record, and its INSERT waits.
-          ru: Второй берёт ту же запись, и его INSERT ждёт.
       - run: history-1
         fault: { saveHistory: { error: "53100" } }
         expect: { outcome: unknown, resumed: { history-2: 1 } }
         ask:
-          en: The disk is full, and the error will undo the transaction of the first. The second waits with the same INSERT. 1 row or 0?
-          ru: Диск полон, и ошибка отменит транзакцию первого. Второй ждёт с тем же самым INSERT. 1 строка или 0?
-        say:
-          en: The marker of the first is gone, and the waiting INSERT adds its own.
-          ru: Маркера первого больше нет, и ждущий INSERT добавляет свой.
+          question:
+            en: history-1 wakes up, and its saveHistory fails with "disk full". What will the waiting tryInbox return?
+            ru: history-1 оживает, и его saveHistory падает с ошибкой disk full. Что вернёт tryInbox у history-2?
+          answers:
+            - { en: "False: history-1 inserted the marker first", ru: "False: history-1 вставил маркер первым" }
+            - { en: "True: history-2 inserts its own marker", ru: "True: history-2 вставит свой маркер" }
+            - {
+                en: "An error: the transaction it waited for has failed",
+                ru: "Ошибку: транзакция, которую он ждал, прервана",
+              }
+          right: 2
+          because:
+            en: The error aborts the whole transaction of history-1, marker included.
+            ru: Ошибка отменяет всю транзакцию history-1 вместе с маркером.
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -105,26 +145,34 @@ branches:
       log: { tickets.status.v1: { 0: [event-ticket-900] } }
       violates: []
   killed:
-    title: { en: the session of the first one is killed, ru: сессию первого обрывают }
+    title: { en: history-1 loses its session, ru: сессию history-1 обрывают }
     steps:
       - run: history-2
         expect: { blocked: history-1, outcome: applied }
-        say:
-          en: The second takes the same record, and its INSERT waits.
-          ru: Второй берёт ту же запись, и его INSERT ждёт.
       - kill-session: history-1
         expect: { resumed: { history-2: 1 } }
         ask:
-          en: An administrator ends the session that has been idle in its transaction for five minutes. Who rolls back its marker?
-          ru: Администратор обрывает сессию, которая пять минут простаивает в открытой транзакции. Кто откатит её маркер?
-        say:
-          en: The server does, at once, and the waiting INSERT goes on.
-          ru: Его сразу откатывает сервер, и ждущий INSERT продолжается.
+          question:
+            en: An administrator kills the database session of history-1, which never sent ROLLBACK. What will history-2 do?
+            ru: Администратор обрывает сессию history-1 в базе. ROLLBACK тот не отправлял. Что сделает history-2?
+          answers:
+            - {
+                en: Keep waiting until history-1 sends ROLLBACK,
+                ru: "Будет ждать, пока history-1 не отправит ROLLBACK",
+              }
+            - { en: Find the abandoned marker and skip the event, ru: Найдёт брошенный маркер и пропустит событие }
+            - { en: Insert its own marker and store the event, ru: Вставит свой маркер и сохранит событие }
+          right: 3
+          because:
+            en: When a session ends, the server rolls back its open transaction.
+            ru: Когда сессия завершается, сервер сам откатывает её транзакцию.
       - run: history-1
         expect: { outcome: unknown, error: 57P01 }
         say:
-          en: The first learns of it only with its next statement, and cannot tell what is stored.
-          ru: Первый узнаёт об этом только на следующем запросе и не может сказать, что сохранено.
+          en: history-1 finds out only now. It has stored nothing and does not know whether another consumer has.
+          ru: >-
+            history-1 узнаёт об обрыве только сейчас. Сам он ничего не сохранил, а сохранил ли событие другой консьюмер,
+            не знает.
     end:
       tables:
         history.inbox: [[event-ticket-900]]

@@ -1,10 +1,14 @@
 id: crash-before-first-commit
 title:
-  en: A crash before anything was ever committed
-  ru: Падение до первого подтверждения offset
+  en: A crash before the first offset commit
+  ru: Падение до первого коммита offset
 teaches:
-  en: "Without a committed offset auto.offset.reset decides what a restarted group reads: earliest reads the record again, latest goes past it."
-  ru: "Пока offset ни разу не подтверждён, что прочитает группа после рестарта, решает auto.offset.reset: earliest прочитает запись снова, latest пройдёт мимо неё."
+  en: >-
+    The group had no committed offset, so auto.offset.reset decided where to restart. With earliest History read the
+    record again. With latest it skips the record, and even a correct inbox cannot save the event.
+  ru: >-
+    Закоммиченного offset у группы не было, и всё решил auto.offset.reset. С earliest History прочитал запись снова. С
+    latest он её пропустит, и даже правильный inbox событие не спасёт.
 
 databases:
   history: { schema: history }
@@ -32,26 +36,39 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: The consumer was already running when the record came, so it stands at offset 0, whatever the policy.
-      ru: Консюмер уже работал, когда пришла запись, поэтому при любой политике он стоит на offset 0.
+      en: History is already polling, so it gets this record whether auto.offset.reset is earliest or latest.
+      ru: History уже читает топик, поэтому получит эту запись и с auto.offset.reset=earliest, и с latest.
   - run: history
     fault: { commit: crash-before }
     say:
-      en: It dies before COMMIT. PostgreSQL rolls back, and the group has never committed an offset.
-      ru: Он падает перед COMMIT. PostgreSQL откатывает транзакцию, а группа ни разу не подтвердила offset.
+      en: "The group has never committed an offset: this is its very first record."
+      ru: "Для группы это самая первая запись: offset она ещё ни разу не коммитила."
 
 branches:
   earliest:
-    title:
-      en: auto.offset.reset=earliest reads the record again
-      ru: auto.offset.reset=earliest читает запись снова
+    title: { en: auto.offset.reset=earliest, ru: auto.offset.reset=earliest }
     groups:
       history: { reset: earliest }
     steps:
       - restart: history
         ask:
-          en: The group has no committed offset, and the policy is earliest. Where will the restarted consumer begin?
-          ru: Сохранённого offset у группы нет, политика — earliest. С какого offset начнёт перезапущенный консюмер?
+          question:
+            en: History restarts with auto.offset.reset=earliest. Where will it begin?
+            ru: History перезапускается с auto.offset.reset=earliest. Откуда он начнёт читать?
+          answers:
+            - { en: "At offset 0: the log starts there", ru: "С offset 0: там начинается лог" }
+            - {
+                en: "At offset 1: Kafka has already delivered offset 0",
+                ru: "С offset 1: запись 0 Kafka ему уже отдала",
+              }
+            - {
+                en: "Nowhere: it fails without a committed offset",
+                ru: "Ниоткуда: без закоммиченного offset будет ошибка",
+              }
+          right: 1
+          because:
+            en: Kafka does not track what it has delivered. Without a committed offset the consumer follows auto.offset.reset.
+            ru: Kafka не запоминает, что уже отдала. Если закоммиченного offset нет, консьюмер смотрит на auto.offset.reset.
       - run: history
         expect: { outcome: applied }
     end:
@@ -63,16 +80,30 @@ branches:
       log: { tickets.status.v1: { 0: [], 1: [event-ticket-900], 2: [] } }
       violates: []
   latest:
-    title:
-      en: auto.offset.reset=latest goes past the record
-      ru: auto.offset.reset=latest проходит мимо записи
+    title: { en: auto.offset.reset=latest, ru: auto.offset.reset=latest }
     groups:
       history: { reset: latest }
     steps:
       - restart: history
         ask:
-          en: The log still keeps the record, and the policy is latest. Where will the restarted consumer begin?
-          ru: Запись ещё хранится в логе, политика — latest. С какого offset начнёт перезапущенный консюмер?
+          question:
+            en: History restarts with auto.offset.reset=latest. The record is still in Kafka. Where will History begin?
+            ru: History перезапускается с auto.offset.reset=latest. Запись всё ещё в Kafka. Откуда он начнёт читать?
+          answers:
+            - en: "At offset 0: a record comes again until it is committed"
+              ru: "С offset 0: запись приходит снова, пока нет коммита"
+            - en: "At offset 0: latest applies only to the very first start"
+              ru: "С offset 0: latest действует только при первом запуске"
+            - {
+                en: "At offset 1: it skips the record it did not finish",
+                ru: "С offset 1: необработанную запись он пропустит",
+              }
+          right: 3
+          because:
+            en: Its position was only in memory. Until the first offset commit, every restart jumps to the end of the log.
+            ru: >-
+              Позиция хранилась только в памяти. До первого коммита offset консьюмер после каждого рестарта читает с конца
+              лога.
       - run: history
     end:
       tables:

@@ -1,10 +1,14 @@
 id: crash-before-offset-commit
 title:
   en: A crash before the offset commit
-  ru: Падение перед подтверждением offset
+  ru: Падение перед коммитом offset
 teaches:
-  en: The database has the event, the group does not know it. The redelivery finds the marker, and the history row needs no repair.
-  ru: База уже содержит событие, а группа об этом не знает. Повторная доставка находит маркер, и строку истории править не нужно.
+  en: >-
+    History stored the event and crashed before it committed the offset, so it read the record again. The marker in
+    inbox prevented a second row.
+  ru: >-
+    History сохранил событие, но упал до коммита offset и поэтому прочитал запись снова. Маркер в inbox не дал создать
+    дубль.
 
 databases:
   history: { schema: history }
@@ -39,20 +43,23 @@ steps:
     fault: { commit-offset: crash-before }
     expect: { outcome: applied }
     say:
-      en: The pair is committed in PostgreSQL. The process dies before it can tell Kafka so.
-      ru: Пара закоммичена в PostgreSQL. Процесс падает раньше, чем успевает сообщить об этом Kafka.
+      en: "Two separate commits: first the rows in PostgreSQL, then the offset in Kafka."
+      ru: "Коммитов два: сначала строки в PostgreSQL, потом offset в Kafka."
   - restart: history
-    say:
-      en: The group still stands at offset 0, so the restarted process reads from there.
-      ru: Группа по-прежнему стоит на offset 0, поэтому перезапущенный процесс читает с него.
   - run: history
     expect: { outcome: already-applied }
     ask:
-      en: The same record comes again. How many rows will history_events have?
-      ru: Та же запись приходит снова. Сколько строк будет в history_events?
-    say:
-      en: The same record comes again, with the same event_id.
-      ru: Та же запись приходит снова, с тем же event_id.
+      question:
+        en: The crash has wiped History's memory, and the same record comes again. What will History do?
+        ru: После падения в памяти у History пусто, а запись приходит снова. Что он сделает?
+      answers:
+        - { en: Store nothing and commit the offset, ru: Ничего не запишет и закоммитит offset }
+        - { en: Store a second row and commit the offset, ru: Запишет вторую строку и закоммитит offset }
+        - { en: Undo the first attempt and store the row again, ru: Отменит первую попытку и запишет строку заново }
+      right: 1
+      because:
+        en: The row with this event_id in inbox, called the marker, has survived the crash.
+        ru: Маркер, то есть строка с этим event_id в inbox, пережил падение.
 
 end:
   tables:

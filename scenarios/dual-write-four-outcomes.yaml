@@ -1,10 +1,14 @@
 id: dual-write-four-outcomes
 title:
-  en: Two writes, four outcomes
-  ru: Две записи, четыре исхода
+  en: A service writes to PostgreSQL and to Kafka
+  ru: Сервис пишет и в PostgreSQL, и в Kafka
 teaches:
-  en: A service that writes to its database and to the broker can end with both, with a lost event, with a phantom event, or with neither, and which of them it is hangs on the moment of the failure. Billing charges for the phantom like for any other order.
-  ru: Сервис, который пишет и в базу, и в брокер, может закончить любым из четырёх исходов — записано и то и другое, событие потеряно, событие-фантом, не записано ничего, — и решает момент сбоя. За фантомный заказ биллинг списывает деньги так же, как за любой другой.
+  en: >-
+    No transaction covers both writes. Without a failure both succeed. A crash can leave an order without an event (a lost
+    event), an event without an order (a phantom, which billing still charges for), or nothing at all.
+  ru: >-
+    Общей транзакции у базы и Kafka нет. Без сбоев сохраняются и заказ, и событие. После падения может остаться заказ без
+    события, событие без заказа (фантом, за который биллинг спишет деньги) или ничего.
 
 databases:
   orders: { schema: orders }
@@ -19,25 +23,37 @@ processes:
   billing: { program: billing, variant: charge-once, group: billing, database: billing }
 steps:
   - say:
-      en: A customer places order-7. The service has two writes to make, and no transaction spans both.
-      ru: Клиент оформляет order-7. Сервису нужны две записи, а общей транзакции у них нет.
+      en: A customer places order-7. The service must store the order and tell billing about it through Kafka.
+      ru: Покупатель оформляет order-7. Сервис должен сохранить заказ и сообщить о нём биллингу через Kafka.
 
 branches:
   both:
-    title: { en: both, ru: "есть и заказ, и событие" }
+    title: { en: no failure, ru: без сбоев }
     invariants: [no-lost-event, no-phantom-event, effect-once]
     steps:
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
         expect:
           tables: { orders.orders: [[order-7, anna, pending]] }
           log: { orders: { 0: [order-7] } }
-        say:
-          en: Nothing fails. The order is stored, and its event is in the log.
-          ru: Сбоев нет. Заказ сохранён, событие в логе.
+        ask:
+          question:
+            en: >-
+              db-first stores the order in a transaction and also sends an event to Kafka. Nothing fails. What does its
+              COMMIT cover?
+            ru: db-first сохраняет заказ в транзакции и отправляет событие в Kafka. Сбоев нет. На что распространяется его COMMIT?
+          answers:
+            - {
+                en: "The order and the event: they appear together",
+                ru: "На заказ и событие: они появятся одновременно",
+              }
+            - { en: "Only the order: the event is a separate write", ru: "Только на заказ: событие пишется отдельно" }
+            - { en: The order and a note to send the event later, ru: "На заказ и отметку, что событие надо отправить" }
+          right: 2
+          because:
+            en: Kafka takes no part in a PostgreSQL transaction. Between commit and produce the order exists without its event.
+            ru: Kafka в транзакции PostgreSQL не участвует. Между commit и produce заказ уже есть, а события ещё нет.
       - run: billing
-        ask: { en: What does billing do?, ru: Что сделает биллинг? }
         expect: { outcome: applied, ledger: [[charge, order-7]] }
-        say: { en: It charges for order-7., ru: Списывает деньги за order-7. }
     end:
       tables:
         orders.orders: [[order-7, anna, pending]]
@@ -48,7 +64,7 @@ branches:
       ledger: [[charge, order-7]]
       violates: []
   lost:
-    title: { en: a lost event, ru: событие потеряно }
+    title: { en: crash between COMMIT and produce, ru: падение между COMMIT и produce }
     invariants: [no-lost-event]
     steps:
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
@@ -56,18 +72,24 @@ branches:
         expect:
           tables: { orders.orders: [[order-7, anna, pending]] }
           log: { orders: { 0: [] } }
-        say:
-          en: The order is committed, and the service dies before it sends the event.
-          ru: Заказ закоммичен, и сервис падает раньше, чем отправит событие.
       - restart: db-first
       - run: billing
-        ask:
-          en: The service is up again. What makes it send the event now?
-          ru: Сервис снова работает. Что теперь заставит его отправить событие?
         expect: { ledger: [] }
-        say:
-          en: Nothing does. That there was something to send it knew in memory alone, and nobody is charged.
-          ru: Ничто. О том, что нужно что-то отправить, знала только память процесса. Деньги не списаны.
+        ask:
+          question:
+            en: The order is stored, and the service is running again. What will billing find in Kafka?
+            ru: Заказ сохранён, сервис снова работает. Что биллинг найдёт в Kafka?
+          answers:
+            - {
+                en: "The event: the producer retries after the restart",
+                ru: "Событие: после рестарта продюсер сделает retry",
+              }
+            - { en: "The event: it was committed with the order", ru: "Событие: оно закоммичено вместе с заказом" }
+            - { en: "Nothing: the service never sends this event", ru: "Ничего: это событие сервис уже не отправит" }
+          right: 3
+          because:
+            en: The unsent event existed only in the memory of the crashed process.
+            ru: Неотправленное событие было только в памяти упавшего процесса.
     end:
       tables:
         orders.orders: [[order-7, anna, pending]]
@@ -78,7 +100,7 @@ branches:
       ledger: []
       violates: [no-lost-event]
   phantom:
-    title: { en: a phantom event, ru: событие-фантом }
+    title: { en: crash between produce and COMMIT, ru: падение между produce и COMMIT }
     invariants: [no-phantom-event, effect-once]
     steps:
       - run: { process: broker-first, request: { order_id: order-7, customer_id: anna } }
@@ -87,17 +109,27 @@ branches:
           tables: { orders.orders: [] }
           log: { orders: { 0: [order-7] } }
         say:
-          en: The event is acknowledged. The service dies before the order is committed, and the database rolls it back.
-          ru: Событие подтверждено брокером. Сервис падает до commit заказа, и база откатывает транзакцию.
+          en: This version sends the event first, so that a crash cannot lose it.
+          ru: Эта версия сначала отправляет событие, чтобы не потерять его при падении.
       - restart: broker-first
       - run: billing
-        ask:
-          en: The log tells of an order that does not exist. Can billing see that?
-          ru: В логе событие о заказе, которого нет. Может ли биллинг это увидеть?
         expect: { outcome: applied, ledger: [[charge, order-7]] }
-        say:
-          en: No. It knows the event alone, and charges the customer for nothing.
-          ru: Нет. Он знает только событие и списывает с клиента деньги за несуществующий заказ.
+        ask:
+          question:
+            en: PostgreSQL has rolled the order back. Billing, which has an inbox, now polls Kafka. What will it do?
+            ru: PostgreSQL откатил заказ. Теперь биллинг читает топик; inbox у него есть. Что он сделает?
+          answers:
+            - { en: Read the event and charge the customer, ru: Прочитает событие и спишет деньги }
+            - { en: Read the event and reject it in tryInbox, ru: Прочитает событие и отсеет его в tryInbox }
+            - { en: "Find nothing: the event was rolled back too", ru: "Ничего не найдёт: событие тоже откатилось" }
+          right: 1
+          because:
+            en: >-
+              A rollback does not reach Kafka, and an inbox catches only duplicates. An event without an order, a phantom,
+              looks like any other.
+            ru: >-
+              Rollback на Kafka не действует, а inbox ловит только дубли. Событие без заказа (фантом) выглядит как любое
+              другое.
     end:
       tables:
         orders.orders: []
@@ -108,19 +140,25 @@ branches:
       ledger: [[charge, order-7]]
       violates: [no-phantom-event]
   neither:
-    title: { en: neither, ru: "нет ни заказа, ни события" }
+    title: { en: crash before COMMIT and produce, ru: падение до COMMIT и produce }
     steps:
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
         fault: { commit: crash-before }
-        ask:
-          en: This time the service dies a moment earlier than in the second branch. Is that better or worse?
-          ru: На этот раз сервис падает чуть раньше, чем во второй ветке. Это лучше или хуже?
         expect:
           tables: { orders.orders: [] }
           log: { orders: { 0: [] } }
-        say:
-          en: "Better: nothing has happened, here and there alike. Both stores agree, by luck."
-          ru: "Лучше: ничего не произошло ни там, ни там. Оба хранилища согласны — по случайности."
+        ask:
+          question:
+            en: db-first sends the event after COMMIT. This time it inserts the order and crashes before COMMIT. What is left?
+            ru: db-first отправляет событие после COMMIT. На этот раз он вставит заказ и упадёт до COMMIT. Что останется?
+          answers:
+            - { en: The order without its event, ru: Заказ без события }
+            - { en: Neither the order nor the event, ru: "Ни заказа, ни события" }
+            - { en: The event without its order, ru: Событие без заказа }
+          right: 2
+          because:
+            en: PostgreSQL rolls the order back, and the service never reaches produce. The two systems agree only by luck.
+            ru: Заказ откатился, а до produce дело не дошло. База и Kafka не разошлись, но это просто везение.
       - restart: db-first
       - run: billing
         expect: { ledger: [] }

@@ -3,8 +3,8 @@ title:
   en: The same event arrives twice
   ru: Одно событие приходит дважды
 teaches:
-  en: A second delivery of one event changes nothing, because History remembers the event_id.
-  ru: Повторная доставка одного события ничего не меняет, потому что History помнит event_id.
+  en: "Two deliveries, one row: History remembers the event_id in its inbox."
+  ru: "Доставок две, строка одна: History помнит event_id в таблице inbox."
 
 databases:
   history: { schema: history }
@@ -35,31 +35,38 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
-    say:
-      en: The publisher reads the outbox row and gets Kafka's ack.
-      ru: Публикатор читает строку outbox и получает ack от Kafka.
   - crash: publisher
     say:
-      en: It dies before published_at is stored in the ticket database. The outbox row still waits there.
-      ru: Он падает раньше, чем published_at сохранён в базе Ticket. Строка outbox по-прежнему ждёт.
+      en: Kafka has the event, but the publisher's outbox still lists it as unsent.
+      ru: Событие уже в Kafka, а в outbox паблишера оно числится неотправленным.
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
     say:
-      en: The restarted publisher selects the same row and publishes it again. Two records now carry one event_id.
-      ru: Перезапущенный публикатор снова выбирает ту же строку и публикует её. Теперь две записи несут один event_id.
+      en: It finds the unsent event in its outbox and sends it again.
+      ru: Он снова находит событие в outbox и отправляет его ещё раз.
   - run: history
     expect: { outcome: applied }
     say:
-      en: History takes the first record. Marker and history row are committed together.
-      ru: History берёт первую запись. Маркер и строка истории коммитятся вместе.
+      en: >-
+        One transaction stores the event_id in inbox and the row in history_events.
+        Then History commits offset 1, the next one to read.
+      ru: >-
+        Одна транзакция пишет event_id в inbox и строку в history_events.
+        Потом History коммитит offset 1: с него читать дальше.
   - run: history
     expect: { outcome: already-applied }
     ask:
-      en: The second record has another offset and carries the same event_id. What will tryInbox answer?
-      ru: У второй записи другой offset, но тот же event_id. Что ответит tryInbox?
-    say:
-      en: The second record is another offset and the same fact.
-      ru: Вторая запись — другой offset и тот же факт.
+      question:
+        en: The second copy is next, at offset 1. What will History do?
+        ru: На очереди вторая копия, offset 1. Что сделает History?
+      answers:
+        - { en: Store a second row and commit the offset, ru: Запишет вторую строку и закоммитит offset }
+        - { en: Store nothing and commit the offset, ru: Ничего не запишет и закоммитит offset }
+        - { en: Fail on the primary key and retry, ru: Упадёт на первичном ключе и пойдёт в retry }
+      right: 2
+      because:
+        en: The offset is new, but tryInbox finds the event_id in inbox.
+        ru: Offset новый, но такой event_id в inbox уже есть.
 
 end:
   tables:

@@ -1,10 +1,14 @@
 id: fresh-id-per-publish
 title:
   en: A new event_id with each publish
-  ru: Новый event_id при каждой публикации
+  ru: Новый event_id при каждой отправке
 teaches:
-  en: An event_id that is minted when the record is sent is another one when it is sent again. The inbox is then blind, and one fact becomes two rows. The id belongs to the row, where the fact is written.
-  ru: Если event_id создаётся при отправке записи, то при повторной отправке он другой. Inbox становится слепым, и один факт превращается в две строки. Место event_id — в строке, там, где записан сам факт.
+  en: >-
+    The relay gave each copy its own event_id, so the inbox missed the duplicate and one status change became two rows.
+    Generate the event_id once, when the outbox row is written.
+  ru: >-
+    Relay выдал каждой копии свой event_id, поэтому inbox не заметил дубль: смена статуса одна, а строк две. Генерируйте
+    event_id один раз, когда пишете строку в outbox.
 
 databases:
   tickets:
@@ -31,15 +35,15 @@ invariants:
   - name: one-row-per-fact
     sql: SELECT ticket_id, from_status, to_status, changed_at FROM history_events GROUP BY 1, 2, 3, 4 HAVING count(*) > 1
     database: history
-    message: { en: One transition of a ticket has several rows., ru: У одного перехода Ticket несколько строк. }
+    message: { en: One status change is stored more than once., ru: Одна смена статуса записана несколько раз. }
 
 steps:
   - run: relay
     fault: { mark: crash-before }
     expect: { log: { tickets.status.v1: { 1: [00000000-0000-4000-8000-000000000001] } } }
     say:
-      en: The relay mints an event_id, gets the ack, and dies before it marks the row.
-      ru: Relay создаёт event_id, получает ack и падает раньше, чем отметит строку.
+      en: This relay ignores the row's event_id and generates a UUID for each send.
+      ru: Этот relay не берёт event_id из строки, а генерирует UUID при отправке.
   - run: history
     expect: { outcome: applied }
   - restart: relay
@@ -47,16 +51,25 @@ steps:
     expect:
       log: { tickets.status.v1: { 1: [00000000-0000-4000-8000-000000000001, 00000000-0000-4000-8000-000000000002] } }
     say:
-      en: It publishes the same row again, and mints another event_id for it.
-      ru: Он публикует ту же строку снова и создаёт для неё другой event_id.
+      en: The row was left unmarked, so the relay sends it again.
+      ru: Строка осталась без отметки, и relay отправляет её ещё раз.
   - run: history
-    ask:
-      en: The second record tells of the same transition. Does the inbox know it?
-      ru: Вторая запись говорит о том же переходе. Узнает ли её inbox?
     expect: { outcome: applied }
-    say:
-      en: No. Its event_id is new, and the inbox compares nothing else.
-      ru: Нет. Её event_id новый, а больше inbox ничего не сравнивает.
+    ask:
+      question:
+        en: The second record has the same key, statuses and changed_at as the first. History has an inbox. What will it do?
+        ru: У второй записи те же ключ, статусы и changed_at, что у первой. History проверяет inbox. Что он сделает?
+      answers:
+        - { en: Skip the record as a duplicate, ru: Пропустит запись как дубль }
+        - { en: Store a second row for the same change, ru: Запишет ту же смену статуса второй раз }
+        - { en: Fail on the primary key of history_events, ru: Упадёт на первичном ключе history_events }
+      right: 2
+      because:
+        en: The inbox compares only the event_id, and this one is new.
+        ru: Inbox сравнивает только event_id, а он новый.
+  - say:
+      en: The invariants also match events by event_id. They count event-ticket-900 as lost and both UUIDs as phantom events.
+      ru: Инварианты тоже сверяют события по event_id. Для них event-ticket-900 потеряно, а оба UUID — фантомные события.
 
 end:
   tables:

@@ -1,10 +1,14 @@
 id: highest-offset-wins
 title:
-  en: The highest offset wins
-  ru: Побеждает наибольший offset
+  en: Three workers finish out of order
+  ru: Три воркера заканчивают не по порядку
 teaches:
-  en: "A committed offset is a watermark, not a set: it says that everything below it is done. Three workers finish out of order, and whoever commits the highest offset goes past the work in flight."
-  ru: "Сохранённый offset — отметка уровня, а не множество: он утверждает, что обработано всё ниже. Три обработчика заканчивают не по порядку, и кто подтверждает наибольший offset, перескакивает через незаконченное."
+  en: >-
+    A committed offset is a boundary, not a list of finished records. If it moves past a record that is still in
+    progress, a crash loses that record. Commit only up to the first unfinished record.
+  ru: >-
+    Закоммиченный offset — граница, а не список обработанного. Если коммитить наибольший, при падении пропадут записи,
+    которые ещё были в работе. Двигать offset можно только до первой необработанной записи.
 
 databases:
   history:
@@ -38,12 +42,12 @@ steps:
     as: batch
     expect: { records: [event-ticket-900, event-ticket-910, event-ticket-920] }
     say:
-      en: Three tickets, one partition. The consumer hands one record to each of three workers.
-      ru: Три Ticket, одна partition. Консюмер раздаёт записи трём обработчикам, по одной.
+      en: The consumer C1 hands offsets 0, 1 and 2 to its workers w0, w1 and w2.
+      ru: Консьюмер C1 раздаёт записи 0, 1 и 2 своим воркерам w0, w1 и w2.
 
 branches:
   highest:
-    title: { en: the highest offset is committed, ru: подтверждается наибольший offset }
+    title: { en: commit the highest offset, ru: коммит наибольшего offset }
     steps:
       - C1.w2: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.event}) ON CONFLICT DO NOTHING RETURNING event_id)
@@ -51,30 +55,42 @@ branches:
         expect: { count: 1 }
         concludes: { outcome: applied, record: "${batch.2}" }
         say:
-          en: Worker 2 is first. Its record lies at offset 2.
-          ru: Обработчик 2 заканчивает первым. Его запись лежит на offset 2.
+          en: Worker w2 finishes first. One statement stores the marker and the row.
+          ru: Первым заканчивает w2. Маркер и строку он пишет одним запросом.
       - C1.w0: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.0.key} FROM mark
         expect: { count: 1 }
         concludes: { outcome: applied, record: "${batch.0}" }
       - C1: { commit-offset: 3 }
-        ask:
-          en: Done are 0 and 2, and the consumer commits 3. What does that say of offset 1?
-          ru: Обработаны 0 и 2, консюмер подтверждает 3. Что это говорит об offset 1?
+        say:
+          en: C1 takes the highest finished offset, 2, and adds one. w1 is still working.
+          ru: Запись 2 готова, и C1 коммитит следующий за ней offset, хотя w1 ещё работает.
       - C1.w1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.1.key} FROM mark
         fault: crash-before
-        say:
-          en: The process is killed while worker 1 is at it.
-          ru: Процесс убит, пока обработчик 1 ещё работает.
       - restart: C1
+        ask:
+          question:
+            en: Offsets 0 and 2 are handled, offset 1 is not. Where will C1 continue after a restart?
+            ru: Записи 0 и 2 обработаны, запись 1 — нет. Откуда C1 продолжит после рестарта?
+          answers:
+            - { en: "From offset 1, the unfinished record", ru: "С offset 1, с необработанной записи" }
+            - { en: "From offset 3, after the whole batch", ru: "С offset 3, после всего батча" }
+            - { en: "From offset 0, the start of the batch", ru: "С offset 0, с начала батча" }
+          right: 2
+          because:
+            en: Kafka keeps one committed offset per group and partition, and knows nothing about gaps.
+            ru: Kafka хранит для группы один offset на партицию и о пропусках не знает.
       - C1: fetch
         expect: { records: [], lag: { history: { tickets.status.v1: { 1: 0 } } } }
+      - check:
+          tables: { history.history_events: [[event-ticket-920, ticket-50], [event-ticket-900, ticket-42]] }
+          offsets: { history: { tickets.status.v1: { 1: 3 } } }
         say:
-          en: The lag is 0, and event 910 is nowhere.
-          ru: Lag равен 0, а события 910 нет нигде.
+          en: "Three records, two rows, no lag: event 910 is lost, and the group looks fine."
+          ru: "Записей три, строк две, лага нет: событие 910 потерялось незаметно."
     end:
       tables:
         history.inbox: [[event-ticket-920], [event-ticket-900]]
@@ -84,7 +100,7 @@ branches:
       lag: { history: { tickets.status.v1: { 1: 0 } } }
       violates: [no-lost-event, contiguous-checkpoint]
   contiguous:
-    title: { en: the contiguous prefix is committed, ru: подтверждается непрерывный префикс }
+    title: { en: commit up to the first gap, ru: коммит до первого пропуска }
     steps:
       - C1.w2: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.event}) ON CONFLICT DO NOTHING RETURNING event_id)
@@ -97,23 +113,29 @@ branches:
         expect: { count: 1 }
         concludes: { outcome: applied, record: "${batch.0}" }
       - C1: { commit-offset: 1 }
-        ask:
-          en: Done are 0 and 2 again. Why does this consumer commit 1?
-          ru: Снова обработаны 0 и 2. Почему этот консюмер подтверждает 1?
+        say:
+          en: w1 is still working on offset 1, so C1 commits no further than that.
+          ru: Запись 1 ещё в работе у w1, поэтому дальше неё C1 offset не двигает.
       - C1.w1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.1.key} FROM mark
         fault: crash-before
-        say:
-          en: The process is killed while worker 1 is at it.
-          ru: Процесс убит, пока обработчик 1 ещё работает.
       - restart: C1
       - C1: fetch
         as: batch
         expect: { records: [event-ticket-910, event-ticket-920] }
-        say:
-          en: Both come again. The inbox knows one of them.
-          ru: Приходят обе записи. Одну из них inbox уже знает.
+        ask:
+          question:
+            en: Events 900 and 920 are stored, event 910 is not. Which events will C1 read now?
+            ru: События 900 и 920 сохранены, 910 — нет. Какие события C1 прочитает теперь?
+          answers:
+            - { en: Only event 910, ru: Только событие 910 }
+            - { en: All three events, ru: Все три события }
+            - { en: Events 910 and 920, ru: События 910 и 920 }
+          right: 3
+          because:
+            en: Kafka returns every record from the committed offset on, handled or not.
+            ru: Kafka отдаёт всё подряд с закоммиченного offset, в том числе уже обработанное.
       - C1.w0: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.0.key} FROM mark
@@ -124,6 +146,9 @@ branches:
           INSERT INTO history_events SELECT event_id, ${batch.1.key} FROM mark
         expect: { count: 0 }
         concludes: { outcome: already-applied, record: "${batch.1}" }
+        say:
+          en: Event 920 comes a second time, and its marker prevents a second row.
+          ru: Событие 920 пришло повторно, но маркер не даёт записать его дважды.
       - C1: { commit-offset: 3 }
     end:
       tables:

@@ -1,10 +1,14 @@
 id: history-first-refused
 title:
-  en: The history row is committed first
-  ru: Строка истории коммитится первой
+  en: The history row goes before the marker
+  ru: Сначала строка истории, потом маркер
 teaches:
-  en: The foreign key refuses a history row without a marker. Nothing wrong is stored, but the event never is either.
-  ru: Внешний ключ отклоняет строку истории без маркера. Неверных данных в базе не появляется, но и событие не сохраняется никогда.
+  en: >-
+    Swapping the two transactions does not help: the foreign key refuses a history row without a marker. No bad data is
+    stored, but every delivery fails, and the committed offset never moves.
+  ru: >-
+    Переставить две транзакции местами не выйдет: внешний ключ не пускает строку истории без маркера. Данные целы, но
+    каждая доставка кончается ошибкой, и закоммиченный offset стоит на месте.
 
 databases:
   history: { schema: history }
@@ -33,17 +37,27 @@ steps:
   - run: history
     expect: { outcome: unknown }
     ask:
-      en: The history row goes first, in a transaction of its own. Can it be stored before its marker?
-      ru: Первой, отдельной транзакцией, пишется строка истории. Может ли она сохраниться раньше своего маркера?
-    say:
-      en: history_events.event_id refers to a marker that is not there yet.
-      ru: history_events.event_id ссылается на маркер, которого ещё нет.
+      question:
+        en: >-
+          This version of History writes the row first, and the marker in a second transaction. history_events.event_id
+          references inbox. What will be stored?
+        ru: >-
+          Эта версия History сначала пишет строку истории, а второй транзакцией маркер. history_events.event_id
+          ссылается на inbox. Что сохранится?
+      answers:
+        - { en: Both the row and the marker, ru: "И строка, и маркер" }
+        - { en: Neither the row nor the marker, ru: "Ни строка, ни маркер" }
+        - { en: "The row, but not the marker", ru: Строка без маркера }
+      right: 2
+      because:
+        en: The foreign key needs the marker first, so the INSERT fails and History stops there.
+        ru: Внешний ключ отклоняет строку без маркера, и до второй транзакции дело не доходит.
   - restart: history
   - run: history
     expect: { outcome: unknown }
     say:
-      en: Another delivery meets the same foreign key.
-      ru: Повторная доставка упирается в тот же внешний ключ.
+      en: "A retry cannot help: the order of the writes is still wrong."
+      ru: "Retry не поможет: порядок вставок всё тот же."
 
 end:
   tables:

@@ -1,10 +1,14 @@
 id: inbox-forgets-first
 title:
-  en: The inbox forgets first
-  ru: Inbox забывает первым
+  en: An old event returns after an inbox cleanup
+  ru: Старое событие приходит после чистки inbox
 teaches:
-  en: "An inbox that is cleaned up is safe only while it remembers longer than anything can come again: TTL >= max(log retention, dead-letter retention, how far back offsets are reset, outbox replay)."
-  ru: "Inbox, который чистят, безопасен, пока помнит дольше, чем что-либо может прийти снова: TTL >= max(хранение лога, хранение dead letters, глубина сброса offset, повтор из outbox)."
+  en: >-
+    The cleanup deleted the marker, the event came back, and the customer paid twice. Keep a marker for as long as its
+    event can return: from the log after an offset reset, from a dead-letter topic, or from an outbox replay.
+  ru: >-
+    Маркер удалили, событие вернулось, и покупатель заплатил дважды. TTL маркера должен перекрывать любой повтор: из лога
+    после сброса offset, из DLQ или при переотправке из outbox.
 
 databases:
   history:
@@ -43,15 +47,15 @@ invariants:
       FROM clocks AS other JOIN clocks AS inbox ON inbox.clock = 'inbox'
       WHERE other.remembers > inbox.remembers
     message:
-      en: Something can come again after the inbox has forgotten it.
-      ru: Что-то может прийти снова после того, как inbox его забыл.
+      en: An event can come back after its marker is deleted.
+      ru: Событие может вернуться, когда его маркер уже удалён.
 
 steps:
   - cleaner.history: DELETE FROM inbox WHERE event_id = 'event-ticket-900'
     expect: { error: "23503", constraint: history_events_event_id_fkey }
     say:
-      en: History's inbox cannot be cleaned up. The history row refers to its marker, and the foreign key keeps the two together.
-      ru: "Inbox в History почистить нельзя: строка истории ссылается на свой маркер, и внешний ключ держит их вместе."
+      en: A cleanup job deletes old markers. In History it cannot, because a history row refers to the marker.
+      ru: cleaner чистит inbox от старых маркеров. В History маркер не удалить, пока на него ссылается строка истории.
   - publisher: { produce: order-placed-7 }
   - C1: fetch
     as: record
@@ -62,32 +66,36 @@ steps:
     expect: { count: 1 }
     concludes: applied
     say:
-      en: Billing has an inbox of its own, and no foreign key from the charge to the marker.
-      ru: У billing свой inbox, и внешнего ключа от списания к маркеру нет.
+      en: C1 is billing, with its own inbox. Its charges table has no unique key and no foreign key to the marker.
+      ru: >-
+        C1 — это биллинг, inbox у него свой. В таблице списаний charges нет ни уникального ключа, ни внешнего ключа на
+        маркер.
 
 branches:
   dead-letter:
-    title: { en: a dead letter outlives the marker, ru: dead letter переживает маркер }
+    title: { en: "TTL 7 days, dead letter resent on day 8", ru: "TTL 7 дней, повтор из DLQ через 8 дней" }
     steps:
       - C1: { produce: { topic: orders.dlq, key: "${record.key}", value: "${record.value}" } }
         say:
-          en: A step behind the commit fails, and the framework puts the whole message into the dead-letter topic.
-          ru: Шаг после commit не удался, и фреймворк кладёт сообщение целиком в топик dead letters.
+          en: "Suppose the handler fails after COMMIT: the framework then copies the record to the dead-letter topic."
+          ru: "Допустим, уже после COMMIT обработчик вернул ошибку: фреймворк отправляет запись в DLQ."
       - C1: { commit-offset: 1 }
       - advance: 8d
         expect: { log: { orders: { 0: [] }, orders.dlq: { 0: [order-placed-7] } } }
+      - cleaner.billing: SELECT clock, remembers FROM clocks ORDER BY remembers, clock
+        expect: { rows: [[inbox, 7 days], [log, 7 days], [dead letters, 14 days]] }
+        say:
+          en: The clocks table lists retention periods. Markers live as long as the records of the main topic (log).
+          ru: В clocks записаны сроки хранения. TTL маркеров в inbox выбрали по retention основного топика (log).
       - cleaner.billing: DELETE FROM inbox USING clocks WHERE clock = 'inbox' AND seen_at < now() - remembers
         expect: { count: 1 }
-        say:
-          en: The inbox forgets after 7 days. The dead letter stays for 14.
-          ru: Inbox забывает через 7 дней. Dead letter хранится 14.
       - operator: fetch
         as: letter
         expect: { records: [order-placed-7] }
       - operator: { produce: { topic: orders, key: "${letter.key}", value: "${letter.value}" } }
         say:
-          en: An operator sends the dead letter to its topic again.
-          ru: Оператор возвращает сообщение в исходный топик.
+          en: The handler is fixed, so the operator sends the dead letter back.
+          ru: Обработчик починили, и оператор возвращает запись из DLQ в топик.
       - operator: { commit-offset: 1 }
       - C1: fetch
         as: record
@@ -98,8 +106,17 @@ branches:
         expect: { count: 1 }
         concludes: applied
         ask:
-          en: The customer was charged eight days ago. What does the inbox say to this record?
-          ru: Деньги с клиента списаны восемь дней назад. Что скажет inbox об этой записи?
+          question:
+            en: The customer paid for this order eight days ago. C1 runs the statement of step 4 again. What will it do?
+            ru: За этот заказ деньги списали восемь дней назад. Что теперь сделает запрос из шага 4?
+          answers:
+            - { en: "Insert nothing: the event_id is the same", ru: "Ничего не вставит: event_id тот же" }
+            - { en: Insert a marker and a second charge, ru: Вставит маркер и второе списание }
+            - { en: "Insert only a marker: the charge exists", ru: "Вставит только маркер: списание уже есть" }
+          right: 2
+          because:
+            en: Only the marker prevented a second charge, and the cleanup has deleted it.
+            ru: От второго списания защищал только маркер, а его удалили при чистке.
       - C1: { commit-offset: 2 }
     end:
       tables:
@@ -112,21 +129,21 @@ branches:
       offsets: { billing: { orders: { 0: 2 } }, redrive: { orders.dlq: { 0: 1 } } }
       violates: [one-row-per-event, inbox-remembers-longest]
   offset-reset:
-    title: { en: the offsets are reset behind the inbox, ru: "offset сброшен дальше, чем помнит inbox" }
+    title: { en: "TTL 5 days, log reread on day 6", ru: "TTL 5 дней, повтор из лога через 6 дней" }
     steps:
       - C1: { commit-offset: 1 }
       - operator: UPDATE clocks SET remembers = interval '5 days' WHERE clock = 'inbox'
         expect: { count: 1 }
         say:
-          en: The table has grown, and somebody shortens the TTL of the inbox to 5 days. The log keeps 7.
-          ru: Таблица выросла, и кто-то сокращает TTL inbox до 5 дней. Лог хранит 7.
+          en: The inbox has grown large, so the operator shortens its TTL.
+          ru: Inbox разросся, и оператор сокращает TTL.
       - advance: 6d
       - cleaner.billing: DELETE FROM inbox USING clocks WHERE clock = 'inbox' AND seen_at < now() - remembers
         expect: { count: 1 }
       - C1: { seek: { offset: 0 } }
         say:
-          en: To repair something else, an operator lets the group read from the beginning.
-          ru: Чтобы исправить что-то другое, оператор заставляет группу читать с начала.
+          en: To fix an unrelated bug, the operator makes the consumer reread the log.
+          ru: Оператор чинит другой баг и запускает чтение лога с начала.
       - C1: fetch
         as: record
         expect: { records: [{ event: order-placed-7, offset: 0 }] }
@@ -136,8 +153,17 @@ branches:
         expect: { count: 1 }
         concludes: applied
         ask:
-          en: The log still had the record. Did the inbox still have the marker?
-          ru: Запись в логе ещё была. А маркер в inbox?
+          question:
+            en: This is the very record that C1 handled six days ago, at the same offset. Will the customer pay again?
+            ru: Эту самую запись, с тем же offset, C1 обработал шесть дней назад. Спишет ли он деньги снова?
+          answers:
+            - { en: "Yes: the inbox treats the event as new", ru: "Да: для inbox это новое событие" }
+            - { en: "No: the group has already committed past it", ru: "Нет: offset за этой записью уже закоммичен" }
+            - { en: "No: ON CONFLICT finds the row in charges", ru: "Нет: ON CONFLICT найдёт строку в charges" }
+          right: 1
+          because:
+            en: The log keeps a record for 7 days, but the inbox keeps its marker for only 5.
+            ru: Запись лежит в логе 7 дней, а её маркер в inbox только 5.
       - C1: { commit-offset: 1 }
     end:
       tables:
@@ -150,17 +176,17 @@ branches:
       offsets: { billing: { orders: { 0: 1 } }, redrive: { orders.dlq: { 0: 0 } } }
       violates: [one-row-per-event, inbox-remembers-longest]
   remembers-longest:
-    title: { en: the inbox remembers longest, ru: inbox помнит дольше всех }
+    title: { en: "TTL 21 days, dead letter resent on day 8", ru: "TTL 21 день, повтор из DLQ через 8 дней" }
     steps:
-      - operator: UPDATE clocks SET remembers = interval '14 days' WHERE clock = 'inbox'
+      - operator: UPDATE clocks SET remembers = interval '21 days' WHERE clock = 'inbox'
         expect: { count: 1 }
         say:
-          en: The TTL of the inbox is as long as the longest of the other clocks.
-          ru: TTL inbox не короче самого долгого из остальных сроков.
+          en: "The TTL needs a margin: Kafka deletes whole segments, so records often outlive retention.ms."
+          ru: "TTL берут с запасом: Kafka удаляет записи сегментами, часто позже срока."
       - C1: { produce: { topic: orders.dlq, key: "${record.key}", value: "${record.value}" } }
         say:
-          en: A step behind the commit fails, and the framework puts the whole message into the dead-letter topic.
-          ru: Шаг после commit не удался, и фреймворк кладёт сообщение целиком в топик dead letters.
+          en: "Suppose the handler fails after COMMIT: the framework then copies the record to the dead-letter topic."
+          ru: "Допустим, уже после COMMIT обработчик вернул ошибку: фреймворк отправляет запись в DLQ."
       - C1: { commit-offset: 1 }
       - advance: 8d
         expect: { log: { orders: { 0: [] }, orders.dlq: { 0: [order-placed-7] } } }
@@ -171,8 +197,8 @@ branches:
         expect: { records: [order-placed-7] }
       - operator: { produce: { topic: orders, key: "${letter.key}", value: "${letter.value}" } }
         say:
-          en: An operator sends the dead letter to its topic again.
-          ru: Оператор возвращает сообщение в исходный топик.
+          en: The handler is fixed, so the operator sends the dead letter back.
+          ru: Обработчик починили, и оператор возвращает запись из DLQ в топик.
       - operator: { commit-offset: 1 }
       - C1: fetch
         as: record
@@ -183,8 +209,17 @@ branches:
         expect: { count: 0 }
         concludes: already-applied
         ask:
-          en: The same dead letter after the same eight days. What does the inbox say now?
-          ru: То же сообщение после тех же восьми дней. Что скажет inbox теперь?
+          question:
+            en: The original record is deleted, and its copy has a new offset. What will the statement of step 4 do now?
+            ru: Исходная запись удалена, у копии новый offset. Что теперь сделает запрос из шага 4?
+          answers:
+            - { en: Insert a marker and a second charge, ru: Вставит маркер и второе списание }
+            - { en: Skip the marker but insert a second charge, ru: "Маркер пропустит, а второе списание вставит" }
+            - { en: Insert neither a marker nor a charge, ru: "Не вставит ни маркер, ни списание" }
+          right: 3
+          because:
+            en: The marker has survived the cleanup, and only a new marker leads to a charge.
+            ru: Маркер пережил чистку, а списание вставляется только вместе с новым маркером.
       - C1: { commit-offset: 2 }
     end:
       tables:
@@ -192,7 +227,7 @@ branches:
         history.history_events: [[event-ticket-900, ticket-42, open, resolved, "2026-10-03 08:00:00+00"]]
         billing.inbox: [[order-placed-7, "2026-10-03 09:00:00+00"]]
         billing.charges: [[order-placed-7, 100]]
-        billing.clocks: [[inbox, 14 days], [log, 7 days], [dead letters, 14 days]]
+        billing.clocks: [[inbox, 21 days], [log, 7 days], [dead letters, 14 days]]
       log: { orders: { 0: [{ event: order-placed-7, offset: 1 }] }, orders.dlq: { 0: [order-placed-7] } }
       offsets: { billing: { orders: { 0: 2 } }, redrive: { orders.dlq: { 0: 1 } } }
       violates: []

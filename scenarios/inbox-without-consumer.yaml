@@ -1,10 +1,14 @@
 id: inbox-without-consumer
 title:
-  en: An inbox that does not name the consumer
-  ru: Inbox, в котором не назван консюмер
+  en: Two consumer groups share one inbox
+  ru: Один inbox на две consumer group
 teaches:
-  en: Two consumers with one inbox must each handle the event. The marker has to say who has handled it, as exactly as the group does. Without the consumer the second one loses the event; with the instance in its place the event doubles as soon as somebody else takes the partition over.
-  ru: Два консюмера с общим inbox должны обработать событие каждый за себя. Маркер обязан называть, кто обработал, с точностью до группы. Без консюмера в ключе второй теряет событие, а с именем экземпляра событие удваивается, как только partition переходит к другому.
+  en: >-
+    Shipping mistook billing's marker for its own and skipped the order. A shared inbox needs the key (consumer group,
+    event_id). An instance name will not do: the next owner of the partition handles a redelivered event again.
+  ru: >-
+    Shipping принял маркер биллинга за свой и пропустил заказ. Общему inbox нужен ключ (consumer group, event_id). Имя
+    инстанса не годится: новый владелец партиции не распознает дубль.
 
 databases:
   shop:
@@ -42,12 +46,12 @@ steps:
     as: record
     expect: { records: [order-placed-7] }
     say:
-      en: Two modules of one application, two groups, one database. Each group gets every record.
-      ru: Два модуля одного приложения, две группы, одна база. Каждая группа получает каждую запись.
+      en: Billing and shipping share a database. Each has its own consumer group, because both must handle every order.
+      ru: "База у модулей billing и shipping общая, а группы разные: каждый заказ должны обработать оба."
 
 branches:
   event:
-    title: { en: the key is event_id, ru: ключ — event_id }
+    title: { en: key (event_id), ru: ключ (event_id) }
     steps:
       - billing-1: BEGIN
       - billing-1: INSERT INTO inbox_by_event VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
@@ -60,14 +64,27 @@ branches:
       - shipping-1: INSERT INTO inbox_by_event VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [] }
         ask:
-          en: Billing has charged for the order. What does its marker tell shipping?
-          ru: Billing списал деньги за заказ. О чём его маркер говорит модулю shipping?
+          question:
+            en: >-
+              Shipping sees this event for the first time. The table's key is event_id. What will INSERT ... ON CONFLICT
+              DO NOTHING return?
+            ru: Shipping видит это событие впервые. Ключ таблицы — event_id. Что вернёт INSERT ... ON CONFLICT DO NOTHING?
+          answers:
+            - { en: "One row: the event is new to this group", ru: "Одну строку: для этой группы событие новое" }
+            - { en: "No rows: the event looks like a duplicate", ru: "Ноль строк: событие выглядит как дубль" }
+            - { en: "An error: the key belongs to billing", ru: "Ошибку: ключ уже занят биллингом" }
+          right: 2
+          because:
+            en: The marker does not say which group has handled the event.
+            ru: В маркере не сказано, какая группа обработала событие.
       - shipping-1: ROLLBACK
         concludes: already-applied
       - shipping-1: { commit-offset: 1 }
+      - check:
+          tables: { shop.charges: [[order-placed-7]], shop.parcels: [] }
         say:
-          en: All outcomes are green, all offsets stand at the end. Nobody will ship.
-          ru: Все исходы зелёные, все offset в конце. Заказ никто не отправит.
+          en: No errors and no lag, yet the customer has paid and gets no parcel.
+          ru: Ни ошибок, ни лага, но деньги списаны, а посылки не будет.
     end:
       tables:
         shop.inbox_by_event: [[order-placed-7]]
@@ -79,7 +96,7 @@ branches:
       lag: { billing: { orders: { 0: 0 } }, shipping: { orders: { 0: 0 } } }
       violates: [no-lost-event, honest-outcome]
   consumer-and-event:
-    title: { en: "the key is (consumer, event_id)", ru: "ключ — (consumer, event_id)" }
+    title: { en: "key (group, event_id)", ru: "ключ (группа, event_id)" }
     steps:
       - billing-1: BEGIN
       - billing-1: INSERT INTO inbox VALUES ('billing', ${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
@@ -89,27 +106,38 @@ branches:
         concludes: applied
       - crash: billing-1
         say:
-          en: The instance dies before its offset commit.
-          ru: Экземпляр падает до подтверждения offset.
+          en: The charge is committed, but the offset is not.
+          ru: Списание закоммичено, а offset нет.
       - restart: billing-2
         say:
-          en: Another instance takes the partition over.
-          ru: Partition забирает другой экземпляр.
+          en: Another instance of billing takes over the partition.
+          ru: Партицию забирает другой инстанс биллинга.
       - billing-2: fetch
         as: record
         expect: { records: [order-placed-7] }
       - billing-2: BEGIN
       - billing-2: INSERT INTO inbox VALUES ('billing', ${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [] }
-        ask:
-          en: Another instance, the same group. Is this event handled?
-          ru: Экземпляр другой, группа та же. Обработано ли событие?
+        say:
+          en: The marker names the group, so every instance of billing finds it.
+          ru: В маркере имя группы, поэтому его найдёт любой инстанс биллинга.
       - billing-2: ROLLBACK
         concludes: already-applied
       - billing-2: { commit-offset: 1 }
       - shipping-1: BEGIN
       - shipping-1: INSERT INTO inbox VALUES ('shipping', ${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
+        ask:
+          question:
+            en: The key is (consumer, event_id), and billing has handled this event. What will shipping's INSERT return?
+            ru: Ключ — (consumer, event_id), биллинг это событие уже обработал. Что вернёт INSERT у shipping?
+          answers:
+            - { en: "One row: shipping gets its own marker", ru: "Одну строку: у shipping будет свой маркер" }
+            - { en: "No rows: this event_id is already in inbox", ru: "Ноль строк: такой event_id в inbox уже есть" }
+          right: 1
+          because:
+            en: Two markers conflict only when both the group and the event_id match.
+            ru: Маркеры конфликтуют, только если совпали и группа, и event_id.
       - shipping-1: INSERT INTO parcels VALUES (${record.event})
       - shipping-1: COMMIT
         concludes: applied
@@ -125,7 +153,7 @@ branches:
       lag: { billing: { orders: { 0: 0 } }, shipping: { orders: { 0: 0 } } }
       violates: []
   instance-and-event:
-    title: { en: "the key is (instance, event_id)", ru: "ключ — (экземпляр, event_id)" }
+    title: { en: "key (instance, event_id)", ru: "ключ (инстанс, event_id)" }
     steps:
       - billing-1: BEGIN
       - billing-1: INSERT INTO inbox VALUES ('billing-1', ${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
@@ -135,12 +163,12 @@ branches:
         concludes: applied
       - crash: billing-1
         say:
-          en: The instance dies before its offset commit.
-          ru: Экземпляр падает до подтверждения offset.
+          en: The charge is committed, but the offset is not.
+          ru: Списание закоммичено, а offset нет.
       - restart: billing-2
         say:
-          en: Another instance takes the partition over.
-          ru: Partition забирает другой экземпляр.
+          en: Another instance of billing takes over the partition.
+          ru: Партицию забирает другой инстанс биллинга.
       - billing-2: fetch
         as: record
         expect: { records: [order-placed-7] }
@@ -148,8 +176,23 @@ branches:
       - billing-2: INSERT INTO inbox VALUES ('billing-2', ${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
         ask:
-          en: The marker is there, under the name of the instance that died. Does the new one know it?
-          ru: Маркер есть, но под именем упавшего экземпляра. Узнает ли его новый?
+          question:
+            en: The key is (consumer, event_id), and each instance writes its own name. What will the INSERT of billing-2 return?
+            ru: Ключ — (consumer, event_id), и каждый инстанс пишет в consumer своё имя. Что вернёт INSERT у billing-2?
+          answers:
+            - {
+                en: "No rows: its group has already handled the event",
+                ru: "Ноль строк: его группа уже обработала событие",
+              }
+            - {
+                en: "Nothing yet: it waits for the crashed billing-1",
+                ru: "Пока ничего: он будет ждать упавший billing-1",
+              }
+            - { en: "One row: the event looks new to billing-2", ru: "Одну строку: для billing-2 событие новое" }
+          right: 3
+          because:
+            en: The marker of billing-1 has a different key, so it cannot prevent a second charge.
+            ru: У маркера billing-1 другой ключ, и от второго списания он не защитит.
       - billing-2: INSERT INTO charges VALUES (${record.event})
       - billing-2: COMMIT
         concludes: applied

@@ -1,10 +1,14 @@
 id: manual-seek-recovers
 title:
-  en: A seek by hand brings the event back
-  ru: Ручной seek возвращает событие
+  en: A manual seek to a skipped record
+  ru: Ручной seek к пропущенной записи
 teaches:
-  en: A committed offset past an unhandled record does not delete it. As long as the log keeps the record, a seek can read it again.
-  ru: Offset, подтверждённый за необработанной записью, её не удаляет. Пока запись хранится в логе, seek может прочитать её снова.
+  en: >-
+    Committing an offset deletes no record, so a manual seek brought the skipped event back. That works only until
+    retention deletes the record.
+  ru: >-
+    Коммит offset ничего не удаляет, поэтому ручной seek вернул пропущенное событие. Это работает, только пока запись не
+    удалена по retention.
 
 databases:
   history: { schema: history }
@@ -34,31 +38,53 @@ steps:
   - run: history
     fault: { commit: crash-before }
     say:
-      en: As in offset-before-commit, the group has moved to offset 1, and the process dies before COMMIT.
-      ru: "Как в offset-before-commit: группа уже перешла на offset 1, и процесс падает перед COMMIT."
+      en: This consumer commits the offset first, so the crash makes it skip the event.
+      ru: Этот консьюмер сначала коммитит offset, поэтому из-за падения пропустит событие.
   - restart: history
   - run: history
     expect:
       tables: { history.inbox: [], history.history_events: [] }
       offsets: { history: { tickets.status.v1: { 1: 1 } } }
-    say:
-      en: The restarted process reads on at offset 1. As far as it can see there is nothing to do.
-      ru: Перезапущенный процесс читает с offset 1. С его точки зрения, делать нечего.
 
 branches:
   while-stored:
-    title: { en: the log still keeps the record, ru: запись ещё хранится в логе }
+    title: { en: the record is still in Kafka, ru: запись ещё в Kafka }
     invariants: [drained]
     steps:
       - history: { seek: { partition: 1, offset: 0 } }
         expect: { offsets: { history: { tickets.status.v1: { 1: 1 } } } }
         say:
-          en: A person moves the position of the running consumer back. The committed offset does not change by that.
-          ru: Человек сдвигает позицию работающего консюмера назад. Сохранённый offset от этого не меняется.
+          en: An operator has noticed that the event is missing.
+          ru: Оператор заметил, что события не хватает.
+      - check:
+          offsets: { history: { tickets.status.v1: { 1: 1 } } }
+        say:
+          en: A seek does not change the group's committed offset.
+          ru: Закоммиченный offset группы от seek не меняется.
       - run: history
         ask:
-          en: The committed offset says 1, the position says 0. Which of the two does the next fetch follow?
-          ru: Сохранённый offset — 1, позиция — 0. За чем из них пойдёт следующий fetch?
+          question:
+            en: The seek was to offset 0, but the committed offset is 1. What will the next fetch return?
+            ru: History сделал seek на offset 0, а закоммичен offset 1. Что вернёт следующий fetch?
+          answers:
+            - {
+                en: "The record at offset 0, and History stores the event",
+                ru: "Запись с offset 0, и History сохранит событие",
+              }
+            - {
+                en: "Nothing: a fetch starts at the committed offset",
+                ru: "Ничего: fetch читает с закоммиченного offset",
+              }
+            - en: "An error: a consumer cannot go below the committed offset"
+              ru: "Ошибку: читать раньше закоммиченного offset нельзя"
+          right: 1
+          because:
+            en: >-
+              A fetch follows the consumer's own position. The committed offset only says where to start after a restart
+              or a rebalance.
+            ru: >-
+              Fetch читает с текущей позиции консьюмера. Закоммиченный offset лишь задаёт, откуда начать после рестарта
+              или ребаланса.
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -71,18 +97,36 @@ branches:
         inbox: []
         save-after-false: [repository-contract]
   too-late:
-    title: { en: retention has taken the record, ru: запись уже удалена по retention }
+    title: { en: retention has deleted the record, ru: запись удалена по retention }
     steps:
       - advance: 3d
         expect: { log: { tickets.status.v1: { 1: [] } } }
+        say:
+          en: The topic keeps records for two days.
+          ru: Топик хранит записи два дня.
       - history: { seek: { partition: 1, offset: 0 } }
         say:
-          en: The same seek, three days later. The client accepts it and asks nobody.
-          ru: Тот же seek, но через трое суток. Клиент принимает его и никого не спрашивает.
+          en: The seek succeeds because the client does not check the offset with the broker.
+          ru: "Seek проходит без ошибки: клиент не сверяет offset с брокером."
       - run: history
         ask:
-          en: Offset 0 is below the start of the log. What does the fetch find?
-          ru: Offset 0 — раньше начала лога. Что найдёт fetch?
+          question:
+            en: History now fetches from offset 0, with auto.offset.reset=earliest. What will it get?
+            ru: History делает fetch с offset 0, в настройках auto.offset.reset=earliest. Что он получит?
+          answers:
+            - {
+                en: "The skipped event: earliest means offset 0",
+                ru: "Пропущенное событие: earliest означает offset 0",
+              }
+            - {
+                en: "No record and no error: it moves on to offset 1",
+                ru: "Ни записи, ни ошибки: он перейдёт на offset 1",
+              }
+            - { en: "OffsetOutOfRangeException: offset 0 is gone", ru: "OffsetOutOfRangeException: offset 0 уже нет" }
+          right: 2
+          because:
+            en: With earliest the client moves to the current start of the log. No seek brings back a deleted record.
+            ru: При earliest клиент сам переходит туда, где лог начинается сейчас. Удалённую запись никакой seek не вернёт.
     end:
       tables:
         history.inbox: []

@@ -1,10 +1,14 @@
 id: new-group-replays
 title:
-  en: A new group reads the log again
-  ru: Новая группа читает лог заново
+  en: A new consumer group on an old topic
+  ru: Новая consumer group на старом топике
 teaches:
-  en: "A new group has no committed offset, so auto.offset.reset decides: earliest reads everything that the log still keeps, latest reads nothing of it. Only the inbox keeps such a replay from writing rows twice."
-  ru: "У новой группы нет сохранённого offset, поэтому решает auto.offset.reset: earliest читает всё, что ещё хранится в логе, latest — ничего из этого. От вторых строк при таком повторе защищает только inbox."
+  en: >-
+    A new group has no committed offset, so auto.offset.reset decides. With earliest it reread the log and filled the gap,
+    and the inbox filtered out the duplicate. With latest it reads none of the old records.
+  ru: >-
+    У новой группы нет закоммиченного offset, поэтому решает auto.offset.reset. С earliest она перечитала лог и закрыла
+    пропуск, а inbox отсеял дубль. С latest старых записей она не увидит.
 
 databases:
   history: { schema: history }
@@ -48,8 +52,8 @@ steps:
   - run: history
     fault: { commit: crash-before }
     say:
-      en: As in offset-before-commit, the group has moved to offset 1, and the process dies before COMMIT. Event 900 is stored nowhere.
-      ru: "Как в offset-before-commit: группа уже перешла на offset 1, и процесс падает перед COMMIT. Событие 900 нигде не сохранено."
+      en: This consumer commits the offset first, so the crash makes it skip event 900.
+      ru: Этот консьюмер сначала коммитит offset, поэтому из-за падения пропустит событие 900.
   - restart: history
   - publisher: { produce: event-ticket-901 }
   - run: history
@@ -60,23 +64,32 @@ steps:
         history.history_events: [[event-ticket-901, ticket-42, resolved, closed, "2026-10-03 08:01:00+00"]]
       offsets: { history: { tickets.status.v1: { 1: 2 } }, again: { tickets.status.v1: { 1: "-" } } }
     say:
-      en: The next event goes through. History has a gap, and the group's lag is 0.
-      ru: Следующее событие проходит. В истории пропуск, а lag группы равен 0.
+      en: The group has caught up with the log, but event 900 is missing.
+      ru: Группа дочитала лог до конца, а события 900 в истории нет.
 
 branches:
   earliest:
-    title: { en: "a new group, auto.offset.reset=earliest", ru: "новая группа, auto.offset.reset=earliest" }
+    title: { en: the new group uses earliest, ru: новая группа с earliest }
     groups:
       again: { reset: earliest }
     steps:
       - restart: again
         say:
-          en: A second consumer starts on the same database, with a group.id that Kafka has never seen.
-          ru: На той же базе стартует второй консюмер, с group.id, которого Kafka ещё не видела.
+          en: The consumer "again" is a second History, without the bug. It has a new group.id and the same database.
+          ru: again — второй History, уже без бага. У него новый group.id, а база та же.
       - run: { process: again, until: idle }
         ask:
-          en: It meets an event that is missing and one that is there. What does it conclude for each?
-          ru: Ему встретится одно пропущенное событие и одно уже сохранённое. Какой вывод он сделает о каждом?
+          question:
+            en: The old group skipped event 900 and stored 901. Which events will the new group store?
+            ru: Старая группа пропустила событие 900 и сохранила 901. Какие события сохранит новая?
+          answers:
+            - { en: "Both: every event is new to a new group", ru: "Оба: для новой группы все события новые" }
+            - { en: "Only 900: it treats 901 as a duplicate", ru: "Только 900: событие 901 она сочтёт дублем" }
+            - { en: "Neither: tryInbox has already seen both", ru: "Ни одного: оба уже проходили через tryInbox" }
+          right: 2
+          because:
+            en: Both groups use one inbox. The marker of 901 is there; the marker of 900 was rolled back in the crash.
+            ru: Inbox у групп общий. Маркер 901 в нём есть, а маркер 900 откатился при падении.
     end:
       tables:
         history.inbox: [[event-ticket-901], [event-ticket-900]]
@@ -87,18 +100,32 @@ branches:
       offsets: { history: { tickets.status.v1: { 1: 2 } }, again: { tickets.status.v1: { 1: 2 } } }
       violates: [contiguous-checkpoint]
   latest:
-    title: { en: "a new group, auto.offset.reset=latest", ru: "новая группа, auto.offset.reset=latest" }
+    title: { en: the new group uses latest, ru: новая группа с latest }
     groups:
       again: { reset: latest }
     steps:
       - restart: again
-        say:
-          en: The same new group, with Kafka's default policy.
-          ru: Та же новая группа, но с политикой Kafka по умолчанию.
-      - run: { process: again, until: idle }
         ask:
-          en: Both records lie in the log, and the group has never read any. What will it read?
-          ru: Обе записи лежат в логе, и группа ещё ничего не читала. Что она прочитает?
+          question:
+            en: >-
+              The consumer "again" starts with a new group.id and the Java client's default, auto.offset.reset=latest.
+              Where will it begin?
+            ru: >-
+              Консьюмер again стартует с новым group.id и auto.offset.reset=latest (по умолчанию в Java-клиенте). Откуда
+              он начнёт читать?
+          answers:
+            - en: At offset 0, the first record this group has not read
+              ru: С offset 0, первой записи, которую группа не читала
+            - { en: "At offset 1, the latest record in the log", ru: "С offset 1, самой свежей записи в логе" }
+            - { en: "At offset 2, after both records", ru: "С offset 2, после обеих записей" }
+          right: 3
+          because:
+            en: With latest a new group reads only the records that arrive after it starts.
+            ru: С latest новая группа читает только то, что придёт после её старта.
+      - run: { process: again, until: idle }
+        say:
+          en: There is nothing to read, so event 900 stays missing.
+          ru: Читать нечего, и событие 900 в историю так и не попадёт.
     end:
       tables:
         history.inbox: [[event-ticket-901]]

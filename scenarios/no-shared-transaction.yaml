@@ -1,10 +1,14 @@
 id: no-shared-transaction
 title:
-  en: PostgreSQL and Kafka share no transaction
-  ru: У PostgreSQL и Kafka нет общей транзакции
+  en: Two commits, four places to crash
+  ru: Два коммита и четыре точки падения
 teaches:
-  en: "The commit in PostgreSQL and the offset commit in Kafka are two commits. A crash on either side of each leaves both, one or neither; with the inbox and the offset last, every one of these ends can be repaired."
-  ru: "Commit в PostgreSQL и подтверждение offset в Kafka — два отдельных коммита. Падение по любую сторону от каждого оставляет оба, один или ни одного; если есть inbox, а offset идёт последним, исправим каждый из этих исходов."
+  en: >-
+    PostgreSQL and Kafka share no transaction: a crash can come before, between or after the two commits. History
+    commits the offset last, so the event is not lost, and its inbox prevents a second row.
+  ru: >-
+    Общей транзакции у PostgreSQL и Kafka нет: процесс может упасть до обоих коммитов, между ними или после. Событие не
+    теряется, потому что offset коммитится последним, а от дубля защищает inbox.
 
 databases:
   history: { schema: history }
@@ -35,25 +39,37 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
+    say:
+      en: "History needs two commits: the rows in PostgreSQL, then the offset in Kafka."
+      ru: "History должен закоммитить сначала строки в PostgreSQL, потом offset в Kafka."
 
 branches:
   before-sql-commit:
-    title: { en: a crash before the commit in PostgreSQL, ru: падение перед commit в PostgreSQL }
+    title: { en: crash before the SQL commit, ru: падение до COMMIT в базе }
     steps:
       - run: history
         fault: { commit: crash-before }
         expect:
           tables: { history.inbox: [], history.history_events: [] }
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
-        say:
-          en: "Neither has committed: PostgreSQL rolls back, Kafka was never asked."
-          ru: "Не закоммичено ни там ни там: PostgreSQL откатывает, до Kafka дело не дошло."
+        ask:
+          question:
+            en: History will insert the marker and the row, then crash just before COMMIT. What will the tables hold?
+            ru: History вставит маркер и строку, но упадёт прямо перед COMMIT. Что останется в таблицах?
+          answers:
+            - { en: Neither the marker nor the row, ru: "Ни маркера, ни строки" }
+            - { en: "The marker, but not the row", ru: Маркер без строки }
+            - { en: Both the marker and the row, ru: "И маркер, и строка" }
+          right: 1
+          because:
+            en: PostgreSQL rolls back the whole transaction when the connection closes.
+            ru: Соединение закрылось, и PostgreSQL откатил всю транзакцию.
       - restart: history
       - run: history
         expect: { outcome: applied }
-        ask:
-          en: Both systems stand where they stood. What happens to the record?
-          ru: Обе системы там же, где и были. Что будет с записью?
+        say:
+          en: Neither commit happened, so History simply starts over.
+          ru: Ни один коммит не прошёл, и History просто начинает заново.
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -67,7 +83,7 @@ branches:
         split-inbox-first: []
         offset-first: [no-lost-event, contiguous-checkpoint]
   after-sql-commit:
-    title: { en: a crash after the commit in PostgreSQL, ru: падение после commit в PostgreSQL }
+    title: { en: crash after the SQL commit, ru: падение после COMMIT в базе }
     steps:
       - run: history
         fault: { commit: crash-after }
@@ -76,15 +92,21 @@ branches:
             history.inbox: [[event-ticket-900]]
             history.history_events: [[event-ticket-900, ticket-42, open, resolved, "2026-10-03 08:00:00+00"]]
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
-        say:
-          en: PostgreSQL has committed, and nobody is left to tell Kafka.
-          ru: PostgreSQL закоммитил, а сообщить об этом Kafka уже некому.
       - restart: history
+        ask:
+          question:
+            en: PostgreSQL has committed the event. Where will History continue after a restart?
+            ru: В PostgreSQL событие закоммичено. Откуда History продолжит после рестарта?
+          answers:
+            - { en: "From offset 1: the event is stored", ru: "С offset 1: событие уже сохранено" }
+            - { en: "From offset 1: Kafka has delivered offset 0", ru: "С offset 1: запись 0 Kafka уже отдала" }
+            - { en: "From offset 0: the group has not moved", ru: "С offset 0: группа не сдвинулась" }
+          right: 3
+          because:
+            en: A commit in PostgreSQL does not change the committed offset in Kafka.
+            ru: Коммит в PostgreSQL никак не влияет на offset в Kafka.
       - run: history
         expect: { outcome: already-applied }
-        ask:
-          en: One system is ahead of the other. Which of them decides that the record comes again?
-          ru: Одна система опережает другую. Какая из них решает, что запись придёт снова?
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -98,7 +120,7 @@ branches:
         split-inbox-first: [marker-with-row, no-lost-event, honest-outcome]
         offset-first: [contiguous-checkpoint]
   before-offset-commit:
-    title: { en: a crash before the offset commit in Kafka, ru: падение перед подтверждением offset в Kafka }
+    title: { en: crash before the offset commit, ru: падение до коммита offset }
     steps:
       - run: history
         fault: { commit-offset: crash-before }
@@ -109,14 +131,23 @@ branches:
             history.history_events: [[event-ticket-900, ticket-42, open, resolved, "2026-10-03 08:00:00+00"]]
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
         say:
-          en: The process still concludes applied and dies then. The two systems cannot tell this from the branch before.
-          ru: Процесс ещё успевает сделать вывод applied и падает. Для обеих систем это неотличимо от прошлой ветки.
+          en: History gets the reply to COMMIT, but still crashes between the two commits.
+          ru: History получает ответ на COMMIT, но всё равно падает между двумя коммитами.
       - restart: history
       - run: history
         expect: { outcome: already-applied }
         ask:
-          en: The conclusion was memory, and memory is gone. What tells the restarted process that the event is handled?
-          ru: Вывод был в памяти, и памяти больше нет. Откуда перезапущенный процесс узнает, что событие обработано?
+          question:
+            en: History returned applied before the crash. The record comes again. How will History know that it is handled?
+            ru: До падения History успел вернуть applied. Запись приходит снова. Как он поймёт, что она уже обработана?
+          answers:
+            - { en: From the group's committed offset, ru: По закоммиченному offset группы }
+            - { en: From the marker in the inbox table, ru: По маркеру в таблице inbox }
+            - { en: From a redelivery flag on the record, ru: По флагу повторной доставки в записи }
+          right: 2
+          because:
+            en: The offset was not committed, and Kafka records have no redelivery flag.
+            ru: Offset не закоммичен, а флага повторной доставки у записей Kafka нет.
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -130,7 +161,7 @@ branches:
         split-inbox-first: []
         offset-first: [contiguous-checkpoint]
   after-offset-commit:
-    title: { en: a crash after the offset commit in Kafka, ru: падение после подтверждения offset в Kafka }
+    title: { en: crash after the offset commit, ru: падение после коммита offset }
     steps:
       - run: history
         fault: { commit-offset: crash-after }
@@ -140,14 +171,19 @@ branches:
             history.inbox: [[event-ticket-900]]
             history.history_events: [[event-ticket-900, ticket-42, open, resolved, "2026-10-03 08:00:00+00"]]
           offsets: { history: { tickets.status.v1: { 1: 1 } } }
-        say:
-          en: Both have committed. The process dies before it learns of the second.
-          ru: Закоммичено и там и там. Процесс падает, не узнав о втором.
       - restart: history
-      - run: history
         ask:
-          en: Is there anything left to be repaired?
-          ru: Осталось ли что исправлять?
+          question:
+            en: History crashed before Kafka's reply to the offset commit arrived. Where will it continue after a restart?
+            ru: History упал, не дождавшись ответа Kafka на коммит offset. Откуда он продолжит после рестарта?
+          answers:
+            - { en: "From offset 1: the commit counts anyway", ru: "С offset 1: коммит всё равно в силе" }
+            - { en: "From offset 0: the commit was not confirmed", ru: "С offset 0: коммит без ответа не считается" }
+          right: 1
+          because:
+            en: Kafka stores the offset before it replies. Both commits are done.
+            ru: Kafka сначала сохраняет offset, а потом отвечает. Оба коммита прошли.
+      - run: history
     end:
       tables:
         history.inbox: [[event-ticket-900]]

@@ -1,10 +1,14 @@
 id: offset-before-commit
 title:
-  en: The offset is committed before the database
-  ru: Offset подтверждён до commit в базе
+  en: The offset is committed before the transaction
+  ru: Offset закоммичен раньше транзакции
 teaches:
-  en: "Offset first, then the work: a crash in between, and the restarted group reads past an event that nobody has stored."
-  ru: "Сначала offset, потом работа: падение между ними — и после рестарта группа читает уже за событием, которое никто не сохранил."
+  en: >-
+    History committed the offset and crashed before COMMIT. The record is still in Kafka, but the group has moved past it,
+    so the event is lost. Commit the transaction first and the offset second.
+  ru: >-
+    History закоммитил offset и упал до COMMIT. Запись осталась в Kafka, но группа её уже прошла: событие потеряно.
+    Коммитить нужно сначала транзакцию, потом offset.
 
 databases:
   history: { schema: history }
@@ -35,16 +39,34 @@ steps:
   - run: history
     fault: { commit: crash-before }
     say:
-      en: The group has moved to offset 1. The process dies before COMMIT, and PostgreSQL rolls back.
-      ru: Группа уже перешла на offset 1. Процесс падает перед COMMIT, и PostgreSQL откатывает транзакцию.
+      en: This consumer commits the offset as soon as it gets the record.
+      ru: Этот консьюмер коммитит offset сразу, как только получил запись.
   - restart: history
-  - run: history
     ask:
-      en: The log still keeps the record at offset 0. Will the group read it?
-      ru: Запись с offset 0 ещё хранится в логе. Прочитает ли её группа?
+      question:
+        en: The event is not in the database, and its record is still in Kafka. Where will History continue after a restart?
+        ru: В базе события нет, а запись всё ещё лежит в Kafka. Откуда History продолжит после рестарта?
+      answers:
+        - {
+            en: "At offset 0: the rollback has undone the offset commit",
+            ru: "С offset 0: rollback отменил и коммит offset",
+          }
+        - { en: "At offset 0: inbox has no marker for this event", ru: "С offset 0: маркера этого события в inbox нет" }
+        - {
+            en: "At offset 1: it skips the event it never stored",
+            ru: "С offset 1: несохранённое событие он пропустит",
+          }
+      right: 3
+      because:
+        en: Kafka keeps the committed offset, and a rollback in PostgreSQL cannot undo it.
+        ru: Закоммиченный offset хранится в Kafka, и rollback в PostgreSQL его не отменяет.
+  - run: history
+  - check:
+      tables: { history.inbox: [], history.history_events: [] }
+      offsets: { history: { tickets.status.v1: { 1: 1 } } }
     say:
-      en: The group goes on from its committed offset.
-      ru: Группа продолжает с сохранённого offset.
+      en: The group is at the end of the log, so its lag does not reveal the loss.
+      ru: Группа дошла до конца лога, так что по лагу потерю не заметить.
 
 end:
   tables:

@@ -1,18 +1,22 @@
 id: offset-is-not-processing
 title:
-  en: An offset does not say that an event was handled
-  ru: Offset не говорит, что событие обработано
+  en: An offset as proof of processing
+  ru: Offset как признак обработки
 teaches:
-  en: An offset is a place in the log. Taken for a proof of processing it fails in both directions, whether one asks for the committed offset or keeps the offset as the dedup key.
-  ru: "Offset — это место в логе. Как признак обработки он ошибается в обе стороны: и когда спрашивают сохранённый offset группы, и когда offset хранят как ключ дедупликации."
+  en: >-
+    An offset is only a position in a partition. The committed offset can be behind or ahead of the database. As a dedup
+    key, an offset lets a resent event through or drops a new one. Deduplicate by event_id.
+  ru: >-
+    Offset — лишь позиция в партиции. Закоммиченный offset может и отстать от базы, и обогнать её. Дедупликация по
+    offset не замечает повторную отправку или теряет новое событие. Ищите дубли по event_id.
 
 databases:
   history:
     schema: |
+      CREATE TABLE history_events (event_id text NOT NULL, ticket_id text NOT NULL);
       CREATE TABLE inbox_by_offset (log_offset bigint PRIMARY KEY);
       CREATE TABLE inbox_by_place (log_partition integer, log_offset bigint, PRIMARY KEY (log_partition, log_offset));
       CREATE TABLE inbox (event_id text PRIMARY KEY);
-      CREATE TABLE history_events (event_id text NOT NULL, ticket_id text NOT NULL);
     roles: { effect: history_events }
 topics:
   tickets.status.v1: { partitions: 3 }
@@ -52,16 +56,16 @@ steps:
 
 branches:
   committed-is-behind:
-    title: { en: the committed offset lies behind the work, ru: сохранённый offset отстаёт от работы }
+    title: { en: "row first, then offset", ru: "сначала строка, потом offset" }
     invariants: [one-row-per-event, honest-outcome]
     steps:
       - C1: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
         concludes: applied
+        say:
+          en: "The consumer C1 writes no marker: it relies on the committed offset alone."
+          ru: Консьюмер C1 маркеров не пишет и полагается только на закоммиченный offset.
       - C1: { commit-offset: { partition: 1, offset: 1 } }
         fault: crash-before
-        say:
-          en: The row is stored. The process dies before it commits the offset.
-          ru: Строка сохранена. Процесс падает до подтверждения offset.
       - restart: C1
       - C1: fetch
         as: record
@@ -71,8 +75,17 @@ branches:
       - C1: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
         concludes: applied
         ask:
-          en: The committed offset is 0, so the record counts as not handled. How many rows does the event get?
-          ru: Сохранённый offset — 0, значит, запись считается необработанной. Сколько строк будет у события?
+          question:
+            en: C1 handles the record again, and history_events has no unique key. How many rows will the event have?
+            ru: C1 снова обрабатывает запись. Уникального ключа в history_events нет. Сколько строк будет у события?
+          answers:
+            - { en: "One: the crash undid the first INSERT", ru: "Одна: падение откатило первый INSERT" }
+            - { en: "One: Kafka marks the record as redelivered", ru: "Одна: Kafka помечает повторную доставку" }
+            - { en: "Two: each delivery adds a row", ru: "Две: по строке на каждую доставку" }
+          right: 3
+          because:
+            en: The first row was stored, but the committed offset stayed at 0, behind the database.
+            ru: Первая строка сохранилась, а закоммиченный offset остался на 0 и отстал от базы.
       - C1: { commit-offset: { partition: 1, offset: 1 } }
     end:
       tables:
@@ -84,20 +97,31 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 0, 1: 1, 2: 0 } } }
       violates: [one-row-per-event]
   committed-is-ahead:
-    title: { en: the committed offset lies ahead of the work, ru: сохранённый offset опережает работу }
+    title: { en: "offset first, then row", ru: "сначала offset, потом строка" }
     steps:
       - C1: { commit-offset: { partition: 1, offset: 1 } }
-        say:
-          en: This time the offset goes first.
-          ru: На этот раз offset подтверждается первым.
       - C1: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
         fault: crash-before
       - restart: C1
+        ask:
+          question:
+            en: C1 committed the offset and crashed before the INSERT. Where will it continue after a restart?
+            ru: C1 закоммитил offset и упал перед INSERT. Откуда он продолжит после рестарта?
+          answers:
+            - { en: "From offset 1, after the event", ru: "С offset 1, пропустив событие" }
+            - { en: "From offset 0, to retry the event", ru: "С offset 0, чтобы повторить обработку" }
+          right: 1
+          because:
+            en: Kafka knows the committed offset, but not what the database holds.
+            ru: Kafka хранит закоммиченный offset, а что попало в базу, не знает.
       - C1: fetch
         expect: { records: [], lag: { history: { tickets.status.v1: { 1: 0 } } } }
-        ask:
-          en: The group stands at 1 and its lag is 0. Has the record at offset 0 been handled?
-          ru: Группа стоит на 1, lag равен 0. Обработана ли запись с offset 0?
+      - check:
+          tables: { history.history_events: [] }
+          offsets: { history: { tickets.status.v1: { 1: 1 } } }
+        say:
+          en: The group has no lag, yet history_events is empty.
+          ru: Лага у группы нет, а в history_events пусто.
     end:
       tables:
         history.inbox_by_offset: []
@@ -108,30 +132,41 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 0, 1: 1, 2: 0 } } }
       violates: [no-lost-event, contiguous-checkpoint]
   place-as-key:
-    title: { en: partition and offset are the dedup key, ru: "ключ дедупликации — partition и offset" }
+    title: { en: dedup by partition and offset, ru: дедупликация по партиции и offset }
     invariants: [one-row-per-event, honest-outcome]
     steps:
       - C1: |
-          WITH mark AS (INSERT INTO inbox_by_place VALUES (${record.partition}, ${record.offset}) ON CONFLICT DO NOTHING RETURNING 1)
+          WITH mark AS (INSERT INTO inbox_by_place VALUES (${record.partition}, ${record.offset})
+            ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.ticket_id} FROM mark
         expect: { count: 1 }
         concludes: applied
       - C1: { commit-offset: { partition: 1, offset: 1 } }
       - publisher: { produce: event-ticket-900 }
         say:
-          en: The publisher was not sure that it had published, and sends the row again.
-          ru: Публикатор не уверен, что опубликовал строку, и отправляет её снова.
+          en: The publisher sends again, as it does when an outbox row is left unmarked.
+          ru: "Паблишер повторяет отправку: так бывает, если он не отметил строку outbox."
       - C1: fetch
         as: record
         expect: { records: [{ event: event-ticket-900, partition: 1, offset: 1 }] }
       - C1: |
-          WITH mark AS (INSERT INTO inbox_by_place VALUES (${record.partition}, ${record.offset}) ON CONFLICT DO NOTHING RETURNING 1)
+          WITH mark AS (INSERT INTO inbox_by_place VALUES (${record.partition}, ${record.offset})
+            ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.ticket_id} FROM mark
         expect: { count: 1 }
         concludes: applied
         ask:
-          en: The same event lies at a second offset. Will the inbox know it?
-          ru: То же событие лежит на другом offset. Узнает ли его inbox?
+          question:
+            en: C1 uses the partition and the offset as the marker. What will it do with the second copy?
+            ru: Маркером служит пара из партиции и offset. Что C1 сделает со второй копией?
+          answers:
+            - { en: Skip it as a duplicate, ru: Пропустит как дубль }
+            - { en: Store it as a new event, ru: Сохранит как новое событие }
+            - { en: Fail on the primary key, ru: Упадёт на первичном ключе }
+          right: 2
+          because:
+            en: This marker identifies a record, and a resent event is a new record with a new offset.
+            ru: При повторной отправке в Kafka появилась новая запись. У неё другой offset, а значит, и другой маркер.
       - C1: { commit-offset: { partition: 1, offset: 2 } }
     end:
       tables:
@@ -143,7 +178,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 0, 1: 2, 2: 0 } } }
       violates: [one-row-per-event]
   offset-as-key:
-    title: { en: the offset alone is the dedup key, ru: ключ дедупликации — один offset }
+    title: { en: dedup by offset alone, ru: дедупликация только по offset }
     invariants: [one-row-per-event, honest-outcome]
     steps:
       - C1: |
@@ -154,8 +189,8 @@ branches:
       - C1: { commit-offset: { partition: 1, offset: 1 } }
       - publisher: { produce: event-ticket-950 }
         say:
-          en: Another ticket, another partition. Each partition counts its offsets from 0.
-          ru: Другой Ticket, другая partition. В каждой partition offset отсчитывается от 0.
+          en: This event belongs to another ticket, whose key maps to another partition.
+          ru: Это событие другого тикета, и его ключ попадает в другую партицию.
       - C1: fetch
         as: record
         expect: { records: [{ event: event-ticket-950, partition: 0, offset: 0 }] }
@@ -165,8 +200,17 @@ branches:
         expect: { count: 0 }
         concludes: already-applied
         ask:
-          en: Offset 0 is in the inbox. Is event 950 a duplicate?
-          ru: Offset 0 уже есть в inbox. Событие 950 — дубль?
+          question:
+            en: C1 uses the offset alone as the marker. What will it do with event 950?
+            ru: Маркером служит только offset. Что C1 сделает с событием 950?
+          answers:
+            - { en: Skip it as a duplicate, ru: Пропустит как дубль }
+            - { en: Store it as a new event, ru: Сохранит как новое событие }
+            - { en: Fail on the primary key, ru: Упадёт на первичном ключе }
+          right: 1
+          because:
+            en: Each partition counts from 0, so both events have offset 0.
+            ru: В каждой партиции своя нумерация, и у обоих событий offset 0.
       - C1: { commit-offset: { partition: 0, offset: 1 } }
     end:
       tables:
@@ -178,7 +222,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 1, 1: 1, 2: 0 } } }
       violates: [no-lost-event, honest-outcome]
   event-id:
-    title: { en: event_id is the dedup key, ru: ключ дедупликации — event_id }
+    title: { en: dedup by event_id, ru: дедупликация по event_id }
     invariants: [one-row-per-event, honest-outcome]
     steps:
       - C1: |
@@ -191,8 +235,8 @@ branches:
       - C1: { commit-offset: { partition: 1, offset: 1 } }
         fault: crash-before
         say:
-          en: All at once. The process dies before the offset commit, the event lies in the log twice, and another event has the same offset.
-          ru: "Всё сразу: процесс падает до подтверждения offset, событие лежит в логе дважды, а у другого события такой же offset."
+          en: "Three problems at once: a resent event, two events at offset 0, and a crash."
+          ru: "Сразу три проблемы: повторная отправка, два события с offset 0 и падение."
       - restart: C1
       - C1: { fetch: { max: 10, partition: 0 } }
         as: other
@@ -216,8 +260,19 @@ branches:
         expect: { count: 0 }
         concludes: already-applied
         ask:
-          en: A redelivered record, and a second record of the same event. How many rows will they add?
-          ru: Повторно доставленная запись и ещё одна запись того же события. Сколько строк они добавят?
+          question:
+            en: >-
+              C1 uses the event_id as the marker. It has read offset 0 again, and the copy at offset 1. How many rows
+              will it add?
+            ru: Маркером служит event_id. C1 заново прочитал offset 0 и получил копию с offset 1. Сколько строк он добавит?
+          answers:
+            - { en: "Two: neither offset was committed", ru: "Две: ни один offset не закоммичен" }
+            - { en: "One: only offset 1 is new", ru: "Одну: новый здесь только offset 1" }
+            - { en: "None: both records are duplicates", ru: "Ни одной: обе записи — дубли" }
+          right: 3
+          because:
+            en: The event_id does not depend on the position in Kafka.
+            ru: От позиции в Kafka event_id не зависит.
       - C1: { commit-offset: { partition: 1, offset: 2 } }
     end:
       tables:

@@ -1,13 +1,17 @@
 id: optimistic-ui
 title:
-  en: The screen is ahead of the server
-  ru: Экран опережает сервер
+  en: The phone shows the order before the server answers
+  ru: Телефон показывает заказ до ответа сервера
 teaches:
-  en: An optimistic screen shows the order before anybody has taken it. It hides the delay from its user and from nobody else, and it has to take the order back when the server rejects it.
-  ru: Оптимистичный экран показывает заказ раньше, чем его кто-нибудь принял. Он скрывает задержку от своего пользователя и больше ни от кого, а при отказе сервера обязан откатиться.
+  en: >-
+    An optimistic UI hides the delay on one device only: Anna sees her order on the phone but not on the laptop, which
+    violates read-your-writes. If the service rejects the order, the UI must remove it from the screen.
+  ru: >-
+    Оптимистичный UI прячет задержку только на одном устройстве: на телефоне Анна видит заказ, а на ноутбуке нет, и
+    read-your-writes нарушен. Если сервис отклонит заказ, UI должен сам убрать его с экрана.
 
 databases:
-  # What the phone keeps for its screen: what it shows, and what the service has answered.
+  # The phone's local state: the orders on its screen and the replies of the service.
   phone:
     schema: |
       CREATE TABLE shown (order_id text PRIMARY KEY, status text NOT NULL);
@@ -23,52 +27,72 @@ databases:
       );
     rows:
       customers: [[anna, 100]]
-  # A projection, which both devices read when they are opened. Its events are still under way in every branch.
+  # The projection that the laptop reads. No event reaches it during the lesson.
   dashboard:
     schema: CREATE TABLE order_list (order_id text PRIMARY KEY, customer_id text NOT NULL, status text NOT NULL)
 actors:
-  phone: { sessions: { screen: phone, orders: orders, dashboard: dashboard } }
-  laptop: { sessions: { dashboard: dashboard } }
+  # One client with two devices: read-your-writes judges all sessions of an actor together.
+  anna: { sessions: { phone: phone, orders: orders, laptop: dashboard } }
 invariants:
   - name: screen-follows-the-answer
     database: phone
     sql: SELECT order_id, answer FROM shown JOIN answers USING (order_id) WHERE answer LIKE '4%'
     message:
       en: The screen shows an order that the service has rejected.
-      ru: Экран показывает заказ, который сервис отклонил.
+      ru: Сервис отклонил заказ, а на экране он остался.
 
 branches:
   accepted:
-    title: { en: the order is accepted, ru: заказ принят }
+    title: { en: "accepted, Anna opens her laptop", ru: "заказ принят, Анна открывает ноутбук" }
     invariants: [read-your-writes]
     steps:
-      - phone.screen: INSERT INTO shown VALUES ('order-42', 'sending')
+      - anna.phone: INSERT INTO shown VALUES ('order-42', 'sending')
         say:
-          en: Anna taps "order". The phone shows it at once and only then asks the service.
-          ru: Анна нажимает «заказать». Телефон сразу показывает заказ и только потом обращается к сервису.
-      - phone.orders: BEGIN
-      - phone.orders: UPDATE customers SET credit = credit - 80 WHERE id = 'anna'
-      - phone.orders: INSERT INTO orders VALUES ('order-42', 'anna', 80, 'pending')
-      - phone.orders: COMMIT
+          en: >-
+            Anna taps "Order". The phone shows the order first and calls the service afterwards. The table phone.shown
+            stands for its screen.
+          ru: >-
+            Анна нажимает «Заказать». Телефон сначала рисует заказ и только потом идёт в сервис. Таблица phone.shown —
+            это его экран.
+      - anna.orders: BEGIN
+      - anna.orders: UPDATE customers SET credit = credit - 80 WHERE id = 'anna'
+      - anna.orders: INSERT INTO orders VALUES ('order-42', 'anna', 80, 'pending')
+      - anna.orders: COMMIT
         writes: order-42
         say:
-          en: 201.
-          ru: Ответ 201.
-      - phone.screen: INSERT INTO answers VALUES ('order-42', '201')
-      - phone.screen: UPDATE shown SET status = 'pending' WHERE order_id = 'order-42'
+          en: The service accepts the order and answers 201.
+          ru: Сервис принимает заказ и отвечает 201.
+      - anna.phone: INSERT INTO answers VALUES ('order-42', '201')
+        say:
+          en: The table phone.answers holds the replies the phone has received.
+          ru: В phone.answers телефон хранит ответы сервиса.
+      - anna.phone: UPDATE shown SET status = 'pending' WHERE order_id = 'order-42'
         expect: { count: 1 }
-      - phone.screen: SELECT order_id, status FROM shown
+      - anna.phone: SELECT order_id, status FROM shown
         reads: { item: order-42, key: order_id }
         expect: { rows: [[order-42, pending]] }
-      - laptop.dashboard: SELECT order_id, status FROM order_list WHERE customer_id = 'anna'
+      - anna.laptop: SELECT order_id, status FROM order_list WHERE customer_id = 'anna'
         reads: { item: order-42, key: order_id }
         expect: { rows: [] }
         ask:
-          en: The phone shows the order. Anna opens her laptop beside it. What does that show?
-          ru: Телефон показывает заказ. Рядом Анна открывает ноутбук. Что покажет он?
-        say:
-          en: The old state. The phone knows of the order because it sent it, and the laptop knows what the projection knows.
-          ru: Прежнее состояние. Телефон знает о заказе, потому что сам его отправил, а ноутбук знает то, что знает проекция.
+          question:
+            en: >-
+              At the same moment Anna opens her account on a laptop. It loads the list from a projection that is filled
+              from events. What will she see?
+            ru: >-
+              В тот же момент Анна открывает свой аккаунт на ноутбуке. Список там грузится из проекции, которая
+              наполняется событиями. Что она увидит?
+          answers:
+            - { en: 'The order as "pending", just as on the phone', ru: "Заказ в статусе pending, как на телефоне" }
+            - {
+                en: 'The order as "sending", until the event arrives',
+                ru: "Заказ в статусе sending, пока не дойдёт событие",
+              }
+            - { en: "An empty list, although the order is accepted", ru: "Пустой список, хотя заказ принят" }
+          right: 3
+          because:
+            en: The phone shows its local copy, and the projection has not received the event yet.
+            ru: Телефон показывает свою локальную копию, а до проекции событие ещё не дошло.
     end:
       tables:
         phone.shown: [[order-42, pending]]
@@ -76,29 +100,38 @@ branches:
         orders.customers: [[anna, 20]]
         orders.orders: [[order-42, anna, 80, pending]]
         dashboard.order_list: []
-      violates: []
+      violates: [read-your-writes]
   rejected:
-    title: { en: "rejected, and the screen rolls back", ru: "заказ отклонён, экран откатывается" }
+    title: { en: "rejected, the UI handles it", ru: "UI обрабатывает отказ" }
     steps:
-      - phone.screen: INSERT INTO shown VALUES ('order-42', 'sending')
-      - phone.orders: BEGIN
-      - phone.orders: UPDATE customers SET credit = credit - 120 WHERE id = 'anna'
+      - anna.phone: INSERT INTO shown VALUES ('order-42', 'sending')
+      - anna.orders: BEGIN
+      - anna.orders: UPDATE customers SET credit = credit - 120 WHERE id = 'anna'
         expect: { error: "23514", constraint: customers_credit_check }
+        say:
+          en: The order costs 120, and Anna has only 100.
+          ru: Заказ стоит 120, а у Анны только 100.
+      - anna.orders: ROLLBACK
         ask:
-          en: The order costs 120, Anna has 100, and her screen shows the order already. What has to happen now?
-          ru: Заказ стоит 120, у Анны 100, а её экран уже показывает заказ. Что должно произойти теперь?
-        say:
-          en: The service rejects it, and nothing of it is stored.
-          ru: Сервис отказывает, и в базе не остаётся ничего.
-      - phone.orders: ROLLBACK
-      - phone.screen: BEGIN
-      - phone.screen: INSERT INTO answers VALUES ('order-42', '409 not enough credit')
-      - phone.screen: DELETE FROM shown WHERE order_id = 'order-42'
+          question:
+            en: The service rolls its transaction back. What does that do to the order on the phone's screen?
+            ru: Сервис откатывает транзакцию. Что при этом станет с заказом на экране телефона?
+          answers:
+            - { en: It disappears with the rollback, ru: Исчезнет вместе с откатом }
+            - { en: "It stays on the screen, unchanged", ru: Останется на экране как был }
+            - { en: Its status changes to "rejected", ru: Перейдёт в статус rejected }
+          right: 2
+          because:
+            en: The screen (phone.shown) is not part of the service's transaction.
+            ru: Экран (phone.shown) в транзакции сервиса не участвует.
+      - anna.phone: BEGIN
+      - anna.phone: INSERT INTO answers VALUES ('order-42', '409 not enough credit')
+      - anna.phone: DELETE FROM shown WHERE order_id = 'order-42'
         expect: { count: 1 }
-      - phone.screen: COMMIT
+      - anna.phone: COMMIT
         say:
-          en: The phone takes the order off the screen and says why.
-          ru: Телефон убирает заказ с экрана и объясняет почему.
+          en: "The app handles the 409: it removes the order and tells Anna why."
+          ru: "Приложение обрабатывает 409: убирает заказ и показывает причину."
     end:
       tables:
         phone.shown: []
@@ -108,20 +141,32 @@ branches:
         dashboard.order_list: []
       violates: []
   rejected-and-kept:
-    title: { en: "rejected, and the screen keeps it", ru: "заказ отклонён, а экран его оставил" }
+    title: { en: "rejected, the UI waits for events", ru: "отказ, UI ждёт событий" }
     steps:
-      - phone.screen: INSERT INTO shown VALUES ('order-42', 'sending')
-      - phone.orders: BEGIN
-      - phone.orders: UPDATE customers SET credit = credit - 120 WHERE id = 'anna'
+      - anna.phone: INSERT INTO shown VALUES ('order-42', 'sending')
+      - anna.orders: BEGIN
+      - anna.orders: UPDATE customers SET credit = credit - 120 WHERE id = 'anna'
         expect: { error: "23514", constraint: customers_credit_check }
-      - phone.orders: ROLLBACK
-      - phone.screen: INSERT INTO answers VALUES ('order-42', '409 not enough credit')
-        ask:
-          en: Here the rejection goes into a log that nobody looks at. What does Anna believe?
-          ru: Здесь отказ попадает в журнал, в который никто не смотрит. Во что верит Анна?
+      - anna.orders: ROLLBACK
+      - anna.phone: INSERT INTO answers VALUES ('order-42', '409 not enough credit')
         say:
-          en: That she has ordered. Nothing will ever put that right, for there is no event that could.
-          ru: "Что заказ оформлен. Исправить это уже нечему: события, которое могло бы это сделать, не будет."
+          en: This app only logs the 409 and relies on events to update the screen.
+          ru: Здесь приложение только пишет 409 в лог, а экран обновляет по событиям.
+      - advance: 1h
+      - anna.phone: SELECT order_id, status FROM shown
+        expect: { rows: [[order-42, sending]] }
+        ask:
+          question:
+            en: An hour has passed, and no consumer is lagging. What does the phone show?
+            ru: Прошёл час, лага у консьюмеров нет. Что на экране телефона?
+          answers:
+            - { en: 'The order, still as "sending"', ru: "Заказ, по-прежнему в статусе sending" }
+            - { en: 'The order, now as "rejected"', ru: "Заказ, уже в статусе rejected" }
+            - { en: "No order: the data has converged", ru: "Заказа нет: данные уже сошлись" }
+          right: 1
+          because:
+            en: The service committed nothing, so no event will ever correct the screen.
+            ru: Сервис ничего не закоммитил, так что события, которое исправило бы экран, не будет.
     end:
       tables:
         phone.shown: [[order-42, sending]]
@@ -131,28 +176,37 @@ branches:
         dashboard.order_list: []
       violates: [screen-follows-the-answer]
   no-answer:
-    title: { en: no answer comes, ru: ответа нет }
+    title: { en: the reply is lost, ru: ответ теряется }
     steps:
-      - phone.screen: INSERT INTO shown VALUES ('order-42', 'sending')
-      - phone.orders: BEGIN
-      - phone.orders: UPDATE customers SET credit = credit - 80 WHERE id = 'anna'
-      - phone.orders: INSERT INTO orders VALUES ('order-42', 'anna', 80, 'pending')
-      - phone.orders: COMMIT
+      - anna.phone: INSERT INTO shown VALUES ('order-42', 'sending')
+      - anna.orders: BEGIN
+      - anna.orders: UPDATE customers SET credit = credit - 80 WHERE id = 'anna'
+      - anna.orders: INSERT INTO orders VALUES ('order-42', 'anna', 80, 'pending')
+      - anna.orders: COMMIT
         fault: lost-reply
         expect: { client: no-reply, server: done }
         ask:
-          en: The answer is lost. Should the screen keep the order, or take it back?
-          ru: Ответ потерялся. Должен ли экран оставить заказ или убрать его?
-        say:
-          en: 'Neither: the phone cannot tell an order that was stored from one that was not. It shows "sending" and asks.'
-          ru: "Ни то, ни другое: телефон не может отличить сохранённый заказ от несохранённого. Он показывает «отправляется» и спрашивает."
-      - phone.orders: SELECT status FROM orders WHERE id = 'order-42'
+          question:
+            en: The service gets no reply to COMMIT, and the phone times out. What does the phone know about the order?
+            ru: Сервис не получает ответа на COMMIT, и телефон ловит таймаут. Что телефон знает о заказе?
+          answers:
+            - { en: "It has failed, so the UI can remove it", ru: "Заказ не прошёл, его можно убрать с экрана" }
+            - { en: "It may or may not exist, so the UI has to ask", ru: "Результат неизвестен, надо спросить сервис" }
+            - {
+                en: "It was not rejected, so the UI can confirm it",
+                ru: "Отказа не было, заказ можно считать принятым",
+              }
+          right: 2
+          because:
+            en: Here the order is committed, but a lost request would look the same.
+            ru: Здесь заказ закоммичен, но потеря запроса выглядела бы так же.
+      - anna.orders: SELECT status FROM orders WHERE id = 'order-42'
         expect: { rows: [[pending]] }
         say:
-          en: It can ask because the phone itself gave the order its id.
-          ru: Спросить он может потому, что id заказу дал сам телефон.
-      - phone.screen: INSERT INTO answers VALUES ('order-42', '200 pending')
-      - phone.screen: UPDATE shown SET status = 'pending' WHERE order_id = 'order-42'
+          en: The phone generated the order's id itself, so it can look the order up.
+          ru: Телефон сам сгенерировал id заказа, поэтому может запросить его статус.
+      - anna.phone: INSERT INTO answers VALUES ('order-42', '200 pending')
+      - anna.phone: UPDATE shown SET status = 'pending' WHERE order_id = 'order-42'
         expect: { count: 1 }
     end:
       tables:

@@ -1,10 +1,14 @@
 id: processed-events
 title:
-  en: Reserved once, however often it is delivered
-  ru: Зарезервировано один раз, сколько бы раз ни доставили
+  en: One order reaches the inventory service three times
+  ru: Один заказ приходит на склад трижды
 teaches:
-  en: Delivery at least once is a guarantee, not a fault. The processed event_id and the change of the stock belong into one transaction; then every further delivery finds the event and changes nothing.
-  ru: Доставка at-least-once — гарантия, а не сбой. Отметка об event_id и изменение запаса должны быть в одной транзакции, и тогда каждая следующая доставка находит событие и ничего не меняет.
+  en: >-
+    Order 42 arrived three times and was reserved once. Duplicates are normal with at-least-once delivery. They are
+    harmless because one transaction stores the event_id and updates the stock.
+  ru: >-
+    Заказ 42 пришёл трижды, а зарезервирован один раз. При at-least-once дубли — норма. Они безвредны, потому что event_id
+    и резерв пишутся в одной транзакции.
 
 databases:
   inventory:
@@ -31,47 +35,81 @@ invariants:
     database: inventory
     sql: SELECT product_id, reserved FROM inventory WHERE reserved <> 5
     message:
-      en: Five pieces were ordered, and another number is reserved.
-      ru: Заказано пять штук, а в резерве другое число.
+      en: The reserved quantity differs from the 5 items ordered.
+      ru: Резерв не сходится с заказами, в которых всего 5 штук.
   - contiguous-checkpoint
   - drained
 
 steps:
   - publisher: { produce: event-order-42 }
     say:
-      en: Order 42 takes two pieces of product-7.
-      ru: Заказ 42 — две штуки product-7.
+      en: Order 42 is for 2 items of product-7. Nothing is reserved yet.
+      ru: В заказе 42 две штуки product-7. Резерв пока нулевой.
   - run: inventory
     fault: { commit: crash-after }
     ask:
-      en: PostgreSQL commits, and the service dies before it sees the answer. The record will come again. How many pieces will be reserved in the end?
-      ru: PostgreSQL делает commit, а сервис падает, не увидев ответа. Запись придёт снова. Сколько штук окажется в резерве?
-    say:
-      en: The transaction is committed, the offset is not.
-      ru: Транзакция закоммичена, offset — нет.
+      question:
+        en: >-
+          The service stores the event_id and reserves the items in one transaction. It crashes after PostgreSQL gets the
+          COMMIT, before the reply. What is in the database?
+        ru: >-
+          Сервис пишет event_id и резерв в одной транзакции. COMMIT доходит до PostgreSQL, но сервис падает, не дождавшись
+          ответа. Что останется в базе?
+      answers:
+        - { en: Both the event_id and the reservation, ru: "И event_id, и резерв" }
+        - { en: "Only the event_id, which was written first", ru: "Только event_id: он записан первым" }
+        - { en: "Nothing new: the crash rolls both back", ru: "Ничего нового: падение откатит обе записи" }
+      right: 1
+      because:
+        en: The server commits the whole transaction, even if the client never gets the reply.
+        ru: Сервер коммитит транзакцию целиком, даже если клиент не получит ответа.
   - check:
       tables:
         inventory.processed_events: [[event-order-42, "2026-10-03 09:00:00+00"]]
         inventory.inventory: [[product-7, "2"]]
       offsets: { inventory: { orders.v1: { 0: 0 } } }
+    say:
+      en: The offset has not moved, so the record will come again.
+      ru: Offset не сдвинулся, значит, запись придёт снова.
   - restart: inventory
   - run: inventory
     expect: { outcome: already-applied, offsets: { inventory: { orders.v1: { 0: 1 } } } }
     say:
-      en: "The event is there, and so is its effect: they came in one transaction. Nothing is added."
-      ru: "Событие на месте, и его результат тоже: они записаны одной транзакцией. Ничего не прибавляется."
+      en: "Skipping is safe: if the marker is committed, so is the reservation."
+      ru: "Событие можно пропустить: раз закоммичен маркер, закоммичен и резерв."
   - publisher: { produce: event-order-42 }
     say:
-      en: The relay has published the same event a second time.
-      ru: Relay опубликовал то же событие второй раз.
+      en: The publisher creates duplicates too, when it sends an event again.
+      ru: Дубль может создать и паблишер, если повторит отправку.
   - publisher: { produce: event-order-43 }
+    say:
+      en: Order 43 is for 3 items of the same product.
+      ru: В заказе 43 три штуки того же товара.
+  - run: inventory
+    expect: { outcome: already-applied }
+    say:
+      en: The offset is new, but the service recognizes a duplicate by its event_id.
+      ru: Offset новый, но дубль сервис узнаёт по event_id.
+  - run: inventory
+    fault: { commit: crash-before }
+    expect:
+      tables:
+        inventory.processed_events: [[event-order-42, "2026-10-03 09:00:00+00"]]
+        inventory.inventory: [[product-7, "2"]]
+  - restart: inventory
   - run: { process: inventory, until: idle }
     ask:
-      en: Two records wait, a copy of order 42 and order 43 with three pieces. What is reserved after them?
-      ru: Ждут две записи — копия заказа 42 и заказ 43 на три штуки. Сколько будет в резерве после них?
-    say:
-      en: The copy changes nothing, order 43 adds three.
-      ru: Копия ничего не меняет, заказ 43 добавляет три.
+      question:
+        en: Order 42 has reserved 2 items. Order 43, for 3 items, comes again after the crash. How many items end up reserved?
+        ru: Под заказ 42 зарезервировано 2 штуки. Заказ 43 на 3 штуки после падения приходит снова. Каким станет резерв?
+      answers:
+        - { en: "Eight: both attempts at order 43 count", ru: "Восемь штук: сложатся обе попытки заказа 43" }
+        - { en: "Two: tryInbox has already seen order 43", ru: "Две штуки: tryInbox уже видел заказ 43" }
+        - { en: "Five: only the second attempt counts", ru: "Пять штук: добавится только вторая попытка" }
+      right: 3
+      because:
+        en: The crash before COMMIT rolled back the marker and the reservation together.
+        ru: Падение до COMMIT откатило и маркер, и резерв.
 
 end:
   tables:

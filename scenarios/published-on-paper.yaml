@@ -1,10 +1,14 @@
 id: published-on-paper
 title:
-  en: Published on paper
-  ru: Опубликовано только на бумаге
+  en: The relay does not wait for the ack
+  ru: Relay не дожидается ack
 teaches:
-  en: An asynchronous produce returns when the record is queued in the client, not when the broker has it. A row may be marked only after the ack.
-  ru: Асинхронный produce возвращается, когда запись встала в очередь клиента, а не когда она появилась у брокера. Отмечать строку можно только после ack.
+  en: >-
+    An asynchronous produce only queues the record in the client's memory. The relay took that for success: the outbox
+    and the metric say "sent", but Kafka is empty. Mark a row only after the ack.
+  ru: >-
+    Асинхронный produce только кладёт запись в очередь клиента. Relay счёл это успехом: по outbox и метрике событие
+    отправлено, а в Kafka пусто. Отмечайте строку только после ack.
 
 databases:
   tickets:
@@ -29,10 +33,13 @@ invariants:
 
 steps:
   - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42')
+    say:
+      en: W1 is the ticket service. R1 is its relay, with an asynchronous producer.
+      ru: W1 — сервис тикетов. R1 — его relay с асинхронным продюсером.
 
 branches:
   broker-is-down:
-    title: { en: "marked when queued, the broker is down", ru: "отмечено при постановке в очередь, брокер недоступен" }
+    title: { en: "early mark, the broker is down", ru: "отметка до ack, брокер недоступен" }
     steps:
       - broker: down
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
@@ -40,28 +47,49 @@ branches:
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
       - R1: { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
         as: queued
-        say:
-          en: produce returns at once. The record is in the memory of R1 and nowhere else.
-          ru: produce возвращается сразу. Запись есть в памяти R1 и больше нигде.
+        ask:
+          question:
+            en: >-
+              The broker is down. R1 already knows the topic's partitions and calls the asynchronous produce. What does
+              the call do?
+            ru: Брокер недоступен. Метаданные топика у R1 уже есть, и он вызывает асинхронный produce. Что сделает вызов?
+          answers:
+            - { en: It fails at once with a connection error, ru: Сразу вернёт ошибку соединения }
+            - { en: It returns at once without an error, ru: Сразу завершится без ошибки }
+            - { en: It blocks until the broker is back, ru: "Повиснет, пока брокер не поднимется" }
+          right: 2
+          because:
+            en: The call only puts the record into a queue in R1's memory.
+            ru: Он только кладёт запись в очередь в памяти R1.
       - R1: BEGIN
       - R1: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
         expect: { count: 1 }
+        say:
+          en: R1 saw no error, so it counts the event as published.
+          ru: Ошибки не было, и R1 считает событие отправленным.
       - R1: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
       - R1: COMMIT
-        say:
-          en: The row says published, the metric says 1 sent.
-          ru: По строке событие опубликовано, по метрике отправлено одно.
       - R1: { nack: queued }
         expect: { error: REQUEST_TIMED_OUT }
         say:
-          en: The delivery report comes, and nobody waits for it.
-          ru: Приходит отчёт о доставке, но его никто не ждёт.
+          en: The send times out. The error goes to a callback that R1 ignores.
+          ru: Отправка падает по таймауту. Ошибка приходит в callback, но R1 её игнорирует.
       - broker: up
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         expect: { rows: [] }
         ask:
-          en: The broker is back. Will the next poll of the outbox find the row?
-          ru: Брокер снова работает. Найдёт ли строку следующий опрос outbox?
+          question:
+            en: The broker is back, and R1 polls the outbox. Will it send the event again?
+            ru: Брокер поднялся, R1 опрашивает outbox. Отправит ли он событие заново?
+          answers:
+            - { en: "Yes, the failed send has undone the mark", ru: "Да, ошибка отправки отменила отметку" }
+            - { en: "Yes, a row is selected until it gets an ack", ru: "Да, строка попадает в выборку, пока нет ack" }
+            - { en: "No, the query no longer selects the row", ru: "Нет, строка больше не попадает в выборку" }
+          right: 3
+          because:
+            en: The mark is committed, and an error from Kafka does not roll it back.
+            ru: Отметка закоммичена, и ошибка Kafka её не откатит.
+      - check: { log: { tickets.status.v1: { 0: [] } } }
     end:
       tables:
         tickets.outbox: [[1, event-ticket-900, ticket-42, "2026-10-03 09:00:00+00"]]
@@ -69,7 +97,7 @@ branches:
       log: { tickets.status.v1: { 0: [] } }
       violates: [no-lost-event]
   broker-refuses:
-    title: { en: "marked when queued, the broker refuses", ru: "отмечено при постановке в очередь, брокер отказывает" }
+    title: { en: "early mark, the broker refuses", ru: "отметка до ack, брокер отказывает" }
     steps:
       - broker: { refuse: { topic: tickets.status.v1, error: TOPIC_AUTHORIZATION_FAILED } }
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
@@ -84,15 +112,32 @@ branches:
       - R1: COMMIT
       - R1: { ack: queued }
         expect: { error: TOPIC_AUTHORIZATION_FAILED, server: refused }
-        say:
-          en: The broker is up and says no, for lack of a permission.
-          ru: Брокер работает и отказывает, потому что нет прав.
+        ask:
+          question:
+            en: >-
+              R1 has lost write access to the topic, so the broker will refuse the queued record. R1 ignores the
+              callback. Where will the failure show?
+            ru: >-
+              У R1 отобрали право писать в топик, и брокер отклонит запись из очереди. R1 игнорирует callback. Где будет
+              виден сбой?
+          answers:
+            - en: "In the outbox: published_at is NULL again"
+              ru: "В outbox: published_at снова станет NULL"
+            - en: Neither in the outbox nor in the metric
+              ru: Ни в outbox, ни в метрике
+            - en: "In the metric: sent goes back to 0"
+              ru: "В метрике: sent вернётся к 0"
+          right: 2
+          because:
+            en: R1 committed both before the broker answered. Only the callback gets the error.
+            ru: R1 обновил их ещё до ответа брокера, а ошибка приходит только в callback.
       - broker: { accept: { topic: tickets.status.v1 } }
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         expect: { rows: [] }
-        ask:
-          en: The permission is granted now. Who will send the event again?
-          ru: Права выдали. Кто отправит событие ещё раз?
+        say:
+          en: The permission is back, but the row is marked, so R1 will not resend it.
+          ru: Права вернули, но строка отмечена, и повторять отправку R1 не будет.
+      - check: { log: { tickets.status.v1: { 0: [] } } }
     end:
       tables:
         tickets.outbox: [[1, event-ticket-900, ticket-42, "2026-10-03 09:00:00+00"]]
@@ -100,7 +145,7 @@ branches:
       log: { tickets.status.v1: { 0: [] } }
       violates: [no-lost-event]
   relay-crashes:
-    title: { en: "marked when queued, the relay crashes", ru: "отмечено при постановке в очередь, relay падает" }
+    title: { en: "early mark, the relay crashes", ru: "отметка до ack, relay падает" }
     steps:
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: row
@@ -113,15 +158,29 @@ branches:
       - R1: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
       - R1: COMMIT
       - crash: R1
-        say:
-          en: The broker is well this time. The process dies before its client has sent what is queued.
-          ru: На этот раз с брокером всё в порядке. Процесс падает раньше, чем его клиент отправил очередь.
       - restart: R1
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         expect: { rows: [] }
+      - check: { log: { tickets.status.v1: { 0: [] } } }
         ask:
-          en: The queue was memory. Where is the event now?
-          ru: Очередь была в памяти. Где событие теперь?
+          question:
+            en: >-
+              The broker was up all the time. R1 crashed with the record in its producer's queue and has restarted. Is
+              the event in Kafka?
+            ru: >-
+              Брокер всё время работал. R1 упал, пока запись лежала в очереди продюсера, и перезапустился. Есть ли
+              событие в Kafka?
+          answers:
+            - { en: "No, the queue was lost with the process", ru: "Нет, очередь пропала вместе с процессом" }
+            - {
+                en: "Yes, the producer sent its queue after the restart",
+                ru: "Да, после рестарта продюсер дослал очередь",
+              }
+            - { en: "Yes, R1's COMMIT flushed the queue", ru: "Да, очередь ушла брокеру при COMMIT" }
+          right: 1
+          because:
+            en: The queue exists only in memory, and the marked row is never sent again.
+            ru: Она хранится только в памяти, а отмеченную строку relay уже не отправит.
     end:
       tables:
         tickets.outbox: [[1, event-ticket-900, ticket-42, "2026-10-03 09:00:00+00"]]
@@ -129,7 +188,7 @@ branches:
       log: { tickets.status.v1: { 0: [] } }
       violates: [no-lost-event]
   marked-after-ack:
-    title: { en: the row is marked after the ack, ru: строка отмечена после ack }
+    title: { en: "mark after the ack, the broker is down", ru: "отметка после ack, брокер недоступен" }
     steps:
       - broker: down
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
@@ -140,15 +199,27 @@ branches:
       - R1: { nack: queued }
         expect: { error: REQUEST_TIMED_OUT }
         say:
-          en: R1 waits for the report, and leaves the row as it is.
-          ru: R1 дожидается отчёта и оставляет строку как есть.
+          en: This time R1 waits for the result of the send, and gets a timeout.
+          ru: На этот раз R1 ждёт результат отправки и получает таймаут.
       - broker: up
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: row
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
         ask:
-          en: The same outage. What does the poll find this time?
-          ru: Тот же сбой. Что найдёт опрос на этот раз?
+          question:
+            en: The send has timed out, and the broker is back. How can the event still reach Kafka?
+            ru: Отправка упала по таймауту, а брокер уже поднялся. Как событие теперь попадёт в Kafka?
+          answers:
+            - en: R1 selects the row again and resends it
+              ru: R1 снова выберет строку и отправит её
+            - en: The producer resends it from its queue
+              ru: Продюсер сам дошлёт его из очереди
+            - en: W1 has to write it to the outbox again
+              ru: W1 должен заново записать его в outbox
+          right: 1
+          because:
+            en: The producer dropped the record at the timeout, but without an ack R1 left the row unmarked.
+            ru: После таймаута продюсер запись выбросил, зато строка без ack осталась неотмеченной.
       - R1: { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
         as: queued
       - R1: { ack: queued }
@@ -156,6 +227,9 @@ branches:
       - R1: BEGIN
       - R1: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
         expect: { count: 1 }
+        say:
+          en: The ack has arrived, so now it is safe to mark the row.
+          ru: Ack получен, теперь строку можно отмечать.
       - R1: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
       - R1: COMMIT
     end:

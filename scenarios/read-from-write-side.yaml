@@ -1,18 +1,22 @@
 id: read-from-write-side
 title:
-  en: Read your own order from the write side
-  ru: Свой заказ — со стороны записи
+  en: Reading your own order from the write side
+  ru: Читаем свой заказ там, куда его записали
 teaches:
-  en: What a user has just written is read from the service that owns it, past the projection. The screen has to know which service that is; asked the wrong one, it stays empty.
-  ru: Только что записанное пользователь читает прямо из сервиса, который владеет состоянием, минуя проекцию. Экран должен знать, какой это сервис; если спросить не тот, он останется пустым.
+  en: >-
+    Anna sees her new order at once because the page asks the service that stored it, not a projection. The price: the
+    page must know which service owns the data, and that service must be up.
+  ru: >-
+    Анна сразу видит новый заказ: страница идёт не в проекцию, а в сервис, который его записал. Но для этого нужно
+    знать, какой сервис владеет данными, и он должен быть доступен.
 
 databases:
-  # Owns the orders.
+  # The write side: this service owns the orders.
   orders:
     schema: orders
     rows:
       orders: [[order-7, anna, shipped]]
-  # Owns the parcels, and knows of orders what events have told it.
+  # Owns the parcels, and learns about orders from events.
   shipping:
     schema: |
       CREATE TABLE orders (id text PRIMARY KEY, customer_id text NOT NULL);
@@ -20,7 +24,7 @@ databases:
     rows:
       orders: [[order-7, anna]]
       parcels: [[order-7, shipped]]
-  # Owns nothing: a projection for the list on the screen.
+  # A projection for the list of orders; it owns no data.
   dashboard:
     schema: |
       CREATE TABLE order_list (
@@ -37,6 +41,9 @@ invariants: [read-your-writes]
 
 steps:
   - anna.orders: BEGIN
+    say:
+      en: anna.orders is the order service handling Anna's request.
+      ru: anna.orders — это сервис заказов, который выполняет запрос Анны.
   - anna.orders: INSERT INTO orders (id, customer_id, status) VALUES ('order-42', 'anna', 'pending')
   - anna.orders: |
       INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
@@ -44,28 +51,41 @@ steps:
   - anna.orders: COMMIT
     writes: { item: order-42, value: pending }
     say:
-      en: Anna places her second order and gets 201. Its event has not left the outbox.
-      ru: Анна оформляет второй заказ и получает 201. Событие о нём ещё не вышло из outbox.
+      en: Anna gets 201 Created for her second order. The relay has not run yet.
+      ru: Анна оформляет второй заказ и получает 201. Relay до события ещё не добрался.
 
 branches:
   the-owner:
-    title: { en: asked the owner, ru: спросили владельца }
+    title: { en: the page asks the order service, ru: страница идёт в сервис заказов }
     steps:
       - anna.orders: SELECT id, status FROM orders WHERE customer_id = 'anna' ORDER BY id
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending], [order-7, shipped]] }
         ask:
-          en: For Anna's own orders the screen asks the order service itself. Does it matter that the relay has not run?
-          ru: О собственных заказах Анны экран спрашивает сам сервис заказов. Важно ли, что relay ещё не сработал?
-        say:
-          en: "It does not: the row was there when 201 was answered. The list of all the others may come from the projection."
-          ru: "Нет: строка уже была в базе, когда сервис ответил 201. Список всего остального может идти из проекции."
+          question:
+            en: The page "My orders" asks the order service directly. What will Anna see?
+            ru: Страница «Мои заказы» идёт напрямую в сервис заказов. Что увидит Анна?
+          answers:
+            - en: Only the old order, until the relay sends the event
+              ru: Только старый заказ, пока relay не отправит событие
+            - {
+                en: "Both orders, although the event is not sent yet",
+                ru: "Оба заказа, хотя событие ещё не отправлено",
+              }
+            - en: Only the old order, until the projection catches up
+              ru: Только старый заказ, пока не обновится проекция
+          right: 2
+          because:
+            en: The service committed the order to this very table before it answered 201.
+            ru: Сервис закоммитил заказ в эту самую таблицу ещё до ответа 201.
       - boris.dashboard: SELECT order_id, status FROM order_list ORDER BY order_id
         reads: { item: order-42, key: order_id, value: status }
         expect: { rows: [[order-7, shipped]] }
         say:
-          en: Boris in the support team still sees the old list. He has written nothing, so that nothing was promised to him.
-          ru: Борис из поддержки по-прежнему видит старый список. Сам он ничего не записывал, и ему ничего не обещали.
+          en: >-
+            Boris from support reads the projection and gets the old list. That does not violate read-your-writes: the
+            write was not his.
+          ru: "Борис из поддержки читает проекцию и видит старый список. Это не нарушает read-your-writes: заказ создавал не он."
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]
@@ -75,7 +95,7 @@ branches:
         dashboard.order_list: [[order-7, anna, shipped]]
       violates: []
   the-wrong-service:
-    title: { en: asked the wrong service, ru: спросили не тот сервис }
+    title: { en: the page asks the shipping service, ru: страница идёт в сервис доставки }
     steps:
       - anna.shipping: |
           SELECT o.id, coalesce(p.status, 'not shipped') AS status
@@ -83,17 +103,25 @@ branches:
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-7, shipped]] }
         ask:
-          en: The page "my orders" was built by the shipping team and asks their service. It also has a table of orders. What does Anna see?
-          ru: Страницу «мои заказы» делала команда доставки, и спрашивает она свой сервис. Таблица orders есть и там. Что увидит Анна?
-        say:
-          en: The old order alone. Shipping knows of orders only what events have told it, and so it is one more projection.
-          ru: Только старый заказ. О заказах доставка знает лишь то, что ей рассказали события, — это ещё одна проекция.
+          question:
+            en: >-
+              Now the page asks the shipping service, which has an orders table in its own
+              database. What will Anna see?
+            ru: "Теперь страница идёт в сервис доставки: в его базе есть своя таблица orders. Что увидит Анна?"
+          answers:
+            - { en: 'Both orders, the new one as "not shipped"', ru: "Оба заказа, новый в статусе not shipped" }
+            - { en: 'Both orders, the new one as "pending"', ru: "Оба заказа, новый в статусе pending" }
+            - { en: 'Only the old order, as "shipped"', ru: Только старый заказ в статусе shipped }
+          right: 3
+          because:
+            en: Shipping learns about orders from events, so its table is just another projection.
+            ru: Доставка узнаёт о заказах из событий, так что её таблица — тоже проекция.
       - anna.orders: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }
         say:
-          en: "The order is where it was written. That is the price: the screen has to know the owner of every row it shows."
-          ru: "Заказ там, куда его записали. Такова цена: экран должен знать владельца каждой строки, которую показывает."
+          en: Only the owner has the new order, so the page must know which service to ask.
+          ru: Новый заказ есть только у сервиса-владельца, и идти нужно именно в него.
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]
@@ -103,23 +131,30 @@ branches:
         dashboard.order_list: [[order-7, anna, shipped]]
       violates: [read-your-writes]
   the-owner-is-down:
-    title: { en: the owner does not answer, ru: владелец не отвечает }
+    title: { en: the order service does not answer, ru: сервис заказов не отвечает }
     steps:
       - anna.orders: SELECT id, status FROM orders WHERE id = 'order-42'
         fault: lost-request
         expect: { client: no-reply, server: nothing }
-        say:
-          en: The request to the order service gets no answer.
-          ru: Запрос к сервису заказов остаётся без ответа.
       - anna.dashboard: SELECT order_id, status FROM order_list WHERE customer_id = 'anna'
         reads: { item: order-42, key: order_id, value: status }
         expect: { rows: [[order-7, shipped]] }
         ask:
-          en: The screen falls back on the projection, so as to show at least something. Is that better than an error?
-          ru: Экран берёт данные из проекции, чтобы показать хоть что-нибудь. Лучше ли это, чем сообщение об ошибке?
-        say:
-          en: "It shows a list without the order, as if there were none. The screen now hangs on the owner: it can fail with it, or be wrong without it."
-          ru: "Он показывает список без заказа, как будто его и нет. Теперь экран зависит от владельца: с ним он может отказать, без него — ошибиться."
+          question:
+            en: The order service does not answer, so the page falls back to the dashboard's projection. What will Anna see?
+            ru: Сервис заказов молчит, и срабатывает fallback на проекцию дашборда. Что увидит Анна?
+          answers:
+            - { en: A normal-looking list without the new order, ru: Обычный с виду список без нового заказа }
+            - en: "A full list: the order was committed before the failure"
+              ru: "Полный список: заказ закоммичен ещё до сбоя"
+            - {
+                en: "An error: the projection needs the order service",
+                ru: "Ошибку: без сервиса заказов проекция не отвечает",
+              }
+          right: 1
+          because:
+            en: Without the owner, the page has to choose between an error and data that may be stale.
+            ru: "Пока владелец недоступен, приходится выбирать: показать ошибку или данные, которые могли устареть."
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]

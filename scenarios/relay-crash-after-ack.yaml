@@ -1,10 +1,14 @@
 id: relay-crash-after-ack
 title:
-  en: The relay dies between ack and mark
-  ru: Relay падает между ack и отметкой
+  en: The relay crashes between ack and mark
+  ru: Relay падает между ack и отметкой в outbox
 teaches:
-  en: "Where the second copy comes from: the broker has the record, and the outbox row does not know. A relay that marks after the ack loses nothing and may publish twice; the event_id of the row lets History see through it."
-  ru: "Откуда берётся вторая копия: запись у брокера есть, а строка outbox об этом не знает. Relay, который отмечает после ack, ничего не теряет, но может опубликовать дважды; event_id из строки позволяет History узнать повтор."
+  en: >-
+    Kafka stored the event, but the outbox row stayed unmarked, so the relay sent it again. Marking after the ack loses
+    nothing but allows duplicates. Both copies carry the row's event_id, so History skips the second.
+  ru: >-
+    Kafka приняла событие, а строка outbox осталась без отметки, и relay отправил её снова. Отметка после ack исключает
+    потери, но не дубли. У обеих копий один event_id, поэтому вторую History пропускает.
 
 databases:
   tickets:
@@ -38,7 +42,7 @@ steps:
         '{"event_id": "event-ticket-900", "ticket_id": "ticket-42", "from_status": "open", "to_status": "resolved", "changed_at": "2026-10-03T08:00:00Z"}')
     say:
       en: The event gets its event_id here, in the transaction that changes the ticket.
-      ru: Событие получает event_id здесь, в той же транзакции, которая меняет Ticket.
+      ru: Событие получает event_id здесь, в одной транзакции с изменением тикета.
   - ticket-service: COMMIT
     expect: { tables: { tickets.outbox: [{ event_id: event-ticket-900, published_at: ~ }] } }
   - run: relay
@@ -47,30 +51,49 @@ steps:
       log: { tickets.status.v1: { 1: [event-ticket-900] } }
       tables: { tickets.outbox: [{ event_id: event-ticket-900, published_at: ~ }] }
     say:
-      en: The relay gets the ack and dies before it marks the row.
-      ru: Relay получает ack и падает раньше, чем отметит строку.
+      en: The relay gets the ack but crashes before it sets published_at (mark).
+      ru: Relay получает ack, но падает, не успев проставить published_at (mark).
   - run: history
     expect: { outcome: applied }
-    say:
-      en: History takes the record. For it, everything is as it should be.
-      ru: History берёт запись. С её точки зрения всё в порядке.
   - restart: relay
   - run: relay
-    ask:
-      en: published_at is still NULL. What does the restarted relay do with a row that has been published?
-      ru: published_at всё ещё NULL. Что перезапущенный relay сделает со строкой, которая уже опубликована?
     expect: { log: { tickets.status.v1: { 1: [event-ticket-900, event-ticket-900] } } }
     say:
-      en: It publishes the row again, for nothing tells it from one that never was. Two records carry one event_id.
-      ru: Публикует её снова, потому что ничем не отличает её от неопубликованной. Две записи несут один event_id.
-  - run: history
+      en: Both sends take the payload stored in step 3. --payloads prints it in full.
+      ru: Оба раза уходит payload из шага 3. Целиком его покажет --payloads.
     ask:
-      en: This is duplicate-900, seen from its origin. What will History make of the second record?
-      ru: Это duplicate-900, увиденный с самого начала. Что History сделает со второй записью?
+      question:
+        en: History has already handled the event. The restarted relay now polls the outbox. What will happen?
+        ru: History уже обработал событие. Relay после рестарта опрашивает outbox. Что произойдёт?
+      answers:
+        - en: The relay finds the event in Kafka and only marks the row
+          ru: Relay найдёт событие в Kafka и только отметит строку
+        - {
+            en: "The relay resends the event, and Kafka drops the copy",
+            ru: "Relay повторит отправку, а Kafka отбросит дубль",
+          }
+        - {
+            en: "The relay resends the event, and Kafka stores the copy",
+            ru: "Relay повторит отправку, и Kafka сохранит дубль",
+          }
+      right: 3
+      because:
+        en: The row still had no published_at, and Kafka does not compare event_ids.
+        ru: В published_at оставался NULL, а event_id Kafka не сравнивает.
+  - run: history
     expect: { outcome: already-applied }
-    say:
-      en: The event_id is the row's, so that both records carry the same one. The inbox knows it.
-      ru: event_id взят из строки, поэтому в обеих записях он один. Inbox его узнаёт.
+    ask:
+      question:
+        en: History reads the new record at offset 1. What will it do?
+        ru: History читает новую запись с offset 1. Что он сделает?
+      answers:
+        - { en: Store nothing and commit the offset, ru: Ничего не запишет и закоммитит offset }
+        - { en: "Store a second row, because the offset is new", ru: "Запишет вторую строку, ведь offset новый" }
+        - { en: Roll back and leave the offset uncommitted, ru: Сделает rollback и не закоммитит offset }
+      right: 1
+      because:
+        en: The event_id comes from the outbox row, so it is already in inbox.
+        ru: Relay взял event_id из строки outbox, и в inbox такой уже есть.
 
 end:
   tables:

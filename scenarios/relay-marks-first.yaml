@@ -1,10 +1,14 @@
 id: relay-marks-first
 title:
-  en: The relay marks the row first
-  ru: Relay отмечает строку заранее
+  en: The relay marks the row before it sends
+  ru: Relay отмечает строку до отправки
 teaches:
-  en: A row that is marked before the broker has acknowledged its record is lost when the record does not arrive, and every query says that all is well. Only the ack is a reason to mark.
-  ru: Если строку отметить раньше, чем брокер подтвердил запись, то при потере записи событие пропадает, а все запросы показывают, что всё в порядке. Основание для отметки — только ack.
+  en: >-
+    The relay marked event-ticket-900 and then failed to send it. No poll selects a marked row, so the event is lost
+    while the outbox looks healthy. Mark a row only after the ack.
+  ru: >-
+    Relay отметил event-ticket-900, а отправить не смог. Отмеченную строку он больше не выберет: событие потеряно, хотя
+    по outbox всё в порядке. Отмечайте строку только после ack.
 
 databases:
   tickets:
@@ -33,33 +37,40 @@ invariants:
 
 steps:
   - say:
-      en: Two events of ticket-42 wait in the outbox.
-      ru: В outbox ждут два события ticket-42.
+      en: >-
+        Two events of ticket-42 wait in the outbox: 900 (resolved) and 901 (closed). To avoid duplicates, this relay
+        sets published_at first and sends afterwards.
+      ru: >-
+        В outbox два события ticket-42: 900 (resolved) и 901 (closed). Чтобы не было дублей, этот relay сначала
+        проставляет published_at, а потом отправляет.
 
 branches:
   crash:
-    title: { en: the relay dies before it sends, ru: relay падает до отправки }
+    title: { en: the relay crashes before it sends, ru: relay падает перед отправкой }
     steps:
       - run: relay
         fault: { produce: crash-before }
         expect: { log: { tickets.status.v1: { 1: [] } } }
-        say:
-          en: The relay marks the row, and dies before the record is on its way.
-          ru: Relay отмечает строку и падает раньше, чем отправит запись.
       - restart: relay
       - run: relay
-        ask:
-          en: The relay starts anew and looks for rows whose published_at is NULL. Which ones does it find?
-          ru: Relay запускается заново и ищет строки, где published_at IS NULL. Какие он найдёт?
         expect: { log: { tickets.status.v1: { 1: [event-ticket-901] } } }
-        say:
-          en: Only event-ticket-901. The other one counts as published and will never be.
-          ru: Только event-ticket-901. Другое считается опубликованным и опубликовано уже не будет.
+        ask:
+          question:
+            en: Kafka has neither event yet. What will the restarted relay send?
+            ru: В Kafka пока нет ни одного события. Что relay отправит после рестарта?
+          answers:
+            - { en: "Both events: the crash rolled the mark back", ru: "Оба события: при падении отметка откатилась" }
+            - { en: "Both events: neither was acknowledged", ru: "Оба события: ни на одно не было ack" }
+            - { en: "Only 901: event 900 counts as published", ru: "Только 901: событие 900 числится отправленным" }
+          right: 3
+          because:
+            en: The mark is committed, and the relay selects only rows where published_at is NULL.
+            ru: Отметка закоммичена, а relay выбирает строки по published_at IS NULL.
       - run: history
         expect: { outcome: applied }
         say:
-          en: History sees a ticket that goes from resolved to closed and was never resolved.
-          ru: History видит переход из resolved в closed, а перехода в resolved не было.
+          en: "The ticket's history has a hole: the change from open to resolved is missing."
+          ru: "В истории тикета дыра: нет перехода из open в resolved."
     end:
       tables:
         tickets.tickets: []
@@ -78,23 +89,29 @@ branches:
         claim: []
         xmin: []
   refused:
-    title: { en: the broker refuses, ru: брокер отказывает }
+    title: { en: the broker refuses the first event, ru: брокер отклоняет первое событие }
     steps:
       - broker: { refuse: { event: event-ticket-900, error: TOPIC_AUTHORIZATION_FAILED } }
       - run: relay
         expect: { log: { tickets.status.v1: { 1: [event-ticket-901] } } }
         say:
-          en: The first row is marked and then refused. Nobody takes the mark back, and the relay goes on.
-          ru: Первая строка отмечена, а затем брокер отказал. Отметку никто не снимает, и relay идёт дальше.
+          en: The relay briefly loses write access to the topic. Only event 900 fails.
+          ru: Relay на миг теряет право писать в топик. Отказ получает только событие 900.
       - broker: { accept: { event: event-ticket-900 } }
       - run: relay
-        ask:
-          en: The permission is there again. Does the relay make up for it?
-          ru: Право на запись вернули. Наверстает ли relay пропущенное?
         expect: { log: { tickets.status.v1: { 1: [event-ticket-901] } } }
-        say:
-          en: It finds nothing to do. There was no crash, and still the event is lost.
-          ru: Делать ему нечего. Падения не было, а событие всё равно потеряно.
+        ask:
+          question:
+            en: The permission is back, and the relay has never crashed. Will its next poll deliver event-ticket-900?
+            ru: Права вернули, relay ни разу не падал. Уйдёт ли event-ticket-900 при следующем опросе?
+          answers:
+            - { en: "No, the relay finds nothing to send", ru: "Нет, опрос ничего не вернёт" }
+            - { en: "Yes, the relay selects the failed row again", ru: "Да, relay снова выберет строку с ошибкой" }
+            - { en: "Yes, the Kafka client retries it by itself", ru: "Да, клиент Kafka сам сделает retry" }
+          right: 1
+          because:
+            en: The row kept its mark after the error, and the Kafka client does not retry an authorization error.
+            ru: Отметка после ошибки осталась, а ошибку авторизации клиент Kafka не ретраит.
       - run: history
         expect: { outcome: applied }
     end:

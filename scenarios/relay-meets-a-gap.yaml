@@ -1,10 +1,14 @@
 id: relay-meets-a-gap
 title:
-  en: A relay meets a gap in the numbers
-  ru: Relay встречает пропуск в номерах
+  en: A relay with a cursor meets a gap in seq
+  ru: Relay с курсором встречает пропуск в seq
 teaches:
-  en: A relay that remembers how far it has come skips a row whose number, or timestamp, is lower than what it has seen and whose commit comes later. A flag in the row, a claim, the horizon of open transactions and the order of commits do not.
-  ru: Relay, который помнит, до какого места дошёл, пропускает строку, чей номер или метка времени меньше уже виденных, а commit позже. Флаг в строке, захват строк, горизонт открытых транзакций и порядок коммитов такой строки не теряют.
+  en: >-
+    The cursor moved to 2 before row 1 was committed, so the relay never sent row 1. A cursor over created_at fails too
+    (--variant timestamp-cursor). The variants after-ack, claim, xmin and cdc deliver both events.
+  ru: >-
+    Курсор ушёл на 2 раньше, чем закоммитилась строка 1, и relay её пропустил. С курсором по created_at будет то же
+    (--variant timestamp-cursor). Варианты after-ack, claim, xmin и cdc доставляют оба события.
 
 databases:
   tickets: { schema: tickets }
@@ -31,20 +35,26 @@ steps:
       VALUES ('event-ticket-700', 'ticket-7', '{"event_id": "event-ticket-700", "to_status": "closed"}') RETURNING seq
     expect: { rows: [[2]] }
     say:
-      en: W1 has number 1 and is still open. W2 gets number 2 and commits.
-      ru: W1 получила номер 1 и ещё открыта. W2 получает номер 2 и коммитит.
+      en: W2 commits at once, while W1's transaction is still open.
+      ru: W2 коммитит сразу, а транзакция W1 ещё открыта.
   - run: relay
     say:
-      en: The relay sees number 2 alone, publishes it and moves its cursor to 2.
-      ru: Relay видит только номер 2, публикует его и сдвигает курсор на 2.
+      en: This relay does not set published_at. It saves the last seq in relay_cursor.
+      ru: Этот relay не трогает published_at, а пишет последний seq в relay_cursor.
   - W1: COMMIT
   - run: relay
     ask:
-      en: Number 1 is committed now. Will the relay publish it?
-      ru: Теперь номер 1 закоммичен. Опубликует ли его relay?
-    say:
-      en: It looks above 2, and finds nothing. It will never look below.
-      ru: Он ищет выше 2 и ничего не находит. Ниже он искать не будет никогда.
+      question:
+        en: Row 1 is committed now, and the relay continues from its cursor. What will it send?
+        ru: Строка 1 закоммичена, relay продолжает со своего курсора. Что он отправит?
+      answers:
+        - { en: "Row 1, which fills the gap", ru: "Строку 1, которая закрыла пропуск" }
+        - { en: "Nothing: it finds no new rows", ru: "Ничего: новых строк он не найдёт" }
+        - { en: "Both rows: their published_at is NULL", ru: "Обе строки: у них пустой published_at" }
+      right: 2
+      because:
+        en: It selects only seq above 2 and never returns to a gap.
+        ru: Он выбирает только seq больше 2 и к пропускам не возвращается.
 
 end:
   tables:

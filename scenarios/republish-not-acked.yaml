@@ -1,10 +1,14 @@
 id: republish-not-acked
 title:
   en: The second publish gets no ack
-  ru: Повторная публикация без ack
+  ru: На повторную отправку не приходит ack
 teaches:
-  en: "After a crash between ack and mark the relay publishes again. Whether the log then holds one record or two hangs on what becomes of that second send: refused is one, an ack that is lost on its way is one more, and no relay can tell an ack lost from a record lost."
-  ru: "После падения между ack и отметкой relay публикует снова. Будет ли в логе одна запись или больше, зависит от судьбы второй отправки: отказ ничего не добавляет, а потерянный ack оставляет ещё одну запись. Отличить потерянный ack от потерянной записи relay не может."
+  en: >-
+    A refused or lost request adds no record; a request whose ack is lost adds a duplicate. The relay cannot tell a lost
+    request from a lost ack, so it leaves the row unmarked and sends it again at the next poll.
+  ru: >-
+    Если запрос отклонён или не дошёл, новой записи нет. Если потерялся только ack, в Kafka появится дубль. Что именно
+    потерялось, relay не знает, поэтому строку не отмечает и при следующем опросе отправит её снова.
 
 databases:
   tickets:
@@ -33,27 +37,41 @@ steps:
     fault: { mark: crash-before }
     expect: { log: { tickets.status.v1: { 1: [event-ticket-900] } } }
     say:
-      en: The first publish is acknowledged, and the relay dies before it marks the row.
-      ru: Первая публикация подтверждена, и relay падает раньше, чем отметит строку.
+      en: Kafka has acknowledged the event, but the outbox row stays unmarked.
+      ru: Ack от Kafka пришёл, но relay не успел отметить строку outbox.
   - restart: relay
 
 branches:
   refused:
-    title: { en: the second publish is refused, ru: на вторую публикацию брокер отказывает }
+    title: { en: the broker refuses the resend, ru: брокер отклоняет повтор }
     steps:
       - run: relay
         fault: { produce: { error: NOT_ENOUGH_REPLICAS } }
-        ask:
-          en: The broker refuses the second send. How many records does the log hold, and is the row marked?
-          ru: На вторую отправку брокер отвечает отказом. Сколько записей в логе и отмечена ли строка?
         expect:
           log: { tickets.status.v1: { 1: [event-ticket-900] } }
           tables: { tickets.outbox: [{ published_at: ~ }] }
+        ask:
+          question:
+            en: >-
+              The relay sends the event again, and the broker answers NOT_ENOUGH_REPLICAS. What do Kafka and the outbox
+              hold now?
+            ru: Relay повторяет отправку, брокер отвечает NOT_ENOUGH_REPLICAS. Что теперь в Kafka и в outbox?
+          answers:
+            - { en: Two records and an unmarked row, ru: Две записи и строка без отметки }
+            - { en: One record and an unmarked row, ru: Одна запись и строка без отметки }
+            - { en: One record and a marked row, ru: Одна запись и строка с отметкой }
+          right: 2
+          because:
+            en: The broker refuses before it writes, and the relay marks a row only after an ack.
+            ru: Брокер отказал ещё до записи в лог, а без ack relay строку не отмечает.
         say:
-          en: One record, and the row stays as it was. History has all it needs, though the relay has seen an error.
-          ru: Запись одна, строка осталась как была. Relay видел ошибку, а у History есть всё, что нужно.
+          en: Too few replicas are in sync. The Kafka client retries until it times out.
+          ru: Не хватает in-sync реплик. Клиент Kafka ретраит, пока не выйдет таймаут.
       - run: { process: history, until: idle }
         expect: { outcome: applied }
+        say:
+          en: The outbox still counts the event as unpublished, yet History receives it.
+          ru: В outbox событие числится неотправленным, но до History оно доходит.
     end:
       tables:
         tickets.tickets: []
@@ -65,17 +83,23 @@ branches:
       ledger: []
       violates: []
   unknown-not-applied:
-    title: { en: "no answer, and the broker has nothing of it", ru: "ответа нет, до брокера ничего не дошло" }
+    title: { en: the resend is lost, ru: повтор не доходит до брокера }
     steps:
       - run: relay
         fault: { produce: lost-request }
-        ask:
-          en: The second send gets no answer. Is there a second record?
-          ru: На вторую отправку ответа нет. Есть ли вторая запись?
         expect: { log: { tickets.status.v1: { 1: [event-ticket-900] } } }
-        say:
-          en: Here there is none. The relay cannot know, and leaves the row for the next poll.
-          ru: Здесь её нет. Relay этого знать не может и оставляет строку до следующего опроса.
+        ask:
+          question:
+            en: The relay sends the event again and gets no reply before the timeout. What does it know about this copy?
+            ru: "Relay повторяет отправку и ловит таймаут: ответа нет. Что он знает об этой копии?"
+          answers:
+            - { en: "Kafka has not stored it: there was no ack", ru: "В Kafka её нет, раз не было ack" }
+            - { en: "Kafka has stored it: there was no refusal", ru: "В Kafka она есть, раз не было отказа" }
+            - { en: Only that Kafka may or may not have it, ru: "Только то, что она могла дойти, а могла и нет" }
+          right: 3
+          because:
+            en: Here the request was lost, but the relay sees only the timeout.
+            ru: Здесь потерялся сам запрос, но relay видит только таймаут.
       - run: { process: history, until: idle }
         expect: { outcome: applied }
     end:
@@ -89,25 +113,34 @@ branches:
       ledger: []
       violates: []
   unknown-applied:
-    title: { en: "no answer, and the broker has the record", ru: "ответа нет, а запись у брокера" }
+    title: { en: the ack of the resend is lost, ru: ack на повтор теряется }
     steps:
       - run: relay
         fault: { produce: lost-reply }
-        ask:
-          en: The relay sees the very same error as when nothing arrives. Is there a second record?
-          ru: Relay видит ту же самую ошибку, что и без доставки. Есть ли вторая запись?
         expect:
           log: { tickets.status.v1: { 1: [event-ticket-900, event-ticket-900] } }
           tables: { tickets.outbox: [{ published_at: ~ }] }
         say:
-          en: Here there is. And the row, still not marked, will be published a third time.
-          ru: Здесь она есть. А строка по-прежнему не отмечена и будет опубликована в третий раз.
+          en: The relay sees a timeout, just as it does when the request is lost.
+          ru: Для relay это такой же таймаут, как при потере запроса.
       - run: relay
         expect: { log: { tickets.status.v1: { 1: [event-ticket-900, event-ticket-900, event-ticket-900] } } }
+        ask:
+          question:
+            en: The network works again, and the relay polls the outbox. How many records will the topic hold?
+            ru: Сеть восстановилась, relay снова опрашивает outbox. Сколько записей станет в топике?
+          answers:
+            - { en: "Three: the relay sends one more copy", ru: "Три: relay отправит ещё одну копию" }
+            - { en: "Two: the relay only marks the row", ru: "Две: relay только отметит строку" }
+            - { en: "Two: Kafka recognizes the event and drops it", ru: "Две: Kafka распознает дубль и отбросит его" }
+          right: 1
+          because:
+            en: The row had no mark, and each new produce call adds a record, even with an idempotent producer.
+            ru: Отметки так и не было, а каждый новый вызов produce добавляет запись, даже если продюсер идемпотентный.
       - run: { process: history, until: idle }
         say:
-          en: Three records, one event_id, one row.
-          ru: Три записи, один event_id, одна строка.
+          en: All three records have the same event_id, so History stores one row.
+          ru: У всех трёх записей один event_id, поэтому строка в History одна.
     end:
       tables:
         tickets.tickets: []

@@ -1,16 +1,20 @@
 id: reserved-twice
 title:
-  en: Reserved twice, or not at all
-  ru: Зарезервировано дважды или ни разу
+  en: A crash or a race while reserving stock
+  ru: Резерв товара при падении и при гонке
 teaches:
-  en: "Split between two transactions, a crash reserves twice or not at all. In one transaction, SELECT and then INSERT is still a race: only the primary key of processed_events stops the second of two consumers."
-  ru: "Если разделить работу на две транзакции, падение резервирует дважды или ни разу. И в одной транзакции SELECT, а потом INSERT — всё ещё гонка: второго из двух консюмеров останавливает только первичный ключ processed_events."
+  en: >-
+    With the reservation and the marker in separate transactions, a crash between them leaves the order reserved twice or
+    not at all. Even in one transaction, SELECT then INSERT is a race: processed_events also needs a primary key.
+  ru: >-
+    Если резерв и маркер коммитить отдельно, падение между коммитами удвоит резерв или оставит заказ без него. Но и в
+    одной транзакции SELECT перед INSERT — это гонка: в processed_events нужен ещё первичный ключ.
 
 databases:
   effect: { schema: inventory, rows: { inventory: [[product-7, 0]] } }
   mark: { schema: inventory, rows: { inventory: [[product-7, 0]] } }
   keyed: { schema: inventory, rows: { inventory: [[product-7, 0]] } }
-  # Its processes bring the schema without the primary key.
+  # The variant select-then-insert-no-key creates this schema without the primary key.
   keyless: { schema: inventory, rows: { inventory: [[product-7, 0]] } }
 topics:
   orders.v1: { partitions: 1 }
@@ -53,41 +57,49 @@ processes:
 steps:
   - publisher: { produce: event-order-42 }
     say:
-      en: One order of two pieces. Each service below reads the same record into a database of its own.
-      ru: Один заказ на две штуки. Каждый из сервисов ниже читает одну и ту же запись в собственную базу.
-  - advance: 6s
-    expect:
-      assignment:
-        with-key: { with-key-1: [0], with-key-2: [] }
-        without-key: { without-key-1: [0], without-key-2: [] }
+      en: >-
+        The order is for 2 items. Each branch runs a different version of the service, with its own database and nothing
+        reserved yet.
+      ru: В заказе 2 штуки. В каждой ветке своя версия сервиса и своя база с нулевым резервом.
 
 branches:
   effect-then-mark:
-    title: { en: "first the effect, then the mark", ru: "сначала результат, потом отметка" }
+    title: { en: "two commits, reservation first", ru: "два коммита, сначала резерв" }
     invariants:
       - contiguous-checkpoint
       - name: reserved-as-ordered
         database: effect
         sql: SELECT product_id, reserved FROM inventory WHERE reserved <> 2
         message:
-          en: Two pieces were ordered, and another number is reserved.
-          ru: Заказано две штуки, а в резерве другое число.
+          en: The reserved quantity differs from the 2 items ordered.
+          ru: Резерв не сходится с заказом на 2 штуки.
     steps:
       - run: reserve-first
         fault: { commit: crash-after }
         expect: { tables: { effect.inventory: [[product-7, 2]], effect.processed_events: [] } }
-        ask:
-          en: The update of the stock is committed by itself, and the service dies before it has written the event_id down. What will the next delivery do?
-          ru: Обновление запаса закоммичено отдельно, и сервис падает, не успев записать event_id. Что сделает следующая доставка?
         say:
-          en: "The stock has it, processed_events does not."
-          ru: "В запасе заказ учтён, в processed_events его нет."
+          en: This version commits the reservation first and the marker separately.
+          ru: Эта версия сначала коммитит резерв, а маркер пишет второй транзакцией.
       - restart: reserve-first
       - run: reserve-first
         expect: { outcome: applied }
-        say:
-          en: The event looks new. It is reserved again, and this time marked.
-          ru: Событие выглядит новым. Резерв сделан ещё раз, теперь уже с отметкой.
+        ask:
+          question:
+            en: >-
+              The order for 2 items comes again. The service checks processed_events before it reserves. How many items
+              end up reserved?
+            ru: Заказ на 2 штуки приходит снова. Перед резервом сервис проверяет processed_events. Каким станет резерв?
+          answers:
+            - { en: "Two: the service skips the duplicate", ru: "Две штуки: сервис пропустит дубль" }
+            - {
+                en: "Four: the service reserves the order again",
+                ru: "Четыре штуки: сервис зарезервирует заказ ещё раз",
+              }
+            - { en: "Two: the service only adds the missing marker", ru: "Две штуки: сервис только допишет маркер" }
+          right: 2
+          because:
+            en: The crash left a reservation without a marker, so the event looks new.
+            ru: После падения резерв есть, а маркера нет, и событие выглядит новым.
     end:
       tables:
         mark.processed_events: []
@@ -96,7 +108,7 @@ branches:
         keyed.inventory: [[product-7, 0]]
         keyless.processed_events: []
         keyless.inventory: [[product-7, 0]]
-        effect.processed_events: [[event-order-42, "2026-10-03 09:00:06+00"]]
+        effect.processed_events: [[event-order-42, "2026-10-03 09:00:00+00"]]
         effect.inventory: [[product-7, 4]]
       offsets:
         reserve-first: { orders.v1: { 0: 1 } }
@@ -106,31 +118,40 @@ branches:
       log: { orders.v1: { 0: [event-order-42] } }
       violates: [reserved-as-ordered]
   mark-then-effect:
-    title: { en: "first the mark, then the effect", ru: "сначала отметка, потом результат" }
+    title: { en: "two commits, marker first", ru: "два коммита, сначала маркер" }
     invariants:
       - contiguous-checkpoint
       - name: reserved-as-ordered
         database: mark
         sql: SELECT product_id, reserved FROM inventory WHERE reserved <> 2
         message:
-          en: Two pieces were ordered, and another number is reserved.
-          ru: Заказано две штуки, а в резерве другое число.
+          en: The reserved quantity differs from the 2 items ordered.
+          ru: Резерв не сходится с заказом на 2 штуки.
     steps:
       - run: mark-first
         fault: { commit: crash-after }
         expect:
           tables:
             mark.inventory: [[product-7, 0]]
-            mark.processed_events: [[event-order-42, "2026-10-03 09:00:06+00"]]
-        ask:
-          en: Now the event_id is committed first, and the service dies before the update. Is that safer?
-          ru: Теперь первым закоммичен event_id, и сервис падает до обновления. Так безопаснее?
+            mark.processed_events: [[event-order-42, "2026-10-03 09:00:00+00"]]
+        say:
+          en: This version commits the marker first and the reservation separately.
+          ru: Эта версия сначала коммитит маркер, а резерв делает второй транзакцией.
       - restart: mark-first
       - run: mark-first
         expect: { outcome: already-applied }
-        say:
-          en: The next delivery finds the event and passes on. The order is never reserved, and no later delivery will put that right.
-          ru: Следующая доставка находит событие и проходит мимо. Заказ так и не зарезервирован, и ни одна поздняя доставка этого не исправит.
+        ask:
+          question:
+            en: Nothing is reserved yet, and the order comes again. What will the service do?
+            ru: Резерва ещё нет, заказ приходит снова. Что сделает сервис?
+          answers:
+            - { en: Skip the order and commit the offset, ru: Пропустит заказ и закоммитит offset }
+            - { en: Make the missing reservation and commit the offset, ru: Доделает резерв и закоммитит offset }
+            - { en: Fail on the primary key and retry, ru: Упадёт на первичном ключе и пойдёт в retry }
+          right: 1
+          because:
+            en: The marker says that the event is handled, so no redelivery will ever reserve this order.
+            ru: Судя по маркеру, событие обработано, поэтому никакая повторная доставка резерв уже не создаст.
     end:
       tables:
         effect.processed_events: []
@@ -139,7 +160,7 @@ branches:
         keyed.inventory: [[product-7, 0]]
         keyless.processed_events: []
         keyless.inventory: [[product-7, 0]]
-        mark.processed_events: [[event-order-42, "2026-10-03 09:00:06+00"]]
+        mark.processed_events: [[event-order-42, "2026-10-03 09:00:00+00"]]
         mark.inventory: [[product-7, 0]]
       offsets:
         mark-first: { orders.v1: { 0: 1 } }
@@ -149,46 +170,62 @@ branches:
       log: { orders.v1: { 0: [event-order-42] } }
       violates: [reserved-as-ordered]
   race-without-key:
-    title: { en: "SELECT, then INSERT, and no key", ru: "SELECT, потом INSERT — и без ключа" }
+    title: { en: "race, no primary key", ru: гонка без первичного ключа }
     invariants:
       - contiguous-checkpoint
       - name: reserved-as-ordered
         database: keyless
         sql: SELECT product_id, reserved FROM inventory WHERE reserved <> 2
         message:
-          en: Two pieces were ordered, and another number is reserved.
-          ru: Заказано две штуки, а в резерве другое число.
+          en: The reserved quantity differs from the 2 items ordered.
+          ru: Резерв не сходится с заказом на 2 штуки.
     steps:
+      - advance: 6s
+        expect:
+          assignment:
+            with-key: { with-key-1: [0], with-key-2: [] }
+            without-key: { without-key-1: [0], without-key-2: [] }
       - run: { process: without-key-1, until: mark }
         say:
-          en: The first consumer begins a transaction and looks for the event. There is none. Before it can insert it, it stalls.
-          ru: Первый консюмер открывает транзакцию и ищет событие. Его нет. Вставить его он не успевает и зависает.
+          en: >-
+            This version uses one transaction, but processed_events has no key. The consumer hangs between its SELECT and
+            its INSERT.
+          ru: Здесь транзакция одна, но в processed_events нет ключа. Консьюмер зависает между SELECT и INSERT.
       - advance: 5m
         expect: { assignment: { without-key: { without-key-2: [0] } } }
-        say:
-          en: Five minutes without a poll, and the group gives the partition to the second one.
-          ru: Пять минут без poll — и группа отдаёт partition второму.
       - run: { process: without-key-2, until: mark }
         say:
-          en: The same record, the same SELECT, the same answer.
-          ru: Та же запись, тот же SELECT, тот же ответ.
+          en: Both have now read an empty table, so both treat the event as new.
+          ru: Оба увидели пустую таблицу, и оба считают событие новым.
       - run: { process: without-key-1, until: commit }
-        say:
-          en: The first one goes on, inserts the event and adds two pieces.
-          ru: Первый продолжает, вставляет событие и прибавляет две штуки.
       - run: without-key-2
-        ask:
-          en: The second one inserts the event too, and then adds to the same row of the stock. Does anything stop it?
-          ru: Второй тоже вставляет событие, а потом прибавляет к той же строке запаса. Остановит ли его что-нибудь?
         expect: { blocked: without-key-1, outcome: applied }
         say:
-          en: The row of the stock makes it wait, and nothing more.
-          ru: Строка запаса заставляет его подождать, не более того.
+          en: Its marker meets no conflict, but the first consumer has locked the stock row.
+          ru: Маркер вставлен без конфликта, а вот строку товара держит первый консьюмер.
       - run: without-key-1
         expect: { outcome: applied, resumed: [without-key-2] }
-        say:
-          en: The first commits, and the second adds its two pieces to the new number.
-          ru: Первый делает commit, и второй прибавляет свои две штуки уже к новому числу.
+        ask:
+          question:
+            en: >-
+              The second consumer waits to run reserved = reserved + 2 in READ COMMITTED. The first one commits. How many
+              items end up reserved?
+            ru: >-
+              Второй консьюмер ждёт на UPDATE с reserved = reserved + 2, уровень изоляции — READ COMMITTED. Первый делает
+              commit. Каким станет резерв?
+          answers:
+            - en: "Two: the second UPDATE fails on the changed row"
+              ru: "Две штуки: второй UPDATE упадёт на изменённой строке"
+            - {
+                en: "Two: the second UPDATE adds to the old value",
+                ru: "Две штуки: второй UPDATE прибавит к старому значению",
+              }
+            - en: "Four: the second UPDATE adds to the new value"
+              ru: "Четыре штуки: второй UPDATE прибавит к новому значению"
+          right: 3
+          because:
+            en: The row lock only makes the updates take turns. The SELECT is not repeated.
+            ru: Блокировка строки лишь ставит UPDATE в очередь. SELECT заново не выполняется.
     end:
       tables:
         effect.processed_events: []
@@ -209,50 +246,72 @@ branches:
       log: { orders.v1: { 0: [event-order-42] } }
       violates: [reserved-as-ordered]
   race-with-key:
-    title:
-      {
-        en: "SELECT, then INSERT, and event_id is the primary key",
-        ru: "SELECT, потом INSERT, event_id — первичный ключ",
-      }
+    title: { en: "race, with a primary key", ru: гонка с первичным ключом }
     invariants:
       - contiguous-checkpoint
       - name: reserved-as-ordered
         database: keyed
         sql: SELECT product_id, reserved FROM inventory WHERE reserved <> 2
         message:
-          en: Two pieces were ordered, and another number is reserved.
-          ru: Заказано две штуки, а в резерве другое число.
+          en: The reserved quantity differs from the 2 items ordered.
+          ru: Резерв не сходится с заказом на 2 штуки.
     steps:
+      - advance: 6s
+        expect:
+          assignment:
+            with-key: { with-key-1: [0], with-key-2: [] }
+            without-key: { without-key-1: [0], without-key-2: [] }
       - run: { process: with-key-1, until: mark }
+        say:
+          en: >-
+            This version uses one transaction, and event_id is the primary key. The consumer hangs between its SELECT and
+            its INSERT.
+          ru: Здесь транзакция одна, а event_id — первичный ключ. Консьюмер зависает между SELECT и INSERT.
       - advance: 5m
         expect: { assignment: { with-key: { with-key-2: [0] } } }
       - run: { process: with-key-2, until: mark }
         say:
-          en: The same two transactions on the schema of the lesson. Both have looked, and both have found nothing.
-          ru: Те же две транзакции на схеме из урока. Обе посмотрели, и обе ничего не нашли.
+          en: Both have now read an empty table, so both treat the event as new.
+          ru: Оба увидели пустую таблицу, и оба считают событие новым.
       - run: { process: with-key-1, until: commit }
       - run: with-key-2
         expect: { blocked: with-key-1, outcome: unknown, error: "23505", constraint: processed_events_pkey }
-        ask:
-          en: "The first has inserted the event and not committed. What does the INSERT of the second do: succeed, fail or wait?"
-          ru: "Первый вставил событие, но ещё не сделал commit. Что будет с INSERT второго — пройдёт, упадёт или подождёт?"
         say:
-          en: It waits, for the index knows the event already.
-          ru: "Подождёт: в индексе это событие уже есть."
+          en: The key is already in the index, but the first consumer may still roll back.
+          ru: Ключ уже в индексе, но первый консьюмер ещё может откатиться.
       - run: with-key-1
         expect:
           outcome: applied
           resumed: [with-key-2]
           tables: { keyed.inventory: [[product-7, 2]] }
           offsets: { with-key: { orders.v1: { 0: 0 } } }
-        say:
-          en: "The first commits, and the second gets 23505. It rolls back, its outcome is unknown, and the offset stays. The offset of the first is refused: it is no member any more."
-          ru: "Первый делает commit, второй получает 23505. Он откатывается, исход неизвестен, offset на месте. Offset первого отклонён: он уже не участник группы."
+        ask:
+          question:
+            en: The first consumer commits. The second waits in a plain INSERT, without ON CONFLICT. How does that INSERT end?
+            ru: Первый консьюмер делает commit. Второй ждёт на обычном INSERT, без ON CONFLICT. Чем закончится этот INSERT?
+          answers:
+            - {
+                en: "It inserts a row, because the SELECT found none",
+                ru: "Вставит строку: SELECT ведь ничего не нашёл",
+              }
+            - { en: "It fails, and the second consumer rolls back", ru: "Упадёт, и второй консьюмер сделает rollback" }
+            - {
+                en: "It inserts nothing, and the transaction continues",
+                ru: "Ничего не вставит, и транзакция продолжится",
+              }
+          right: 2
+          because:
+            en: >-
+              The primary key catches the duplicate that the SELECT missed. The offset stays at 0: the first consumer is
+              out of the group and cannot commit it.
+            ru: >-
+              SELECT дубля не заметил, но сработал первичный ключ. Offset остаётся прежним: первый консьюмер уже не в
+              группе и закоммитить его не может.
       - run: with-key-2
         expect: { outcome: already-applied }
         say:
-          en: At the next attempt its SELECT finds the event. Reserved once.
-          ru: При следующей попытке SELECT находит событие. Зарезервировано один раз.
+          en: The marker is committed now, so the retry sees it.
+          ru: Маркер уже закоммичен, поэтому при retry SELECT его находит.
     end:
       tables:
         effect.processed_events: []

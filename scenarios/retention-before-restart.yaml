@@ -1,10 +1,14 @@
 id: retention-before-restart
 title:
-  en: Retention is faster than the restart
-  ru: Retention успевает раньше рестарта
+  en: Retention runs while the consumer is down
+  ru: Retention во время простоя консьюмера
 teaches:
-  en: A redelivery is possible only while the log keeps the record. Retention does not wait for the group, and auto.offset.reset then decides how much more is lost.
-  ru: Повторная доставка возможна, только пока запись хранится в логе. Retention не ждёт группу, а сколько ещё потеряется, решает auto.offset.reset.
+  en: >-
+    After one day Kafka delivered the record again. After three it is gone: retention does not wait for the group, and an
+    inbox cannot replay an event. With auto.offset.reset=latest History also skips the records that are still in the log.
+  ru: >-
+    Через день Kafka доставила запись снова. Через три её уже нет: retention не ждёт группу, а inbox событие не вернёт. С
+    auto.offset.reset=latest History пропустит ещё и уцелевшие записи.
 
 databases:
   history: { schema: history }
@@ -43,12 +47,12 @@ steps:
   - run: history
     fault: { commit: crash-before }
     say:
-      en: The process dies before COMMIT. PostgreSQL has rolled back, the group stands at offset 0, and the topic keeps its records for two days.
-      ru: Процесс падает перед COMMIT. PostgreSQL всё откатил, группа стоит на offset 0, а топик хранит записи двое суток.
+      en: "The offset has not moved: History relies on getting the record again."
+      ru: "Offset не сдвинут: History рассчитывает на повторную доставку."
 
 branches:
   in-time:
-    title: { en: the restart comes in time, ru: рестарт успевает }
+    title: { en: down for 1 day, ru: простой 1 день }
     invariants: [contiguous-checkpoint]
     steps:
       - advance: 1d
@@ -56,8 +60,23 @@ branches:
       - restart: history
       - run: { process: history, until: idle }
         ask:
-          en: One day has passed, and the topic keeps two. What will the restarted process read?
-          ru: Прошли сутки, а топик хранит записи двое суток. Что прочитает перезапущенный процесс?
+          question:
+            en: The topic keeps records for two days, and History was down for one. Which events will it store?
+            ru: Топик хранит записи два дня, History пролежал один. Какие события он сохранит?
+          answers:
+            - {
+                en: "Only 901: Kafka deleted 900 after delivering it",
+                ru: "Только 901: запись 900 Kafka удалила после доставки",
+              }
+            - { en: "Both: 900 comes again and counts as new", ru: "Оба: 900 придёт снова и окажется новым" }
+            - {
+                en: "Only 901: 900 comes again and counts as a duplicate",
+                ru: "Только 901: 900 придёт снова и окажется дублем",
+              }
+          right: 2
+          because:
+            en: Reading deletes nothing, and retention has not run out. The marker of 900 was rolled back in the crash.
+            ru: При чтении записи не удаляются, а срок retention ещё не вышел. Маркер 900 откатился при падении.
     end:
       tables:
         history.inbox: [[event-ticket-900], [event-ticket-901]]
@@ -71,7 +90,7 @@ branches:
         inbox: []
         offset-first: [no-lost-event, contiguous-checkpoint]
   earliest:
-    title: { en: "too late, auto.offset.reset=earliest", ru: "поздно, auto.offset.reset=earliest" }
+    title: { en: "down for 3 days, reset=earliest", ru: "простой 3 дня, reset=earliest" }
     groups:
       history: { reset: earliest }
     invariants: [contiguous-checkpoint]
@@ -80,15 +99,27 @@ branches:
         expect:
           log: { tickets.status.v1: { 0: [] } }
           offsets: { history: { tickets.status.v1: { 0: 0 } } }
-        say:
-          en: After three days the record is gone, whether somebody has read it or not. The committed offset has stayed where it was.
-          ru: Через трое суток записи уже нет, прочитал её кто-нибудь или нет. Сохранённый offset остался на месте.
+        ask:
+          question:
+            en: The topic keeps records for two days, and History stays down for three. What happens to the unhandled record?
+            ru: Топик хранит записи два дня, а History пролежит три. Что будет с необработанной записью?
+          answers:
+            - {
+                en: Kafka keeps it until the group commits past it,
+                ru: "Kafka сохранит её, пока группа не сдвинет offset",
+              }
+            - { en: Kafka moves it to a dead-letter topic, ru: Kafka переложит её в DLQ }
+            - { en: Kafka deletes it like any other old record, ru: "Kafka удалит её, как любую старую запись" }
+          right: 3
+          because:
+            en: Retention ignores the offsets of consumer groups.
+            ru: Retention не учитывает, докуда дочитали группы.
       - publisher: { produce: event-ticket-901 }
       - restart: history
       - run: { process: history, until: idle }
-        ask:
-          en: Offset 0 is no longer there. Where does earliest begin, and does the inbox help?
-          ru: "Записи с offset 0 больше нет. Откуда начнёт earliest и поможет ли inbox?"
+        say:
+          en: Offset 0 is gone. History moves on without an error and never sees event 900.
+          ru: Записи с offset 0 больше нет. History без ошибки читает дальше и события 900 уже не увидит.
     end:
       tables:
         history.inbox: [[event-ticket-901]]
@@ -100,7 +131,7 @@ branches:
         inbox: [no-lost-event]
         offset-first: [no-lost-event, contiguous-checkpoint]
   latest:
-    title: { en: "too late, auto.offset.reset=latest", ru: "поздно, auto.offset.reset=latest" }
+    title: { en: "down for 3 days, reset=latest", ru: "простой 3 дня, reset=latest" }
     groups:
       history: { reset: latest }
     steps:
@@ -109,14 +140,24 @@ branches:
           log: { tickets.status.v1: { 0: [] } }
           offsets: { history: { tickets.status.v1: { 0: 0 } } }
         say:
-          en: After three days the record is gone, whether somebody has read it or not. The committed offset has stayed where it was.
-          ru: Через трое суток записи уже нет, прочитал её кто-нибудь или нет. Сохранённый offset остался на месте.
+          en: The topic keeps records for two days, handled or not.
+          ru: Через два дня Kafka удаляет из этого топика даже необработанные записи.
       - publisher: { produce: event-ticket-901 }
       - restart: history
       - run: { process: history, until: idle }
         ask:
-          en: Event 901 still lies in the log. Will latest read it?
-          ru: Событие 901 ещё лежит в логе. Прочитает ли его latest?
+          question:
+            en: Offset 0 is gone, and event 901 waits at offset 1. What will History do with auto.offset.reset=latest?
+            ru: Записи с offset 0 уже нет, на offset 1 ждёт событие 901. Что сделает History с auto.offset.reset=latest?
+          answers:
+            - { en: Jump to offset 2 and lose event 901 as well, ru: Перейдёт на offset 2 и потеряет ещё и 901 }
+            - { en: Move to offset 1 and store event 901, ru: Перейдёт на offset 1 и сохранит 901 }
+            - en: "Fail: latest applies only without a committed offset"
+              ru: "Упадёт: latest действует, только если нет коммита offset"
+          right: 1
+          because:
+            en: The setting also applies when the committed offset is outside the log, and latest means the end of the log.
+            ru: Настройка действует и тогда, когда закоммиченный offset оказался вне лога, а latest означает конец лога.
     end:
       tables:
         history.inbox: []
@@ -128,7 +169,7 @@ branches:
         inbox: [no-lost-event]
         offset-first: [no-lost-event]
   none:
-    title: { en: "too late, auto.offset.reset=none", ru: "поздно, auto.offset.reset=none" }
+    title: { en: "down for 3 days, reset=none", ru: "простой 3 дня, reset=none" }
     groups:
       history: { reset: none }
     invariants: [contiguous-checkpoint]
@@ -138,18 +179,27 @@ branches:
           log: { tickets.status.v1: { 0: [] } }
           offsets: { history: { tickets.status.v1: { 0: 0 } } }
         say:
-          en: After three days the record is gone, whether somebody has read it or not. The committed offset has stayed where it was.
-          ru: Через трое суток записи уже нет, прочитал её кто-нибудь или нет. Сохранённый offset остался на месте.
+          en: The topic keeps records for two days, handled or not.
+          ru: Через два дня Kafka удаляет из этого топика даже необработанные записи.
       - publisher: { produce: event-ticket-901 }
       - restart: history
       - run: { process: history, until: idle }
         ask:
-          en: There is no policy to fall back on. What does the consumer do with a position that is not in the log?
-          ru: Политики на этот случай нет. Что сделает консюмер с позицией, которой нет в логе?
+          question:
+            en: Offset 0 is gone, and event 901 waits at offset 1. What will History do with auto.offset.reset=none?
+            ru: Записи с offset 0 уже нет, на offset 1 ждёт событие 901. Что сделает History с auto.offset.reset=none?
+          answers:
+            - { en: "Read event 901, the next record that exists", ru: "Прочитает 901, ближайшую уцелевшую запись" }
+            - { en: Get an exception and read nothing, ru: Получит исключение и ничего не прочитает }
+            - { en: Wait at offset 0 without an error, ru: Будет без ошибок ждать на offset 0 }
+          right: 2
+          because:
+            en: With none the client never picks a new position itself. Event 900 is still lost, but the loss is noticed.
+            ru: С none клиент сам новую позицию не выбирает. Событие 900 всё равно потеряно, но это хотя бы заметят.
       - history: { seek: { partition: 0, offset: 1 } }
         say:
-          en: The error stops the consumer instead of skipping anything in silence. A person sees it, and decides to go on from the start of the log.
-          ru: Ошибка останавливает консюмер, и молча ничего не пропускается. Человек видит её и решает продолжить с начала лога.
+          en: An operator sees the error and decides to continue from the start of the log.
+          ru: Оператор видит ошибку и решает читать с начала лога.
       - run: { process: history, until: idle }
     end:
       tables:

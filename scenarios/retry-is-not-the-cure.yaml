@@ -1,10 +1,14 @@
 id: retry-is-not-the-cure
 title:
-  en: A retry is not the cure
-  ru: Повторы не лечат
+  en: A failed dual write is retried
+  ru: Retry после сбоя двойной записи
 teaches:
-  en: Retries turn an event that may be lost into one that may be sent twice, and a phantom stays a phantom, however often somebody tries again. The trouble with two writes lies in there being two of them, not in giving up too early.
-  ru: Повторы превращают «событие может потеряться» в «событие может уйти дважды», а фантом остаётся фантомом, сколько ни повторяй. Беда двойной записи в том, что записей две, а не в том, что кто-то рано сдаётся.
+  en: >-
+    The retry recovered a lost event. But if only the ack is lost, the same retry sends a duplicate, and no retry takes a
+    phantom back. Retries do not make two separate writes atomic.
+  ru: >-
+    Retry вернул потерянное событие. Но если пропал только ack, тот же retry создаст дубль, а фантомное событие он не
+    отменит. Сколько ни повторяй, запись в базу и отправка в Kafka не станут одной транзакцией.
 
 databases:
   orders: { schema: orders }
@@ -23,12 +27,16 @@ invariants:
 
 steps:
   - say:
-      en: Whoever gets no answer asks again for the same order. The service takes that well, an order that is there is not stored twice.
-      ru: Кто не получил ответа, просит о том же заказе ещё раз. Сервис к этому готов — уже сохранённый заказ второй раз не записывается.
+      en: >-
+        The customer repeats a failed request with the same order_id. The service runs every step again; saveOrder does
+        nothing if the order exists.
+      ru: >-
+        При сбое покупатель повторяет запрос с тем же order_id. Сервис заново выполняет все шаги; если заказ уже есть,
+        saveOrder ничего не меняет.
 
 branches:
   healed:
-    title: { en: the retry mends a lost event, ru: повтор возвращает потерянное событие }
+    title: { en: retry after a lost event, ru: retry после потери события }
     invariants: [no-lost-event]
     steps:
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
@@ -36,13 +44,23 @@ branches:
         expect: { tables: { orders.orders: [[order-7, anna, pending]] }, log: { orders: { 0: [] } } }
       - restart: db-first
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
-        ask:
-          en: The client asks again. What is in the log afterwards?
-          ru: Клиент повторяет запрос. Что после этого будет в логе?
         expect: { tables: { orders.orders: [[order-7, anna, pending]] }, log: { orders: { 0: [order-7] } } }
-        say:
-          en: The event, once. So far the retry is all that was needed, provided that the client does ask again.
-          ru: Событие, один раз. Пока повтора хватило — при условии, что клиент действительно повторит.
+        ask:
+          question:
+            en: The customer repeats the request, and nothing fails. How many records will Kafka have?
+            ru: Покупатель повторяет запрос, сбоев нет. Сколько записей окажется в Kafka?
+          answers:
+            - { en: "None: the order exists, so nothing is sent", ru: "Ни одной: заказ уже есть, отправлять нечего" }
+            - { en: "Two: one from each attempt", ru: "Две: по одной на попытку" }
+            - { en: "One: from the second attempt", ru: "Одна: от второй попытки" }
+          right: 3
+          because:
+            en: >-
+              The service sends the event on every attempt, and the first never reached Kafka. This helps only if the
+              customer does retry.
+            ru: >-
+              Сервис шлёт событие при каждой попытке, а первая до Kafka не дошла. Без повторного запроса событие бы
+              пропало.
       - run: billing
         expect: { outcome: applied, ledger: [[charge, order-7]] }
     end:
@@ -55,29 +73,39 @@ branches:
       ledger: [[charge, order-7]]
       violates: { charge-every-time: [], charge-once: [] }
   twice:
-    title: { en: the same retry publishes twice, ru: тот же повтор публикует дважды }
+    title: { en: retry after a lost ack, ru: retry после потери ack }
     invariants: [no-lost-event]
     steps:
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
         fault: { produce: crash-after }
         expect: { tables: { orders.orders: [[order-7, anna, pending]] }, log: { orders: { 0: [order-7] } } }
         say:
-          en: This time the record has arrived, and the service dies before it sees the ack. The client sees the same as before.
-          ru: На этот раз запись дошла, а сервис падает, не увидев ack. Клиент видит то же, что и в прошлый раз.
+          en: The customer gets no reply and cannot tell whether the order went through.
+          ru: Покупатель не получает ответа и не знает, оформлен ли заказ.
       - restart: db-first
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
-        ask:
-          en: The client asks again, as it did in the other branch. And now?
-          ru: Клиент повторяет запрос, как и в первой ветке. Что теперь?
         expect: { log: { orders: { 0: [order-7, order-7] } } }
-        say:
-          en: Lost has become twice.
-          ru: Вместо «потеряно» получилось «дважды».
+        ask:
+          question:
+            en: The customer repeats the request, and nothing fails. How many records will Kafka have?
+            ru: Покупатель повторяет запрос, сбоев нет. Сколько записей окажется в Kafka?
+          answers:
+            - { en: "Two: one from each attempt", ru: "Две: по одной на попытку" }
+            - { en: "One: the idempotent producer drops the copy", ru: "Одна: идемпотентный продюсер отбросит дубль" }
+            - { en: "One: the service knows it has sent the event", ru: "Одна: сервис знает, что уже отправил событие" }
+          right: 1
+          because:
+            en: >-
+              The service has no trace of the first send. An idempotent producer deduplicates only its own retries, not a
+              new send.
+            ru: >-
+              О первой отправке сервис ничего не помнит. Идемпотентный продюсер убирает дубли только своих внутренних
+              retry, а это новая отправка.
       - run: { process: billing, until: idle }
         expect: { ledger: [[charge, order-7], [charge, order-7]] }
         say:
-          en: A billing that remembers nothing charges twice.
-          ru: Биллинг, который ничего не помнит, списывает дважды.
+          en: This billing does not check the event_id, so the customer pays twice.
+          ru: Этот биллинг не проверяет event_id, и покупатель платит дважды.
     end:
       tables:
         orders.orders: [[order-7, anna, pending]]
@@ -88,28 +116,37 @@ branches:
       ledger: [[charge, order-7], [charge, order-7]]
       violates: { charge-every-time: [effect-once], charge-once: [] }
   phantom:
-    title: { en: a phantom stays a phantom, ru: фантом остаётся фантомом }
+    title: { en: retry after a phantom event, ru: retry после фантомного события }
     steps:
       - run: { process: broker-first, request: { order_id: order-7, customer_id: anna } }
         fault: { saveOrder: { error: "53100" } }
         expect: { tables: { orders.orders: [] }, log: { orders: { 0: [order-7] } } }
         say:
-          en: The event is out. The database is full, takes no order, and the client gets an error.
-          ru: Событие отправлено. В базе кончилось место, заказ не записан, клиент получает ошибку.
+          en: This version sends the event first, so Kafka now has a phantom event.
+          ru: Эта версия сначала отправляет событие, и в Kafka остаётся фантом.
       - run: { process: broker-first, request: { order_id: order-7, customer_id: anna } }
         fault: { saveOrder: { error: "53100" } }
-        ask:
-          en: The client asks again, and the database is still full. What has the retry brought?
-          ru: Клиент повторяет запрос, места в базе всё ещё нет. Что дал повтор?
         expect: { tables: { orders.orders: [] }, log: { orders: { 0: [order-7, order-7] } } }
-        say:
-          en: A second phantom. Nothing that the service does later takes back what is in the log.
-          ru: Второго фантома. Что бы сервис ни делал потом, из лога записанное не убрать.
+        ask:
+          question:
+            en: The customer repeats the request, and the database's disk is still full. What will Kafka have?
+            ru: Покупатель повторяет запрос, а места на диске у базы всё ещё нет. Что окажется в Kafka?
+          answers:
+            - { en: "One phantom: the new record replaces the old one", ru: "Один фантом: новая запись заменит старую" }
+            - { en: "Two phantoms: one from each attempt", ru: "Два фантома: по одному на попытку" }
+            - {
+                en: "One phantom: the rollback cancels the new record",
+                ru: "Один фантом: новую запись отменит rollback",
+              }
+          right: 2
+          because:
+            en: Each attempt sends the event before the INSERT fails, and a rollback does not reach Kafka.
+            ru: Событие каждый раз уходит раньше, чем падает INSERT, а rollback на Kafka не действует.
       - run: { process: billing, until: idle }
         expect: { ledger: [[charge, order-7], [charge, order-7]] }
         say:
-          en: The customer gave up and went elsewhere. Billing has charged two times for an order that does not exist.
-          ru: Клиент махнул рукой и ушёл. Биллинг дважды списал деньги за заказ, которого нет.
+          en: The customer has given up, but pays twice for an order that does not exist.
+          ru: Покупатель сдался и ушёл, а деньги за несуществующий заказ списаны дважды.
     end:
       tables:
         orders.orders: []

@@ -1,10 +1,14 @@
 id: same-key-different-events
 title:
   en: The same key, different events
-  ru: Один key — разные события
+  ru: Один ключ, разные события
 teaches:
-  en: "Key, ticket_id and partition say which ticket a record is about, or where it lies. Only event_id says which event it is: take anything else for the dedup key, and new events are thrown away as duplicates."
-  ru: "Key, ticket_id и partition говорят, о каком Ticket запись и где она лежит. Какое это событие, говорит только event_id: с любым другим ключом дедупликации новые события отбрасываются как дубли."
+  en: >-
+    Different events can share a record key, a ticket_id or a partition. A consumer that deduplicates by one of these
+    drops new events without an error. Only the event_id identifies an event.
+  ru: >-
+    Ключ записи, ticket_id и партиция у разных событий могут совпадать. Если искать дубли по ним, новые события
+    пропадают без единой ошибки. Различать события нужно по event_id.
 
 databases:
   history:
@@ -57,27 +61,31 @@ steps:
   - publisher: { produce: event-ticket-900 }
   - publisher: { produce: event-ticket-901 }
     say:
-      en: The same ticket moves on. Its key is the same, so the record lands in the same partition.
-      ru: Тот же Ticket переходит дальше. Key тот же, поэтому запись попадает в ту же partition.
+      en: Events 900 and 901 belong to ticket-42, so they share a key and a partition.
+      ru: "События 900 и 901 относятся к ticket-42: у них общие ключ и партиция."
   - publisher: { produce: event-ticket-950 }
     say:
-      en: Another ticket, whose key happens to lead to the same partition.
-      ru: Другой Ticket, key которого попадает в ту же partition.
+      en: This one belongs to ticket-50, whose key maps to the same partition.
+      ru: Это уже ticket-50, но его ключ попадает в ту же партицию.
   - publisher: { produce: event-ticket-900 }
     expect: { records: [{ event: event-ticket-900, partition: 1, offset: 3 }] }
     say:
-      en: And event 900 once more, because the publisher has crashed before it marked the row.
-      ru: "И ещё раз событие 900: публикатор упал раньше, чем отметил строку."
+      en: The publisher retries, as it does when an outbox row is left unmarked.
+      ru: "Паблишер повторяет отправку: так бывает, если он не отметил строку outbox."
   - C1: fetch
     as: batch
     expect: { records: [event-ticket-900, event-ticket-901, event-ticket-950, event-ticket-900] }
     say:
-      en: Three events in four records. One statement writes the marker and, only if the marker is new, the row.
-      ru: Три события в четырёх записях. Один запрос пишет маркер и, только если маркер новый, строку.
+      en: >-
+        For each record, the consumer C1 inserts a marker into inbox. The same statement adds a history row, but only if
+        the marker is new.
+      ru: >-
+        Для каждой записи консьюмер C1 вставляет маркер в inbox. Тот же запрос добавляет строку истории, но только если
+        маркер новый.
 
 branches:
   key:
-    title: { en: "the dedup key is the record's key", ru: ключ дедупликации — key записи }
+    title: { en: dedup by record key, ru: дедупликация по ключу записи }
     steps:
       - C1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.key}) ON CONFLICT DO NOTHING RETURNING 1)
@@ -90,8 +98,17 @@ branches:
         concludes: { outcome: already-applied, record: "${batch.1}" }
         expect: { count: 0 }
         ask:
-          en: The key of 901 is known already. Is 901 a duplicate?
-          ru: Key события 901 уже встречался. Это дубль?
+          question:
+            en: C1 uses the record key as the marker. What will happen to event 901?
+            ru: Маркером служит ключ записи. Что будет с событием 901?
+          answers:
+            - { en: C1 stores it in a second row, ru: C1 сохранит его второй строкой }
+            - { en: C1 drops it as a duplicate, ru: C1 отбросит его как дубль }
+            - { en: C1 gets a unique violation, ru: C1 получит ошибку уникальности }
+          right: 2
+          because:
+            en: The event is new, but event 900 has already put ticket-42 into inbox.
+            ru: Событие новое, но ticket-42 уже лежит в inbox после события 900.
       - C1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.key}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.2.event}, ${batch.2.value.ticket_id} FROM mark
@@ -103,8 +120,8 @@ branches:
         concludes: { outcome: already-applied, record: "${batch.3}" }
         expect: { count: 0 }
         say:
-          en: This one really is a duplicate. The answer is the same as for 901.
-          ru: А вот это действительно дубль. Ответ тот же, что и для 901.
+          en: This is the real duplicate. C1 gets the same result as for event 901.
+          ru: А вот это настоящий дубль. Результат тот же, что и для нового события 901.
       - C1: { commit-offset: 4 }
     end:
       tables:
@@ -119,7 +136,7 @@ branches:
       lag: { history: { tickets.status.v1: { 1: 0 } } }
       violates: [no-lost-event, honest-outcome]
   ticket:
-    title: { en: the dedup key is ticket_id, ru: ключ дедупликации — ticket_id }
+    title: { en: dedup by ticket_id, ru: дедупликация по ticket_id }
     steps:
       - C1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.value.ticket_id}) ON CONFLICT DO NOTHING RETURNING 1)
@@ -132,8 +149,17 @@ branches:
         concludes: { outcome: already-applied, record: "${batch.1}" }
         expect: { count: 0 }
         ask:
-          en: ticket_id is a field of the event itself, not of Kafka. Is that enough to tell 901 from 900?
-          ru: ticket_id — поле самого события, а не Kafka. Отличит ли оно 901 от 900?
+          question:
+            en: C1 uses the ticket_id from the payload as the marker. Will it store event 901?
+            ru: Маркером служит ticket_id из payload. Сохранит ли C1 событие 901?
+          answers:
+            - { en: "Yes, next to event 900", ru: "Да, рядом с событием 900" }
+            - { en: "Yes, in place of event 900", ru: "Да, вместо события 900" }
+            - { en: "No, it mistakes it for a duplicate", ru: "Нет, примет его за дубль" }
+          right: 3
+          because:
+            en: All events of a ticket have the same ticket_id.
+            ru: У всех событий тикета один и тот же ticket_id.
       - C1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.value.ticket_id}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.2.event}, ${batch.2.value.ticket_id} FROM mark
@@ -158,7 +184,7 @@ branches:
       lag: { history: { tickets.status.v1: { 1: 0 } } }
       violates: [no-lost-event, honest-outcome]
   partition:
-    title: { en: the dedup key is the partition, ru: ключ дедупликации — partition }
+    title: { en: dedup by partition, ru: дедупликация по партиции }
     steps:
       - C1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.partition}) ON CONFLICT DO NOTHING RETURNING 1)
@@ -176,17 +202,28 @@ branches:
         concludes: { outcome: already-applied, record: "${batch.2}" }
         expect: { count: 0 }
         ask:
-          en: A partition holds the events of many tickets. How many of them will History remember?
-          ru: В partition лежат события многих Ticket. Сколько из них запомнит History?
+          question:
+            en: C1 uses the partition number as the marker. Will it store event 950, the first one of ticket-50?
+            ru: Маркером служит номер партиции. Сохранит ли C1 событие 950, первое у ticket-50?
+          answers:
+            - { en: "No, its marker is already in inbox", ru: "Нет, такой маркер в inbox уже есть" }
+            - { en: "Yes, a new ticket gets a new marker", ru: "Да, у нового тикета и маркер новый" }
+          right: 1
+          because:
+            en: A partition holds the events of many tickets, and C1 keeps only the very first event.
+            ru: В партиции лежат события многих тикетов, а C1 сохраняет только самое первое.
       - C1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.3.partition}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.3.event}, ${batch.3.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.3}" }
         expect: { count: 0 }
       - C1: { commit-offset: 4 }
+      - check:
+          tables: { history.history_events: [[event-ticket-900, ticket-42]] }
+          offsets: { history: { tickets.status.v1: { 1: 4 } } }
         say:
-          en: One event of three is stored, all outcomes are green, and the lag is 0.
-          ru: Сохранено одно событие из трёх, все исходы зелёные, lag равен 0.
+          en: C1 has read everything without an error, and stored one event out of three.
+          ru: C1 дочитал партицию без ошибок, а сохранил одно событие из трёх.
     end:
       tables:
         history.inbox: [["1"]]
@@ -200,7 +237,7 @@ branches:
       lag: { history: { tickets.status.v1: { 1: 0 } } }
       violates: [no-lost-event, honest-outcome]
   event-id:
-    title: { en: the dedup key is event_id, ru: ключ дедупликации — event_id }
+    title: { en: dedup by event_id, ru: дедупликация по event_id }
     steps:
       - C1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.event}) ON CONFLICT DO NOTHING RETURNING 1)
@@ -223,8 +260,17 @@ branches:
         concludes: { outcome: already-applied, record: "${batch.3}" }
         expect: { count: 0 }
         ask:
-          en: A fourth record, at an offset of its own. Which of the three events is it?
-          ru: Четвёртая запись, со своим offset. Какое из трёх событий она несёт?
+          question:
+            en: C1 uses the event_id as the marker. Next is the copy of event 900 at offset 3. What will C1 do?
+            ru: Маркером служит event_id. На очереди копия события 900, offset 3. Что сделает C1?
+          answers:
+            - { en: "Store it: offset 3 is new", ru: "Сохранит: offset 3 ещё не встречался" }
+            - { en: "Skip it: its marker is in inbox", ru: "Пропустит: его маркер есть в inbox" }
+            - { en: "Store it: the latest marker is different", ru: "Сохранит: последний маркер был другим" }
+          right: 2
+          because:
+            en: Every copy of an event has the same event_id, and no other event has it.
+            ru: У копий одного события event_id общий, а у разных событий разный.
       - C1: { commit-offset: 4 }
     end:
       tables:

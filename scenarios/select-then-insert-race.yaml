@@ -1,14 +1,18 @@
 id: select-then-insert-race
 title:
-  en: Look first, then insert
-  ru: Сначала SELECT, потом INSERT
+  en: Two consumers SELECT, then INSERT
+  ru: "Два консьюмера: SELECT, потом INSERT"
 teaches:
-  en: Two consumers look for the marker at once, and both find nothing. Only a unique key stops the second row; the SELECT never could.
-  ru: Два консюмера одновременно ищут маркер, и оба видят «пусто». Вторую строку останавливает только уникальный ключ; SELECT этого не может.
+  en: >-
+    Both consumers looked for the marker, found nothing and stored the event. A SELECT that finds no row does not block
+    another INSERT. A unique key on event_id does: it stops the second consumer.
+  ru: >-
+    Оба консьюмера поискали маркер, не нашли и сохранили событие. SELECT, который ничего не нашёл, не мешает чужому
+    INSERT. Второго консьюмера останавливает уникальный ключ на event_id.
 
 databases:
   history: { schema: history }
-  # The same two tables without a single key.
+  # The same two tables with no keys.
   keyless:
     schema: |
       CREATE TABLE inbox (event_id text NOT NULL);
@@ -71,43 +75,52 @@ steps:
         history: { history-1: [0], history-2: [] }
         keyless: { keyless-1: [0], keyless-2: [] }
     say:
-      en: The service runs on two databases, in two instances each. The only partition goes to the first instance.
-      ru: Сервис работает с двумя базами, в двух экземплярах на каждую. Единственная partition достаётся первому.
+      en: >-
+        Two instances of History share each database. The tables in the database "history" have primary keys; those in
+        "keyless" have none.
+      ru: На каждую базу по два инстанса History. В базе history у таблиц есть первичные ключи, в keyless их нет.
 
 branches:
   without-key:
-    title: { en: the inbox has no unique key, ru: у inbox нет уникального ключа }
+    title: { en: no unique key, ru: без уникального ключа }
     steps:
       - run: { process: keyless-1, until: tryInbox }
         say:
-          en: It takes the record and looks for the marker with a SELECT. There is none. Before it can insert one, it stalls.
-          ru: Он берёт запись и ищет маркер через SELECT. Маркера нет. Вставить его он не успевает и зависает.
+          en: It hangs between its SELECT and its INSERT (tryInbox is a plain INSERT here).
+          ru: Он зависает между SELECT и INSERT (tryInbox здесь — обычный INSERT).
       - advance: 5m
         expect: { assignment: { keyless: { keyless-2: [0] } } }
         say:
-          en: Five minutes without a poll, and the group gives the partition to the second instance. The offset is still 0.
-          ru: Пять минут без poll — и группа отдаёт partition второму экземпляру. Offset по-прежнему 0.
+          en: The partition moves to keyless-2 while keyless-1 is still on the record.
+          ru: Партиция переходит к keyless-2, хотя keyless-1 ещё обрабатывает запись.
       - run: { process: keyless-2, until: tryInbox }
         say:
-          en: The same record, the same SELECT, the same answer.
-          ru: Та же запись, тот же SELECT, тот же ответ.
+          en: Both have now read an empty inbox, so both treat the event as new.
+          ru: Оба увидели пустой inbox, и оба считают событие новым.
       - run: { process: keyless-1, until: commit }
-        say:
-          en: The first instance wakes up. It has seen no marker, so it inserts marker and row.
-          ru: Первый экземпляр просыпается. Маркера он не видел, поэтому вставляет маркер и строку.
       - run: keyless-2
         expect: { outcome: applied, offsets: { keyless: { tickets.status.v1: { 0: 1 } } } }
         ask:
-          en: The second one has seen no marker either. Does anything in the database stop it?
-          ru: Второй экземпляр тоже не видел маркера. Остановит ли его что-нибудь в базе?
-        say:
-          en: "Nothing does: without a unique key each of them inserts a marker."
-          ru: "Ничто: без уникального ключа каждый вставляет свой маркер."
+          question:
+            en: >-
+              keyless-1 has inserted the marker but not committed. The table has no unique key. What happens when
+              keyless-2 runs the same INSERT?
+            ru: >-
+              keyless-1 вставил маркер, но не закоммитил. Уникального ключа в таблице нет. Что будет с таким же INSERT у
+              keyless-2?
+          answers:
+            - { en: It waits until keyless-1 ends its transaction, ru: Он будет ждать конца транзакции keyless-1 }
+            - { en: "It succeeds at once, and keyless-2 commits", ru: "Он сразу пройдёт, и keyless-2 сделает commit" }
+            - { en: "It fails, because the SELECT result is out of date", ru: "Он упадёт: результат SELECT устарел" }
+          right: 2
+          because:
+            en: Without a unique key two equal rows do not conflict, and READ COMMITTED does not recheck the SELECT.
+            ru: Без уникального ключа одинаковые строки не конфликтуют, а SELECT в READ COMMITTED не перепроверяется.
       - run: keyless-1
         expect: { outcome: applied }
         say:
-          en: The first commits as well. Two outcomes "applied", two rows, one fact.
-          ru: Первый тоже делает commit. Два исхода applied, две строки, один факт.
+          en: keyless-1 is out of the group. That stops its offset commit, but not its COMMIT in PostgreSQL.
+          ru: keyless-1 уже не в группе. Offset он закоммитить не может, а транзакцию в PostgreSQL — может.
     end:
       tables:
         history.inbox: []
@@ -122,27 +135,37 @@ branches:
       log: { tickets.status.v1: { 0: [event-ticket-900] } }
       violates: [one-row-per-event]
   with-key:
-    title: { en: event_id is the primary key, ru: event_id — первичный ключ }
+    title: { en: primary key on event_id, ru: первичный ключ на event_id }
     steps:
       - run: { process: history-1, until: tryInbox }
         say:
-          en: The same program on the schema of the lesson. It looks, finds nothing, and stalls.
-          ru: Та же программа на схеме из урока. Она ищет, ничего не находит и зависает.
+          en: It hangs between its SELECT and its INSERT (tryInbox is a plain INSERT here).
+          ru: Он зависает между SELECT и INSERT (tryInbox здесь — обычный INSERT).
       - advance: 5m
         expect: { assignment: { history: { history-2: [0] } } }
       - run: { process: history-2, until: tryInbox }
         say:
-          en: The second instance finds nothing either. The SELECT has warned nobody.
-          ru: Второй экземпляр тоже ничего не находит. SELECT никого не предупредил.
+          en: Both have now read an empty inbox, so both treat the event as new.
+          ru: Оба увидели пустой inbox, и оба считают событие новым.
       - run: { process: history-1, until: commit }
       - run: history-2
         expect: { blocked: history-1, outcome: unknown, error: "23505", constraint: inbox_pkey }
         ask:
-          en: The marker of the first is in the index, not yet committed. What can PostgreSQL answer to the second?
-          ru: Маркер первого уже в индексе, но ещё не закоммичен. Что PostgreSQL может ответить второму?
-        say:
-          en: "Nothing until the first is through: the second waits."
-          ru: "Ничего, пока первый не закончит: второй ждёт."
+          question:
+            en: >-
+              history-1 has inserted the marker but not committed. Here event_id is the primary key. What happens when
+              history-2 runs the same INSERT?
+            ru: >-
+              history-1 вставил маркер, но не закоммитил. Здесь event_id — первичный ключ. Что будет с таким же INSERT у
+              history-2?
+          answers:
+            - { en: It waits until history-1 ends its transaction, ru: Он будет ждать конца транзакции history-1 }
+            - { en: "It succeeds: an uncommitted row is invisible", ru: "Он пройдёт: незакоммиченную строку не видно" }
+            - { en: It fails at once with a unique violation, ru: Он сразу упадёт с unique violation }
+          right: 1
+          because:
+            en: The key is already in the unique index, but history-1 may still roll back.
+            ru: Ключ уже в уникальном индексе, но history-1 ещё может откатиться.
       - run: history-1
         expect:
           outcome: applied
@@ -150,13 +173,17 @@ branches:
           tables: { history.inbox: [[event-ticket-900]] }
           offsets: { history: { tickets.status.v1: { 0: 0 } } }
         say:
-          en: "The first commits, and now the second gets 23505: unknown, a rollback, and the offset stays."
-          ru: "Первый делает commit, и только теперь второй получает 23505: unknown, rollback, offset остаётся на месте."
+          en: >-
+            The COMMIT makes the conflict final: the key catches what the SELECT missed. history-1 cannot commit the
+            offset, because it is out of the group.
+          ru: >-
+            SELECT дубля не заметил, но после COMMIT срабатывает первичный ключ. history-1 уже не в группе и закоммитить
+            offset не может.
       - run: history-2
         expect: { outcome: already-applied }
         say:
-          en: The record comes again. This time the SELECT finds the marker, and the offset moves on.
-          ru: Запись приходит снова. Теперь SELECT находит маркер, и offset сдвигается.
+          en: The marker is committed now, so the retry sees it.
+          ru: Маркер уже закоммичен, поэтому при retry SELECT его находит.
     end:
       tables:
         keyless.inbox: []

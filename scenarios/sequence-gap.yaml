@@ -1,10 +1,14 @@
 id: sequence-gap
 title:
-  en: The order of ids is not the order of commits
-  ru: Порядок id — не порядок commit
+  en: The row with the lower seq commits later
+  ru: Строка с меньшим seq коммитится позже
 teaches:
-  en: A sequence gives out its number at INSERT, and the row shows at COMMIT. A relay that remembers the highest number goes past a row that comes later; a relay that asks for a flag does not.
-  ru: Номер sequence выдаётся при INSERT, а строка становится видна при COMMIT. Relay, который помнит наибольший номер, проходит мимо строки, появившейся позже; relay, который смотрит на флаг, — нет.
+  en: >-
+    A row gets its seq at INSERT but becomes visible at COMMIT. Row 1 appeared when the cursor was already at 2, so the
+    relay skipped it for good. A relay that selects by published_at IS NULL finds such a row.
+  ru: >-
+    Строка получает seq при INSERT, а видна становится после COMMIT. Строка 1 появилась, когда курсор уже стоял на 2, и
+    relay пропустил её навсегда. Выборка по published_at IS NULL такую строку находит.
 
 databases:
   tickets:
@@ -38,51 +42,63 @@ steps:
   - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42') RETURNING seq
     expect: { rows: [[1]] }
     say:
-      en: W1 takes number 1 from the sequence. Its transaction stays open.
-      ru: W1 получает из sequence номер 1. Его транзакция остаётся открытой.
+      en: W1 and W2 handle two requests at the same time. W1 is the slow one.
+      ru: W1 и W2 параллельно обрабатывают два запроса. W1 работает медленнее.
   - W2: BEGIN
   - W2: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-43') RETURNING seq
     expect: { rows: [[2]] }
   - W2: COMMIT
-    say:
-      en: W2 takes number 2 and commits first.
-      ru: W2 получает номер 2 и делает commit первым.
 
 branches:
   cursor:
-    title: { en: the relay remembers the highest number, ru: relay помнит наибольший номер }
+    title: { en: polling by a seq cursor, ru: опрос с курсором по seq }
     steps:
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         as: batch
         expect: { rows: [[2, event-ticket-901, ticket-43]] }
+        ask:
+          question:
+            en: W1 has not committed yet. The relay R1 polls for rows above its cursor, which starts at 0. What will it get?
+            ru: Транзакция W1 ещё открыта. Relay R1 выбирает строки после курсора, а курсор равен 0. Что он получит?
+          answers:
+            - { en: "Rows 1 and 2, at once", ru: "Строки 1 и 2, сразу" }
+            - { en: "Rows 1 and 2, after waiting for W1", ru: "Строки 1 и 2, когда дождётся W1" }
+            - { en: "Only row 2, at once", ru: "Только строку 2, сразу" }
+          right: 3
+          because:
+            en: A SELECT neither sees an uncommitted row nor waits for it.
+            ru: Незакоммиченную строку SELECT не видит и не ждёт.
       - R1: { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
         each: batch
         expect: { records: [event-ticket-901] }
-      - R1: SELECT ${batch.last.seq}::bigint
+      - R1: SELECT ${batch.last.seq}::bigint AS cursor
         as: cursor
         expect: { rows: [[2]] }
         say:
-          en: The relay keeps number 2 as its cursor.
-          ru: Relay запоминает номер 2 как свой курсор.
+          en: "R1's cursor is just a number in its memory: the last seq it has sent."
+          ru: "Курсор — просто число в памяти R1: последний отправленный seq."
       - W1: COMMIT
         expect: { tag: COMMIT }
-        say:
-          en: Now W1 commits, and row 1 shows.
-          ru: Теперь W1 делает commit, и строка 1 становится видна.
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         expect: { rows: [] }
         ask:
-          en: Row 1 is visible now. Will the next poll of the relay find it?
-          ru: Строка 1 теперь видна. Найдёт ли её следующий опрос relay?
-        say:
-          en: The relay asks for numbers above 2, its cursor.
-          ru: Relay ищет номера больше 2, своего курсора.
+          question:
+            en: Row 1 is committed now and has never been sent. What will R1's next poll return?
+            ru: Строка 1 закоммичена и ещё не отправлена. Что вернёт следующий опрос R1?
+          answers:
+            - { en: No rows and no error, ru: Пустой результат без ошибки }
+            - { en: "Row 1, as the latest commit", ru: Строку 1 как самую свежую }
+            - { en: "Rows 1 and 2, in seq order", ru: Строки 1 и 2 по порядку seq }
+          right: 1
+          because:
+            en: R1 asks for seq above 2, and the late row has seq 1.
+            ru: R1 ищет seq больше 2, а у опоздавшей строки seq 1.
       - advance: 1h
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         expect: { rows: [] }
         say:
-          en: Not an hour later either. 1 is not greater than 2, and no error tells anybody.
-          ru: И через час не найдёт. 1 не больше 2, и ни одна ошибка об этом не скажет.
+          en: "Waiting does not help: the cursor never moves back."
+          ru: "Ждать бесполезно: назад курсор не двигается."
       - C1: fetch
         as: batch
         expect: { records: [event-ticket-901] }
@@ -100,7 +116,7 @@ branches:
         history: { tickets.status.v1: { 0: 1 } }
       violates: [no-lost-event]
   flag:
-    title: { en: the relay asks for rows that are not published, ru: relay ищет неопубликованные строки }
+    title: { en: polling by published_at, ru: опрос по published_at }
     steps:
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: batch
@@ -117,17 +133,20 @@ branches:
         as: batch
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
         ask:
-          en: The same moment, but this relay asks which rows are not published. What does it find?
-          ru: Тот же момент, но этот relay спрашивает, какие строки не опубликованы. Что он найдёт?
-        say:
-          en: Row 1 has no published_at, whatever its number.
-          ru: У строки 1 нет published_at, каким бы ни был её номер.
+          question:
+            en: This relay selects by published_at and has already sent row 2. What will its next poll return?
+            ru: Этот relay выбирает строки по published_at и уже отправил строку 2. Что вернёт следующий опрос?
+          answers:
+            - { en: "No rows: the relay is past row 1", ru: "Ничего: строку 1 relay уже проскочил" }
+            - { en: "Row 1, although it is out of order", ru: "Строку 1, хоть и не по порядку" }
+            - { en: "Row 1, and row 2 once more", ru: Строку 1 и ещё раз строку 2 }
+          right: 2
+          because:
+            en: Each row has its own mark, so a late commit cannot hide it.
+            ru: Отметка у каждой строки своя, поэтому поздний commit не страшен.
       - R1: { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
         each: batch
         expect: { records: [event-ticket-900] }
-        say:
-          en: The event comes late, behind 901, and it comes.
-          ru: Событие приходит поздно, после 901, но приходит.
       - R1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 1 }
@@ -150,36 +169,51 @@ branches:
         history: { tickets.status.v1: { 0: 2 } }
       violates: []
   second-reader:
-    title: { en: a second relay with a cursor starts later, ru: второй relay с курсором стартует позже }
+    title: { en: a second cursor starts later, ru: второй курсор стартует позже }
     steps:
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         as: batch
         expect: { rows: [[2, event-ticket-901, ticket-43]] }
-      - R1: SELECT ${batch.last.seq}::bigint
+      - R1: SELECT ${batch.last.seq}::bigint AS cursor
         as: cursor
         expect: { rows: [[2]] }
+        say:
+          en: R1 moves its cursor to 2. In this branch it only reads and sends nothing.
+          ru: R1 сдвигает курсор на 2. В этой ветке он только читает, без отправки.
       - W1: COMMIT
         expect: { tag: COMMIT }
       - R2: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         as: batch
         expect: { rows: [[1, event-ticket-900, ticket-42], [2, event-ticket-901, ticket-43]] }
-        say:
-          en: A second relay reads the same table from the beginning, a moment later.
-          ru: Второй relay читает ту же таблицу с начала, но чуть позже.
-      - R2: SELECT ${batch.last.seq}::bigint
+        ask:
+          question:
+            en: A second relay, R2, starts now with its own cursor at 0 and runs the same query as R1. What will it get?
+            ru: Запускается второй relay, R2. Запрос у него тот же, а курсор свой и равен 0. Что он получит?
+          answers:
+            - en: Only row 2, as R1 did
+              ru: Только строку 2, как и R1
+            - en: "Only row 1: R1 has taken row 2"
+              ru: "Только строку 1: строку 2 забрал R1"
+            - en: Rows 1 and 2
+              ru: Строки 1 и 2
+          right: 3
+          because:
+            en: Both are committed by now. Whether a cursor skips a row depends on when the relay polls.
+            ru: Обе уже закоммичены. Пропустит ли курсор строку, зависит от момента опроса.
+      - R2: SELECT ${batch.last.seq}::bigint AS cursor
         as: cursor
         expect: { rows: [[2]] }
-        ask:
-          en: The first relay stands at 2. Where does the second one stand, and have they seen the same?
-          ru: Первый relay стоит на 2. Где стоит второй, и видели ли они одно и то же?
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         expect: { rows: [] }
         say:
-          en: Both stand at 2, and one of them has never seen row 1. The cursor is no proof of what was read.
-          ru: "Оба стоят на 2, и один из них никогда не видел строку 1. Курсор не доказывает, что прочитано."
+          en: Both cursors are at 2, yet R1 has never seen row 1. A cursor does not prove that every row below it was read.
+          ru: Оба курсора стоят на 2, но R1 строку 1 так и не видел. Курсор не гарантирует, что всё до него прочитано.
       - R2: { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
         each: batch
         expect: { records: [event-ticket-900, event-ticket-901] }
+        say:
+          en: Event 900 survives only because R2 happened to start late.
+          ru: "Событие 900 уцелело случайно: просто R2 запустился позже."
       - C1: fetch
         as: batch
         expect: { records: [event-ticket-900, event-ticket-901] }

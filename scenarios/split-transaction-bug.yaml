@@ -1,10 +1,14 @@
 id: split-transaction-bug
 title:
   en: The marker is committed alone
-  ru: Маркер закоммичен отдельно
+  ru: Маркер коммитится отдельно
 teaches:
-  en: "Two commits in place of one: a crash between them leaves a marker without a row, and the redelivery takes the lost event for one already handled."
-  ru: "Два коммита вместо одного: падение между ними оставляет маркер без строки, и повторная доставка принимает потерянное событие за обработанное."
+  en: >-
+    A crash between two commits left a marker without a history row. On redelivery History trusted the marker and
+    skipped the event for good. Write the marker and the row in one transaction.
+  ru: >-
+    После падения между двумя коммитами остался маркер без строки истории. При повторной доставке History поверил
+    маркеру, и событие потерялось. Маркер и строку нужно писать в одной транзакции.
 
 databases:
   history: { schema: history }
@@ -36,17 +40,23 @@ steps:
   - run: history
     fault: { saveHistory: crash-before }
     say:
-      en: The first transaction has committed the marker. The process dies before the second one writes the history row.
-      ru: Первая транзакция закоммитила маркер. Процесс падает раньше, чем вторая запишет строку истории.
+      en: The marker and the row each have a transaction. The crash hits the second.
+      ru: У маркера и у строки истории свои транзакции. Процесс падает на второй.
   - restart: history
   - run: history
     expect: { outcome: already-applied }
     ask:
-      en: The record comes again. What will tryInbox answer now, and what will the service conclude?
-      ru: Запись приходит снова. Что теперь ответит tryInbox и какой вывод сделает сервис?
-    say:
-      en: The offset still stands before the record, so it comes again.
-      ru: Offset по-прежнему стоит перед записью, и она приходит снова.
+      question:
+        en: The record comes again. Its marker is in inbox, but history_events is empty. What will History do?
+        ru: Запись приходит снова. Маркер в inbox есть, а в history_events пусто. Что сделает History?
+      answers:
+        - { en: Add the missing row and commit the offset, ru: Допишет строку и закоммитит offset }
+        - { en: Return an error and leave the offset alone, ru: Вернёт ошибку и не тронет offset }
+        - { en: Skip the event and commit the offset, ru: Пропустит событие и закоммитит offset }
+      right: 3
+      because:
+        en: History checks only the marker, so the event looks like a duplicate.
+        ru: History проверяет только маркер и принимает событие за дубль.
 
 end:
   tables:

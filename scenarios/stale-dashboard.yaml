@@ -1,10 +1,14 @@
 id: stale-dashboard
 title:
-  en: The order is placed, the dashboard is empty
-  ru: Заказ принят, дашборд пуст
+  en: Anna opens the dashboard right after ordering
+  ru: Анна открывает дашборд сразу после заказа
 teaches:
-  en: A dashboard that reads an asynchronous projection shows an order only when its event has arrived. The service has answered 201 long before.
-  ru: Дашборд, который читает асинхронную проекцию, показывает заказ только тогда, когда до него дошло событие. А сервис ответил 201 намного раньше.
+  en: >-
+    The service answers 201 after its own commit, but the dashboard shows the order only when the event reaches its
+    projection. Nothing is lost, yet the delay has no limit: 300 ms here, an hour or more with the relay down.
+  ru: >-
+    Сервис отвечает 201 после своего commit, а в дашборде заказ виден, лишь когда событие дойдёт до проекции. Потерь
+    нет, но задержка не ограничена: здесь это 300 мс, а пока relay лежит — час и больше.
 
 databases:
   orders: { schema: orders }
@@ -32,6 +36,9 @@ invariants:
 
 steps:
   - anna.orders: BEGIN
+    say:
+      en: anna.orders is the order service handling Anna's request.
+      ru: anna.orders — это сервис заказов, который выполняет запрос Анны.
   - anna.orders: INSERT INTO orders (id, customer_id, status) VALUES ('order-42', 'anna', 'pending')
   - anna.orders: |
       INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
@@ -39,30 +46,37 @@ steps:
   - anna.orders: COMMIT
     writes: { item: order-42, value: pending }
     say:
-      en: The order and its event are stored in one transaction. Anna gets 201.
-      ru: Заказ и его событие записаны в одной транзакции. Анна получает 201.
+      en: The order service answers Anna with 201 Created.
+      ru: Сервис заказов отвечает Анне 201 Created.
   - anna.dashboard: SELECT order_id, status FROM order_list WHERE customer_id = 'anna'
     reads: { item: order-42, key: order_id, value: status }
     expect: { rows: [] }
     ask:
-      en: Anna opens the dashboard at once. It reads a table of its own, which is filled from events. What does she see?
-      ru: Анна сразу открывает дашборд. Он читает собственную таблицу, которую заполняют события. Что она увидит?
-    say:
-      en: "Nothing: the row of the outbox has not even been published. Nobody has done anything wrong."
-      ru: "Ничего: строка outbox ещё даже не опубликована. И никто при этом не ошибся."
+      question:
+        en: >-
+          Anna opens the dashboard at once. It reads a projection: its own table, filled from Kafka events. What will
+          she see?
+        ru: >-
+          Анна сразу открывает дашборд. Он читает проекцию — свою таблицу, которая наполняется событиями из Kafka. Что
+          увидит Анна?
+      answers:
+        - { en: "Her order, since it is committed", ru: "Свой заказ, ведь он закоммичен" }
+        - { en: "Her order, after the query waits for the event", ru: "Свой заказ, когда запрос дождётся события" }
+        - { en: "An empty list, as if she had not ordered", ru: "Пустой список, будто заказа не было" }
+      right: 3
+      because:
+        en: "Nothing has failed: the event is still in the outbox."
+        ru: Ничего не сломалось, просто событие ещё в outbox.
 
 branches:
   a-moment:
-    title: { en: a few hundred milliseconds, ru: несколько сотен миллисекунд }
+    title: { en: the event takes 300 ms, ru: событие доходит за 300 мс }
     invariants: [no-phantom-event, one-row-per-event]
     steps:
       - advance: 200ms
       - relay: SELECT id, aggregate_id, payload->>'customer_id' AS customer FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: batch
         expect: { count: 1 }
-        say:
-          en: The relay polls.
-          ru: Relay опрашивает outbox.
       - relay:
           {
             produce:
@@ -79,9 +93,17 @@ branches:
       - anna.dashboard: SELECT order_id, status FROM order_list WHERE customer_id = 'anna'
         reads: { item: order-42, key: order_id, value: status }
         expect: { rows: [] }
-        say:
-          en: The event is in Kafka, and the projection has not read it. Still nothing.
-          ru: Событие уже в Kafka, но проекция его не прочитала. По-прежнему пусто.
+        ask:
+          question:
+            en: Kafka has acknowledged the event, and the outbox row is marked. Anna reloads the page. Must the order be there?
+            ru: Kafka ответила ack, строка outbox отмечена. Анна обновляет страницу. Заказ там точно есть?
+          answers:
+            - { en: "No, the list may still be empty", ru: "Нет, список ещё может быть пуст" }
+            - { en: "Yes, the ack means it was delivered", ru: "Да, ack означает, что событие доставлено" }
+          right: 1
+          because:
+            en: The ack comes from the broker; the consumer has not read the event yet.
+            ru: Ack приходит от брокера, а консьюмер событие ещё не прочитал.
       - advance: 100ms
       - projection: fetch
         as: batch
@@ -97,12 +119,9 @@ branches:
       - anna.dashboard: SELECT order_id, status FROM order_list WHERE customer_id = 'anna'
         reads: { item: order-42, key: order_id, value: status }
         expect: { rows: [[order-42, pending]] }
-        ask:
-          en: Three hundred milliseconds have passed, and the projection has caught up. Was anything lost?
-          ru: Прошло триста миллисекунд, проекция догнала. Потерялось ли что-нибудь?
         say:
-          en: Nothing was. The dashboard was only late, and Anna had no way to know that.
-          ru: Нет. Дашборд всего лишь опоздал, но узнать об этом Анна никак не могла.
+          en: The projection has caught up, 300 ms after the 201.
+          ru: Проекция догнала сервис через 300 мс после ответа 201.
     end:
       tables:
         orders.orders: [[order-42, anna, pending]]
@@ -115,27 +134,35 @@ branches:
         dashboard: { orders.v1: { 0: 1 } }
       violates: [read-your-writes]
   an-hour:
-    title: { en: the relay stands still, ru: relay стоит }
+    title: { en: the relay is down for an hour, ru: relay лежит целый час }
     steps:
       - advance: 1h
-        say:
-          en: Nobody has restarted the relay.
-          ru: Relay никто не перезапустил.
       - anna.dashboard: SELECT order_id, status FROM order_list WHERE customer_id = 'anna'
         reads: { item: order-42, key: order_id, value: status }
         expect: { rows: [] }
         ask:
-          en: An hour later, and the relay has been down all the time. What does "eventually" promise?
-          ru: Прошёл час, и всё это время relay не работал. Что обещает согласованность «в конечном счёте»?
-        say:
-          en: That the order will be there some day, and no day is named. It still waits in the outbox.
-          ru: Что заказ когда-нибудь появится, а когда — не сказано. Он всё ещё ждёт в outbox.
+          question:
+            en: The relay has been down for an hour. The dashboard is eventually consistent. What will Anna see now?
+            ru: Relay лежит уже час. Дашборд обещает eventual consistency. Что Анна увидит теперь?
+          answers:
+            - { en: "Her order: an hour is enough to catch up", ru: "Свой заказ: за час данные точно сойдутся" }
+            - { en: "The same empty list, without a warning", ru: Тот же пустой список без предупреждений }
+            - { en: An error saying that the data is stale, ru: "Ошибку о том, что данные устарели" }
+          right: 2
+          because:
+            en: '"Eventually" sets no deadline, and the projection does not know that it is behind.'
+            ru: Eventual consistency не гарантирует сроков, а проекция не знает, что отстала.
       - anna.orders: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }
         say:
-          en: The service that took the order has had it all the time.
-          ru: У сервиса, который принял заказ, он есть с самого начала.
+          en: The order service has had the order all along.
+          ru: В самом сервисе заказ был всё это время.
+      - anna.orders: SELECT aggregate_id, event_type, published_at FROM outbox
+        expect: { rows: [[order-42, OrderPlaced, ~]] }
+        say:
+          en: "The event is not lost either: it waits for the relay."
+          ru: "Событие тоже не потеряно: оно ждёт relay."
     end:
       tables:
         orders.orders: [[order-42, anna, pending]]

@@ -1,10 +1,14 @@
 id: sticky-replica
 title:
-  en: Stay with the node that took the write
-  ru: Оставаться у узла, который принял запись
+  en: Reading after a write while the replicas lag
+  ru: Чтение после записи, когда реплики отстают
 teaches:
-  en: "A client that remembers the position of its write can tell which replica already has it. Until one has, it reads where it wrote. Of an asynchronous projection no position says anything."
-  ru: "Клиент, который помнит позицию своей записи, может узнать, у какой реплики она уже есть. Пока нет ни у одной, он читает там, где писал. Об асинхронной проекции позиция не говорит ничего."
+  en: >-
+    A lagging replica hid Anna's own order. Keep her reads on the primary until a replica has replayed the WAL position
+    (LSN) of her write. That check works for replicas only, not for a projection filled from Kafka.
+  ru: >-
+    На отстающей реплике Анна не нашла свой заказ. После записи читайте с primary, пока реплика не дойдёт до позиции
+    этой записи в WAL (LSN). Для проекции, которая наполняется из Kafka, такая проверка не работает.
 
 databases:
   orders:
@@ -18,7 +22,7 @@ databases:
       orders: [[order-7, anna, shipped]]
   near: { replica-of: orders, lag: 200ms }
   far: { replica-of: orders, lag: 5s }
-  # Filled from events, and no replica of anything.
+  # A projection filled from events, not a replica.
   dashboard:
     schema: CREATE TABLE order_list (order_id text PRIMARY KEY, customer_id text NOT NULL, status text NOT NULL)
     rows:
@@ -32,52 +36,85 @@ steps:
     writes: { item: order-42, value: pending }
     expect: { lsn: { orders: 0/2, near: 0/1, far: 0/1 } }
     say:
-      en: The primary has the order, its two replicas do not have it yet.
-      ru: У основной базы заказ уже есть, у двух её реплик — ещё нет.
+      en: "The primary has two asynchronous replicas: near lags by 200 ms, far by 5 s."
+      ru: "У primary две асинхронные реплики: near отстаёт на 200 мс, far — на 5 с."
 
 branches:
   any-replica:
-    title: { en: any replica will do, ru: любая реплика }
+    title: { en: "any replica first, then the primary", ru: "сначала любая реплика, потом primary" }
     invariants: [read-your-writes]
     steps:
       - anna.near: SELECT id, status FROM orders WHERE customer_id = 'anna' ORDER BY id
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-7, shipped]] }
         ask:
-          en: All reads go to replicas, and this one is but 200 ms behind. Will Anna see her order?
-          ru: Все чтения идут на реплики, и эта отстаёт всего на 200 мс. Увидит ли Анна свой заказ?
+          question:
+            en: The order is committed. Anna's next page loads at once and reads from the replica near. What will she see?
+            ru: Заказ закоммичен. Следующая страница открывается сразу и читает с реплики near. Что увидит Анна?
+          answers:
+            - { en: "Both orders: a commit is visible on every node", ru: "Оба заказа: commit виден на всех узлах" }
+            - { en: "Only the old order, without any error", ru: "Только старый заказ, без всякой ошибки" }
+            - { en: "Both orders, after the query waits 200 ms", ru: "Оба заказа, но запрос подождёт 200 мс" }
+          right: 2
+          because:
+            en: A replica answers from what it has replayed so far; it does not wait to catch up.
+            ru: Реплика не ждёт, пока догонит primary, а отдаёт то, что успела применить.
+      - anna.primary: SELECT id, status FROM orders WHERE customer_id = 'anna' ORDER BY id
+        reads: { item: order-42, key: id, value: status }
+        expect: { rows: [[order-42, pending], [order-7, shipped]] }
         say:
-          en: It takes less than that to open the next page.
-          ru: Следующая страница открывается быстрее.
+          en: "The fix: keep Anna's reads on the node that took her write."
+          ru: "Решение: после записи направлять запросы Анны на primary."
+      - anna.primary: SELECT pg_current_wal_lsn() AS lsn
+        as: written
+        expect: { rows: [[0/2]] }
+        say:
+          en: For how long? Until a replica reaches this WAL position (LSN).
+          ru: Надолго ли? Пока реплика не дойдёт до этой позиции в WAL (LSN).
+      - advance: 100ms
+      - anna.near: SELECT pg_last_wal_replay_lsn() >= ${written}::pg_lsn AS has_it
+        expect: { rows: [[f]] }
+      - anna.primary: SELECT id, status FROM orders WHERE customer_id = 'anna' ORDER BY id
+        reads: { item: order-42, key: id, value: status }
+        expect: { rows: [[order-42, pending], [order-7, shipped]] }
+        say:
+          en: The replica is still behind, so this read stays on the primary too.
+          ru: Реплика ещё отстаёт, поэтому Анна снова читает с primary.
+      - advance: 100ms
+      - anna.near: SELECT pg_last_wal_replay_lsn() >= ${written}::pg_lsn AS has_it
+        expect: { rows: [[t]] }
+      - anna.near: SELECT id, status FROM orders WHERE customer_id = 'anna' ORDER BY id
+        reads: { item: order-42, key: id, value: status }
+        expect: { rows: [[order-42, pending], [order-7, shipped]] }
+        say:
+          en: The replica has caught up, so Anna's reads can leave the primary.
+          ru: Реплика догнала primary, теперь Анне можно читать с неё.
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]
-        near.orders: [[order-7, anna, shipped]]
+        near.orders: [[order-7, anna, shipped], [order-42, anna, pending]]
         far.orders: [[order-7, anna, shipped]]
         dashboard.order_list: [[order-7, anna, shipped]]
-      lsn: { orders: 0/2, near: 0/1, far: 0/1 }
+      lsn: { orders: 0/2, near: 0/2, far: 0/1 }
       violates: [read-your-writes]
   sticky:
-    title: { en: the writer stays until a replica has caught up, ru: "автор записи остаётся, пока реплика не догонит" }
+    title: { en: the primary until a replica catches up, ru: "primary, пока реплика не догонит" }
     invariants: [read-your-writes, monotonic-reads]
     steps:
       - anna.primary: SELECT pg_current_wal_lsn() AS lsn
         as: written
         expect: { rows: [[0/2]] }
         say:
-          en: After the commit Anna's session asks the primary how far its log has come, and remembers that.
-          ru: После commit сессия Анны спрашивает основную базу, как далеко продвинулся её журнал, и запоминает ответ.
+          en: This time the app saves the WAL position right after the commit, and checks a replica before it reads from it.
+          ru: Теперь приложение запоминает LSN сразу после commit и сверяет с ним реплику, прежде чем с неё читать.
       - anna.near: SELECT pg_last_wal_replay_lsn() >= ${written}::pg_lsn AS has_it
         expect: { rows: [[f]] }
-        ask:
-          en: "Has the near replica replayed that position? And where should Anna read if it has not?"
-          ru: "Воспроизвела ли ближняя реплика эту позицию? И где Анне читать, если нет?"
       - anna.primary: SELECT id, status FROM orders WHERE customer_id = 'anna' ORDER BY id
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending], [order-7, shipped]] }
         say:
-          en: At the node that took the write.
-          ru: У того узла, который принял запись.
+          en: The replica is behind, so the read stays on the node that took the write.
+          ru: Реплика отстаёт, поэтому Анна пока читает с primary.
       - advance: 200ms
         expect: { lsn: { orders: 0/2, near: 0/2, far: 0/1 } }
       - anna.near: SELECT pg_last_wal_replay_lsn() >= ${written}::pg_lsn AS has_it
@@ -85,11 +122,19 @@ branches:
       - anna.near: SELECT id, status FROM orders WHERE customer_id = 'anna' ORDER BY id
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending], [order-7, shipped]] }
-        say:
-          en: From here on the near replica may answer. The far one may not, and its position says so.
-          ru: С этого момента может отвечать ближняя реплика. Дальней ещё нельзя, и об этом говорит её позиция.
       - anna.far: SELECT pg_last_wal_replay_lsn() >= ${written}::pg_lsn AS has_it
         expect: { rows: [[f]] }
+        ask:
+          question:
+            en: Anna has seen her order on near. The load balancer now offers far. Will that replica pass the same check?
+            ru: На near Анна заказ увидела. Теперь балансировщик предлагает реплику far. Пройдёт ли она ту же проверку?
+          answers:
+            - { en: "No, far has not replayed the write yet", ru: "Нет, far эту запись ещё не применила" }
+            - { en: "Yes, the write has been replicated by now", ru: "Да, запись ведь уже реплицировалась" }
+          right: 1
+          because:
+            en: Each replica has its own position, so the app checks each one.
+            ru: Позиция у каждой реплики своя, и проверять нужно каждую.
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]
@@ -99,7 +144,7 @@ branches:
       lsn: { orders: 0/2, near: 0/2, far: 0/1 }
       violates: []
   switched-replica:
-    title: { en: another replica for each request, ru: каждый запрос — на другую реплику }
+    title: { en: a different replica per request, ru: каждый запрос на другую реплику }
     invariants: [monotonic-reads]
     steps:
       - advance: 200ms
@@ -107,17 +152,23 @@ branches:
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }
         say:
-          en: A clerk, who has written nothing, finds the order on the near replica.
-          ru: Сотрудник, который сам ничего не записывал, находит заказ на ближней реплике.
+          en: A support clerk, who only reads, looks up Anna's order.
+          ru: Заказ Анны открывает оператор поддержки. Сам он ничего не пишет.
       - clerk.far: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [] }
         ask:
-          en: He reloads the page, and the balancer picks the far replica. What can happen to an order that he has seen?
-          ru: Он обновляет страницу, и балансировщик выбирает дальнюю реплику. Что может случиться с заказом, который он уже видел?
-        say:
-          en: "It is gone. For him time has gone back, although no replica has ever gone back."
-          ru: "Он исчез. Для сотрудника время пошло назад, хотя ни одна реплика назад не шла."
+          question:
+            en: The clerk reloads the page, and the load balancer picks far. What happens to the order he has just seen?
+            ru: Оператор обновляет страницу, и балансировщик выбирает far. Что станет с заказом, который он только что видел?
+          answers:
+            - { en: "It stays: a committed row cannot vanish", ru: "Останется: закоммиченная строка не пропадает" }
+            - { en: "It stays: far fetches it from the primary", ru: "Останется: far запросит его у primary" }
+            - { en: "It disappears, as if it had never been placed", ru: "Исчезнет, будто его и не было" }
+          right: 3
+          because:
+            en: Each replica only moves forward, but the clerk has switched to one that is further behind.
+            ru: Сами реплики назад не откатываются, но оператор попал на ту, что отстаёт сильнее.
       - advance: 5s
       - clerk.far: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
@@ -131,7 +182,7 @@ branches:
       lsn: { orders: 0/2, near: 0/2, far: 0/2 }
       violates: [monotonic-reads]
   same-replica:
-    title: { en: one replica for all requests, ru: все запросы — на одну реплику }
+    title: { en: one replica for all requests, ru: все запросы на одну реплику }
     invariants: [monotonic-reads]
     steps:
       - advance: 200ms
@@ -139,15 +190,27 @@ branches:
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [] }
         ask:
-          en: Now all requests of the clerk go to the far replica. It is late, but can it take back what it has shown?
-          ru: Теперь все запросы сотрудника идут на дальнюю реплику. Она опаздывает, но может ли она взять назад то, что уже показала?
+          question:
+            en: All the clerk's requests now go to far. What does that guarantee him?
+            ru: Теперь все запросы оператора идут на far. Что это ему гарантирует?
+          answers:
+            - en: He never gets older data than he has already seen
+              ru: Он не получит данных старее тех, что уже видел
+            - en: He sees every order as soon as it is committed
+              ru: Он увидит любой заказ сразу после commit
+            - en: He sees the same orders as a colleague on near
+              ru: Он увидит те же заказы, что и коллега на near
+          right: 1
+          because:
+            en: "This is called monotonic reads. It does not promise fresh data: far still lags."
+            ru: "Это и есть monotonic reads. Свежих данных такая гарантия не обещает: far по-прежнему отстаёт."
       - advance: 5s
       - clerk.far: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }
         say:
-          en: It cannot. One replica alone only ever goes forward.
-          ru: Нет. Одна реплика движется только вперёд.
+          en: "The order appears late but will not vanish: one replica only moves forward."
+          ru: "Заказ появился поздно, зато не исчезнет: реплика идёт только вперёд."
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]
@@ -157,39 +220,55 @@ branches:
       lsn: { orders: 0/2, near: 0/2, far: 0/2 }
       violates: []
   as-far-as-seen:
-    title: { en: another replica only when it is as far, ru: "другая реплика — только если она не позади" }
+    title: { en: switching replicas after an LSN check, ru: смена реплики с проверкой LSN }
     invariants: [monotonic-reads]
     steps:
       - advance: 200ms
       - clerk.near: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }
+        ask:
+          question:
+            en: >-
+              The clerk opens the order on near. He writes nothing. When can the app switch him to far without the order
+              vanishing?
+            ru: >-
+              Оператор открывает заказ на near и ничего не пишет. Когда его можно переключить на far, чтобы заказ не
+              пропал с экрана?
+          answers:
+            - en: "At once: replica lag affects only writers"
+              ru: "Сразу: лаг реплики мешает только тем, кто пишет"
+            - en: When far reaches the LSN that near has now
+              ru: Когда far дойдёт до LSN, на котором сейчас near
+            - en: After 200 ms, the lag of near
+              ru: "Через 200 мс: на столько отстаёт near"
+          right: 2
+          because:
+            en: From that position on, far has everything the clerk has seen.
+            ru: С этой позиции на far есть всё, что оператор уже видел.
       - clerk.near: SELECT pg_last_wal_replay_lsn() AS lsn
         as: seen
         expect: { rows: [[0/2]] }
         say:
-          en: The clerk's session remembers how far the replica was that has answered.
-          ru: Сессия сотрудника запоминает, как далеко была реплика, которая ответила.
-      - clerk.far: SELECT pg_last_wal_replay_lsn() >= ${seen}::pg_lsn AS is_as_far
+          en: The app saves the position of the replica that has answered the clerk.
+          ru: Приложение запоминает LSN реплики, которая ответила оператору.
+      - clerk.far: SELECT pg_last_wal_replay_lsn() >= ${seen}::pg_lsn AS caught_up
         expect: { rows: [[f]] }
-        ask:
-          en: The balancer wants the far replica again. What does the session need to know before it agrees?
-          ru: Балансировщик снова предлагает дальнюю реплику. Что сессии нужно знать, прежде чем согласиться?
-        say:
-          en: It is further behind than what he has seen, so that the near one answers once more.
-          ru: Она позади того, что сотрудник уже видел, поэтому снова отвечает ближняя.
       - clerk.near: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }
+        say:
+          en: far is behind what the clerk has seen, so his reads stay on near.
+          ru: На far данные старее тех, что оператор уже видел, и он остаётся на near.
       - advance: 5s
-      - clerk.far: SELECT pg_last_wal_replay_lsn() >= ${seen}::pg_lsn AS is_as_far
+      - clerk.far: SELECT pg_last_wal_replay_lsn() >= ${seen}::pg_lsn AS caught_up
         expect: { rows: [[t]] }
       - clerk.far: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }
         say:
-          en: Now the far one may, too.
-          ru: Теперь можно и дальнюю.
+          en: far has reached the saved position, so it is safe to switch.
+          ru: far дошла до сохранённого LSN, можно переключаться.
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]
@@ -199,7 +278,7 @@ branches:
       lsn: { orders: 0/2, near: 0/2, far: 0/2 }
       violates: []
   projection:
-    title: { en: the dashboard is no replica, ru: дашборд — не реплика }
+    title: { en: a projection instead of a replica, ru: проекция вместо реплики }
     invariants: [read-your-writes]
     steps:
       - anna.primary: SELECT pg_current_wal_lsn() AS lsn
@@ -207,18 +286,23 @@ branches:
       - advance: 5s
       - anna.far: SELECT pg_last_wal_replay_lsn() >= ${written}::pg_lsn AS has_it
         expect: { rows: [[t]] }
-        say:
-          en: Five seconds later even the far replica has the order.
-          ru: Через пять секунд заказ есть даже на дальней реплике.
       - anna.dashboard: SELECT order_id, status FROM order_list WHERE customer_id = 'anna' ORDER BY order_id
         reads: { item: order-42, key: order_id, value: status }
         expect: { rows: [[order-7, shipped]] }
         ask:
-          en: All replicas have caught up. May Anna's dashboard be read now, which is filled from events?
-          ru: Все реплики догнали. Можно ли теперь читать дашборд, который заполняют события?
-        say:
-          en: "It may still be empty. A position of PostgreSQL says how far a replica is, and nothing about what a consumer of Kafka has done."
-          ru: "Там по-прежнему может быть пусто. Позиция PostgreSQL говорит, как далеко продвинулась реплика, и ничего — о том, что успел консюмер Kafka."
+          question:
+            en: >-
+              Both replicas have reached Anna's LSN. She opens the dashboard, which a Kafka consumer fills. Is her order
+              sure to be there?
+            ru: Обе реплики дошли до LSN Анны. Она открывает дашборд, куда данные идут через Kafka. Заказ там точно есть?
+          answers:
+            - { en: "Yes, the LSN check has passed", ru: "Да, проверка LSN прошла" }
+            - { en: "No, the order may still be missing", ru: "Нет, заказа там может не быть" }
+            - { en: "Yes, 5 s is more than any consumer lags", ru: "Да, дольше 5 с консьюмер не отстаёт" }
+          right: 2
+          because:
+            en: A replica's LSN says nothing about how far a Kafka consumer has got.
+            ru: LSN реплики ничего не говорит о том, что успел обработать консьюмер.
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]

@@ -1,10 +1,15 @@
 id: storage-unavailable
 title:
-  en: The storage is unavailable
-  ru: Хранилище недоступно
+  en: A database call fails
+  ru: Запрос к базе завершается ошибкой
 teaches:
-  en: An error of begin, tryInbox or saveHistory leaves the outcome unknown and nothing in the database. The offset stays, and the redelivery applies the event.
-  ru: При ошибке begin, tryInbox или saveHistory исход неизвестен, а в базе ничего нет. Offset не двигается, и повторная доставка применяет событие.
+  en: >-
+    After any database error History returns unknown and leaves the offset alone. An error before COMMIT stores nothing;
+    after a COMMIT timeout the rows may be there despite the rollback. Either way, redelivery ends with one row.
+  ru: >-
+    При любой ошибке базы History возвращает unknown и не коммитит offset. При ошибке до COMMIT ничего не сохранится, а
+    после таймаута COMMIT строки могут остаться, несмотря на rollback. В обоих случаях после повторной доставки в
+    истории будет одна строка.
 
 databases:
   history: { schema: history }
@@ -35,12 +40,13 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
+    say:
+      en: "History returns one of three results for a record: applied, already-applied or unknown (success is not confirmed)."
+      ru: Для каждой записи History возвращает applied (обработано), already-applied (уже обработано) или unknown (успех не подтверждён).
 
 branches:
   begin:
-    title:
-      en: begin fails
-      ru: ошибка в begin
+    title: { en: begin fails, ru: ошибка в begin }
     steps:
       - run: history
         fault: { begin: { error: 53300 } }
@@ -48,15 +54,24 @@ branches:
           outcome: unknown
           tables: { history.inbox: [], history.history_events: [] }
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
-        say:
-          en: PostgreSQL has no connection left. There is no transaction, so there is nothing to roll back.
-          ru: У PostgreSQL не осталось свободных соединений. Транзакции нет, поэтому и откатывать нечего.
+        ask:
+          question:
+            en: PostgreSQL has no free connections, so begin will fail. What will History do?
+            ru: У PostgreSQL кончились соединения, и begin вернёт ошибку. Что сделает History?
+          answers:
+            - { en: Return unknown and commit the offset, ru: Вернёт unknown и закоммитит offset }
+            - { en: Return applied and store the event later, ru: "Вернёт applied, а событие сохранит позже" }
+            - { en: Return unknown and leave the offset alone, ru: Вернёт unknown и не тронет offset }
+          right: 3
+          because:
+            en: Committing the offset would lose the event. No transaction has started, so no rollback is needed.
+            ru: Иначе событие бы потерялось. Транзакция не началась, так что rollback не нужен.
       - restart: history
       - run: history
         expect: { outcome: applied }
-        ask:
-          en: The group still stands at offset 0, and the storage is back. What will tryInbox answer?
-          ru: Группа по-прежнему стоит на offset 0, хранилище снова доступно. Что ответит tryInbox?
+        say:
+          en: The database is back. The offset has not moved, so the event is not lost.
+          ru: База снова доступна. Offset не сдвинулся, поэтому событие не потерялось.
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -66,28 +81,32 @@ branches:
         history: { tickets.status.v1: { 1: 1 } }
       violates:
         inbox: []
-        wrapped-error: [repository-contract]
         unknown-advances: [no-lost-event, contiguous-checkpoint]
+        wrapped-error: [repository-contract]
   try-inbox:
-    title:
-      en: tryInbox fails
-      ru: ошибка в tryInbox
+    title: { en: tryInbox fails, ru: ошибка в tryInbox }
     steps:
       - run: history
-        fault: { tryInbox: { error: 57P01 } }
+        fault: { tryInbox: { error: 57014 } }
         expect:
           outcome: unknown
           tables: { history.inbox: [], history.history_events: [] }
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
-        say:
-          en: The server is being shut down and ends the session. The client's rollback has nowhere to go, and PostgreSQL has rolled back by itself.
-          ru: Сервер останавливают, и он завершает сессию. Rollback клиента отправить уже некуда, PostgreSQL откатил транзакцию сам.
+        ask:
+          question:
+            en: PostgreSQL will cancel the INSERT of tryInbox after a statement timeout. What will History do?
+            ru: PostgreSQL прервёт INSERT в tryInbox по таймауту. Что сделает History?
+          answers:
+            - { en: Roll back and return unknown, ru: Сделает rollback и вернёт unknown }
+            - { en: Roll back and return already-applied, ru: Сделает rollback и вернёт already-applied }
+            - { en: Store the row without a marker, ru: Запишет строку без маркера }
+          right: 1
+          because:
+            en: "An error is not the same as false: History has not learned whether the event is new."
+            ru: "Ошибка и false — разные ответы: History так и не узнал, новое ли это событие."
       - restart: history
       - run: history
         expect: { outcome: applied }
-        ask:
-          en: The attempt was to insert a marker. Will the redelivery find one?
-          ru: Прошлая попытка вставляла маркер. Найдёт ли его повторная доставка?
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -97,13 +116,11 @@ branches:
         history: { tickets.status.v1: { 1: 1 } }
       violates:
         inbox: []
-        wrapped-error: [repository-contract]
         unknown-advances: [no-lost-event, contiguous-checkpoint]
+        wrapped-error: [repository-contract]
         no-rollback: [repository-contract]
   save-history:
-    title:
-      en: saveHistory fails
-      ru: ошибка в saveHistory
+    title: { en: saveHistory fails, ru: ошибка в saveHistory }
     steps:
       - run: history
         fault: { saveHistory: { error: 53100 } }
@@ -111,15 +128,21 @@ branches:
           outcome: unknown
           tables: { history.inbox: [], history.history_events: [] }
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
-        say:
-          en: The marker was inserted, then the disk is full. The rollback takes the marker back with everything else.
-          ru: Маркер уже вставлен, и тут кончается место на диске. Rollback убирает маркер вместе со всем остальным.
       - restart: history
       - run: history
         expect: { outcome: applied }
         ask:
-          en: tryInbox has answered true once already. What does it answer now?
-          ru: Один раз tryInbox уже ответил true. Что он ответит теперь?
+          question:
+            en: The disk has space again. In the failed attempt tryInbox returned true. What will it return now?
+            ru: Место на диске освободили. В неудачной попытке tryInbox вернул true. Что он вернёт теперь?
+          answers:
+            - { en: "False: it has seen this event", ru: "False: это событие уже было" }
+            - { en: "True: the event counts as new", ru: "True: событие считается новым" }
+            - { en: "An error: the key already exists", ru: "Ошибку: такой ключ уже есть" }
+          right: 2
+          because:
+            en: The marker was rolled back with the rest of the transaction.
+            ru: Маркер откатился вместе со всей транзакцией.
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -129,7 +152,57 @@ branches:
         history: { tickets.status.v1: { 1: 1 } }
       violates:
         inbox: []
-        wrapped-error: [repository-contract]
         unknown-advances: [no-lost-event, contiguous-checkpoint]
+        wrapped-error: [repository-contract]
+        no-rollback: [repository-contract]
+        split-inbox-first: [marker-with-row, no-lost-event, honest-outcome]
+  commit-timeout:
+    title: { en: "commit times out, rollback follows", ru: "таймаут commit, затем rollback" }
+    steps:
+      - run: history
+        fault: { commit: { kind: lost-reply, connection: kept } }
+        expect: { outcome: unknown }
+        ask:
+          question:
+            en: >-
+              PostgreSQL will commit, but History will time out waiting for the reply and send a rollback on the same
+              connection. What will the tables hold?
+            ru: >-
+              PostgreSQL выполнит COMMIT, но History не дождётся ответа и отправит rollback по тому же соединению. Что
+              останется в таблицах?
+          answers:
+            - { en: Neither the marker nor the row, ru: "Ни маркера, ни строки" }
+            - { en: "The marker, but not the row", ru: Маркер без строки }
+            - { en: Both the marker and the row, ru: "И маркер, и строка" }
+          right: 3
+          because:
+            en: The transaction ended with COMMIT, so the rollback has nothing to undo.
+            ru: Транзакция уже закоммичена, и rollback её не отменит.
+      - check:
+          tables:
+            history.inbox: [[event-ticket-900]]
+            history.history_events: [[event-ticket-900, ticket-42, open, resolved, "2026-10-03 08:00:00+00"]]
+          offsets: { history: { tickets.status.v1: { 1: 0 } } }
+        say:
+          en: >-
+            The rollback succeeded, and both rows are still there. A rollback after a COMMIT error does not prove that
+            nothing was stored.
+          ru: >-
+            Rollback прошёл без ошибки, а обе строки на месте. После ошибки COMMIT успешный rollback ещё не значит, что
+            в базе пусто.
+      - restart: history
+      - run: history
+        expect: { outcome: already-applied }
+    end:
+      tables:
+        history.inbox: [[event-ticket-900]]
+        history.history_events: [[event-ticket-900, ticket-42, open, resolved, "2026-10-03 08:00:00+00"]]
+      log: { tickets.status.v1: { 0: [], 1: [event-ticket-900], 2: [] } }
+      offsets:
+        history: { tickets.status.v1: { 1: 1 } }
+      violates:
+        inbox: []
+        unknown-advances: [contiguous-checkpoint]
+        wrapped-error: [repository-contract]
         no-rollback: [repository-contract]
         split-inbox-first: [marker-with-row, no-lost-event, honest-outcome]

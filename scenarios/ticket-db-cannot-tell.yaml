@@ -1,10 +1,14 @@
 id: ticket-db-cannot-tell
 title:
-  en: The ticket database cannot tell
-  ru: Ticket DB этого не знает
+  en: History asks the ticket database
+  ru: History ищет ответ в базе тикетов
 teaches:
-  en: "Whether History has handled an event only History's own database knows. Neither published_at nor the state of the ticket is an answer: each loses an event one time and doubles it another time."
-  ru: "Обработала ли History событие, знает только её собственная база. Ни published_at, ни состояние Ticket не ответ: и то и другое в одном случае теряет событие, а в другом удваивает."
+  en: >-
+    Only History's own database knows whether History has handled an event. A check of published_at or of the ticket's
+    status loses the event in one case and duplicates it in another.
+  ru: >-
+    Обработал ли History событие, знает только его собственная база. Проверка по published_at или по статусу тикета в
+    одном случае теряет событие, а в другом создаёт дубль.
 
 databases:
   tickets:
@@ -48,17 +52,17 @@ invariants:
 
 steps:
   - W1: BEGIN
+    say:
+      en: W1 is the ticket service, R1 its publisher, and C1 is History's consumer.
+      ru: W1 — сервис тикетов, R1 — его паблишер, C1 — консьюмер сервиса History.
   - W1: UPDATE tickets SET status = 'resolved' WHERE ticket_id = 'ticket-42'
     expect: { count: 1 }
   - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42')
   - W1: COMMIT
-    say:
-      en: The ticket has gone to resolved, and the row of the event waits in the outbox.
-      ru: Ticket перешёл в resolved, и строка события ждёт в outbox.
   - R1: { produce: event-ticket-900 }
     say:
-      en: The publisher gets Kafka's ack. Suppose that History had access to this database and asked it about every record.
-      ru: Публикатор получает ack от Kafka. Допустим, у History есть доступ к этой базе и она спрашивает её о каждой записи.
+      en: The event says that ticket-42 has changed, with to_status = resolved.
+      ru: "В событии записан новый статус тикета: to_status = resolved."
 
 branches:
   published-at-is-set:
@@ -68,8 +72,8 @@ branches:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
         expect: { count: 1 }
         say:
-          en: The publisher has got its ack and marks the row.
-          ru: Публикатор получил ack и отмечает строку.
+          en: Kafka has acknowledged the record, so the publisher marks the outbox row.
+          ru: Kafka ответила ack, и паблишер отмечает строку outbox.
       - C1: fetch
         as: record
         expect: { records: [event-ticket-900] }
@@ -77,12 +81,27 @@ branches:
         expect: { rows: [[t]] }
         concludes: already-applied
         ask:
-          en: History sees the record for the first time. What does published_at make it believe?
-          ru: History видит эту запись впервые. Что она решит, глядя на published_at?
+          question:
+            en: >-
+              Suppose C1 can read the ticket database and treats an event as handled if published_at is set. What will
+              it do with this first delivery?
+            ru: >-
+              Допустим, C1 ходит в базу тикетов и считает событие обработанным, если published_at заполнен. Что он
+              сделает при первой доставке?
+          answers:
+            - { en: Store the event as a new one, ru: Сохранит событие как новое }
+            - { en: Skip the event as already applied, ru: Пропустит событие как обработанное }
+          right: 2
+          because:
+            en: A value in published_at means that Kafka has the event, not that History has it.
+            ru: По published_at видно только, что событие дошло до Kafka. Обработал ли его History, там не записано.
       - C1: { commit-offset: 1 }
+      - check:
+          tables: { history.history_events: [] }
+          offsets: { history: { tickets.status.v1: { 0: 1 } } }
         say:
-          en: Published says that Kafka has the event. History has skipped it.
-          ru: "«Опубликовано» значит, что событие есть в Kafka. History его пропустила."
+          en: The group is past the event, and history_events is still empty.
+          ru: Группа ушла дальше, а в history_events по-прежнему пусто.
     end:
       tables:
         tickets.tickets: [[ticket-42, resolved]]
@@ -98,14 +117,14 @@ branches:
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
         fault: crash-before
-        say:
-          en: The publisher dies between the ack and the mark.
-          ru: Публикатор падает между ack и отметкой.
       - C1: fetch
         as: record
         expect: { records: [event-ticket-900] }
       - C1.tickets: SELECT published_at IS NOT NULL AS handled FROM outbox WHERE event_id = ${record.event}
         expect: { rows: [[f]] }
+        say:
+          en: C1 treats an event as handled if its published_at is set.
+          ru: C1 считает событие обработанным, если published_at заполнен.
       - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
       - C1: { commit-offset: 1 }
@@ -113,17 +132,23 @@ branches:
       - R1: SELECT event_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         expect: { rows: [[event-ticket-900]] }
       - R1: { produce: event-ticket-900 }
-        say:
-          en: The restarted publisher finds the row and publishes it again.
-          ru: Перезапущенный публикатор находит строку и публикует её снова.
       - C1: fetch
         as: record
         expect: { records: [{ event: event-ticket-900, offset: 1 }] }
       - C1.tickets: SELECT published_at IS NOT NULL AS handled FROM outbox WHERE event_id = ${record.event}
         expect: { rows: [[f]] }
         ask:
-          en: History has a row of this event. What does the ticket database say about it?
-          ru: Строка этого события в History уже есть. Что об этом скажет Ticket DB?
+          question:
+            en: History has stored this event. C1 now checks published_at for the second copy. What will the query say?
+            ru: History уже сохранил это событие. Для второй копии C1 снова проверяет published_at. Что покажет запрос?
+          answers:
+            - { en: "Handled: History has stored the row", ru: "Обработано: строка в History уже есть" }
+            - { en: "Handled: Kafka has acknowledged the event", ru: "Обработано: Kafka уже ответила ack" }
+            - { en: "Not handled: published_at is NULL", ru: "Не обработано: в published_at пока NULL" }
+          right: 3
+          because:
+            en: Only the publisher sets this column, and it has not done so yet.
+            ru: Эту колонку заполняет только паблишер, а он ещё не успел.
       - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
       - C1: { commit-offset: 2 }
@@ -139,7 +164,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 2 } } }
       violates: [one-row-per-event]
   state-is-reached:
-    title: { en: the ticket is in the state of the event, ru: Ticket уже в состоянии из события }
+    title: { en: ticket status matches the event, ru: статус тикета как в событии }
     invariants: [drained]
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
@@ -150,12 +175,25 @@ branches:
         expect: { rows: [[t]] }
         concludes: already-applied
         ask:
-          en: The event says "resolved", and the ticket is resolved. Has History handled the event?
-          ru: В событии «resolved», и Ticket в состоянии resolved. Обработала ли History это событие?
+          question:
+            en: >-
+              C1 treats an event as handled if the ticket already has the event's to_status. What will it do with this
+              first delivery?
+            ru: C1 считает событие обработанным, если статус тикета уже равен to_status. Что он сделает при первой доставке?
+          answers:
+            - { en: Skip the event as already applied, ru: Пропустит событие как обработанное }
+            - { en: Store the event as a new one, ru: Сохранит событие как новое }
+          right: 1
+          because:
+            en: The ticket was resolved before the event was even sent. Its status says nothing about History.
+            ru: Тикет стал resolved ещё до отправки события, и History тут ни при чём.
       - C1: { commit-offset: 1 }
+      - check:
+          tables: { history.history_events: [] }
+          offsets: { history: { tickets.status.v1: { 0: 1 } } }
         say:
-          en: The ticket has been resolved since before the event was published. That says nothing of History.
-          ru: Ticket стал resolved ещё до публикации события. О History это ничего не говорит.
+          en: The group is past the event, and history_events is still empty.
+          ru: Группа ушла дальше, а в history_events по-прежнему пусто.
     end:
       tables:
         tickets.tickets: [[ticket-42, resolved]]
@@ -166,7 +204,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 1 } } }
       violates: [no-lost-event, honest-outcome]
   state-has-moved-on:
-    title: { en: the ticket has moved on, ru: Ticket уже перешёл дальше }
+    title: { en: ticket status has changed again, ru: статус тикета уже другой }
     invariants: [one-row-per-event]
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
@@ -175,20 +213,20 @@ branches:
       - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-42')
       - W1: COMMIT
         say:
-          en: The ticket is closed before History reads the first record.
-          ru: Ticket закрывают раньше, чем History читает первую запись.
+          en: The ticket is closed before History reads the first event.
+          ru: Тикет закрыли раньше, чем History прочитал первое событие.
       - C1: fetch
         as: record
         expect: { records: [event-ticket-900] }
       - C1.tickets: SELECT status = ${record.value.to_status} AS handled FROM tickets WHERE ticket_id = ${record.key}
         expect: { rows: [[f]] }
+        say:
+          en: C1 treats an event as handled if the ticket has the event's to_status.
+          ru: C1 считает событие обработанным, если статус тикета равен to_status.
       - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
       - C1: { commit-offset: 1 }
         fault: crash-before
-        say:
-          en: The row is stored, and the process dies before the offset commit.
-          ru: Строка сохранена, и процесс падает до подтверждения offset.
       - restart: C1
       - C1: fetch
         as: record
@@ -196,8 +234,17 @@ branches:
       - C1.tickets: SELECT status = ${record.value.to_status} AS handled FROM tickets WHERE ticket_id = ${record.key}
         expect: { rows: [[f]] }
         ask:
-          en: The event says "resolved", and the ticket is closed. Does that make the event unhandled?
-          ru: В событии «resolved», а Ticket в состоянии closed. Значит ли это, что событие не обработано?
+          question:
+            en: History stored this event before the crash. C1 checks the ticket's status again. What will the query say?
+            ru: History сохранил это событие до падения. C1 снова проверяет статус тикета. Что покажет запрос?
+          answers:
+            - { en: "Handled: the ticket has been through resolved", ru: "Обработано: тикет уже побывал в resolved" }
+            - { en: "Not handled: the ticket is closed now", ru: "Не обработано: тикет сейчас в closed" }
+            - { en: "Handled: History has stored the row", ru: "Обработано: строка в History уже есть" }
+          right: 2
+          because:
+            en: History stored the event in its own database, and the ticket database does not show that.
+            ru: History сохранил событие в своей базе, а в базе тикетов этого не видно.
       - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
       - C1: { commit-offset: 1 }
@@ -213,7 +260,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 1 } } }
       violates: [one-row-per-event]
   own-inbox:
-    title: { en: History asks its own database, ru: History спрашивает собственную базу }
+    title: { en: History checks its own inbox, ru: History проверяет свой inbox }
     invariants: [one-row-per-event]
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
@@ -222,8 +269,8 @@ branches:
       - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-42')
       - W1: COMMIT
         say:
-          en: The ticket is closed before History reads the first record.
-          ru: Ticket закрывают раньше, чем History читает первую запись.
+          en: The ticket is closed before History reads the first event.
+          ru: Тикет закрыли раньше, чем History прочитал первое событие.
       - C1: fetch
         as: record
         expect: { records: [event-ticket-900] }
@@ -233,8 +280,8 @@ branches:
         expect: { count: 1 }
         concludes: applied
         say:
-          en: published_at is set, and the ticket is in another state. History asks neither.
-          ru: "published_at заполнен, Ticket в другом состоянии. History не спрашивает ни о том, ни о другом."
+          en: C1 ignores the ticket database and stores a marker together with the row.
+          ru: В базу тикетов C1 не ходит, а вместе со строкой пишет маркер.
       - C1: { commit-offset: 1 }
         fault: crash-before
       - restart: C1
@@ -247,8 +294,17 @@ branches:
         expect: { count: 0 }
         concludes: already-applied
         ask:
-          en: The marker was written in the transaction of the row. What does it say now?
-          ru: Маркер записан в одной транзакции со строкой. Что он скажет теперь?
+          question:
+            en: The record comes again, and C1 checks only its own inbox. What will it do?
+            ru: Запись пришла снова, и C1 проверяет только свой inbox. Что он сделает?
+          answers:
+            - { en: "Store the event: its offset was not committed", ru: "Сохранит событие: offset не закоммичен" }
+            - { en: "Store the event: the crash undid the marker", ru: "Сохранит событие: падение откатило маркер" }
+            - { en: "Skip the event: its marker is in inbox", ru: "Пропустит событие: маркер уже в inbox" }
+          right: 3
+          because:
+            en: The marker and the row were committed together, so the marker proves that the row is stored.
+            ru: "Маркер и строка закоммичены вместе: есть маркер — есть и строка."
       - C1: { commit-offset: 1 }
     end:
       tables:

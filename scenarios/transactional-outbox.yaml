@@ -1,10 +1,14 @@
 id: transactional-outbox
 title:
-  en: "The transactional outbox: one write"
-  ru: "Transactional outbox: одна запись"
+  en: An order and its event in one transaction
+  ru: Заказ и событие в одной транзакции
 teaches:
-  en: The order and its event are rows of one transaction, so that a crash leaves both or neither, wherever it strikes. The relay then publishes what is there, at least once; the log may hold an event twice, and billing knows it again by its event_id.
-  ru: Заказ и его событие — строки одной транзакции, поэтому падение в любом месте оставляет либо обе, либо ни одной. Relay затем публикует то, что есть, хотя бы один раз; событие может оказаться в логе дважды, и биллинг узнаёт его по event_id.
+  en: >-
+    The order and its event share one transaction, so a crash leaves both rows or neither. The relay publishes each
+    committed event at least once, and billing recognizes a duplicate by its event_id.
+  ru: >-
+    Заказ и событие пишутся одной транзакцией: после падения в базе либо обе строки, либо ни одной. Закоммиченное
+    событие relay отправит хотя бы раз, а дубль биллинг отсеет по event_id.
 
 databases:
   orders: { schema: orders }
@@ -22,31 +26,57 @@ invariants:
 
 steps:
   - say:
-      en: The same request as in the dual write, and the same crashes, one at each operation. What differs is where the event is written.
-      ru: Тот же запрос, что и при двойной записи, и те же падения — по одному на каждую операцию. Другое только место, куда пишется событие.
+      en: >-
+        order-service does not call Kafka. It writes the event to the outbox table, and a separate process, the relay,
+        publishes it from there.
+      ru: order-service не ходит в Kafka. Он кладёт событие в таблицу outbox, а публикует его отдельный процесс — relay.
 
 branches:
   before-begin:
-    title: { en: "a crash before BEGIN", ru: "падение до BEGIN" }
+    title: { en: crashes before BEGIN and mid-transaction, ru: падения до BEGIN и посреди транзакции }
     steps:
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
         fault: { begin: crash-before }
-        ask:
-          en: The service dies before BEGIN. What is in the two tables?
-          ru: Сервис падает до BEGIN. Что окажется в двух таблицах?
         expect: { tables: { orders.orders: [], orders.outbox: [] } }
-        say:
-          en: "Nothing has been sent to the database."
-          ru: "В базу ещё ничего не отправлено."
+      - restart: order-service
+      - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
+        fault: { saveOutbox: crash-before }
+        expect: { tables: { orders.orders: [], orders.outbox: [] } }
+        ask:
+          question:
+            en: >-
+              Anna retries. The service sends BEGIN, inserts the order and crashes before it inserts the event. What
+              stays in the database?
+            ru: >-
+              Анна повторяет запрос. Сервис делает BEGIN, вставляет заказ и падает, не успев вставить событие. Что
+              останется в базе?
+          answers:
+            - { en: "The order, and its event is lost", ru: "Заказ, а событие потеряется" }
+            - { en: "The order, and the relay adds the event later", ru: "Заказ, а событие потом допишет relay" }
+            - { en: Neither the order nor the event, ru: "Ни заказа, ни события" }
+          right: 3
+          because:
+            en: The connection closes before COMMIT, so PostgreSQL rolls the order back.
+            ru: Соединение закрылось до COMMIT, и PostgreSQL откатил вставку заказа.
       - restart: order-service
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
         say:
-          en: The client asks again.
-          ru: Клиент повторяет запрос.
+          en: Anna tries a third time. One COMMIT stores both rows.
+          ru: Третья попытка Анны. Один COMMIT сохраняет обе строки.
       - run: relay
         expect: { log: { orders: { 0: [c4ca4238-a0b9-4382-8dcc-509a6f75849b] } } }
+        say:
+          en: The relay reads the row (poll), sends it to Kafka (produce) and, after the ack, sets published_at (mark).
+          ru: Relay читает строку (poll), отправляет её в Kafka (produce) и после ack проставляет published_at (mark).
       - run: billing
         expect: { outcome: applied }
+        say:
+          en: >-
+            The outbox row's id is the event_id; processed_events is billing's inbox.
+            A crash between the charge and COMMIT could still charge twice: the payment API needs an idempotency key.
+          ru: >-
+            event_id — это id строки outbox, а processed_events — inbox биллинга.
+            Падение между списанием и COMMIT всё же может дать двойное списание: платёжному API нужен ключ идемпотентности.
     invariants: [no-lost-event, no-phantom-event, effect-once]
     end:
       tables:
@@ -66,22 +96,31 @@ branches:
       ledger: [[charge, c4ca4238-a0b9-4382-8dcc-509a6f75849b]]
       violates: []
   before-order:
-    title: { en: "a crash before the order is written", ru: "падение до записи заказа" }
+    title: { en: a crash right after BEGIN, ru: падение сразу после BEGIN }
     steps:
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
         fault: { saveOrder: crash-before }
-        ask:
-          en: The service dies before the order is written. What is in the two tables?
-          ru: Сервис падает до записи заказа. Что окажется в двух таблицах?
         expect: { tables: { orders.orders: [], orders.outbox: [] } }
-        say:
-          en: "A transaction is open, and nothing is in it."
-          ru: "Транзакция открыта, в ней пусто."
       - restart: order-service
+        ask:
+          question:
+            en: The service crashed right after BEGIN and now restarts. What will happen to Anna's request?
+            ru: Сервис упал сразу после BEGIN и теперь перезапускается. Что будет с запросом Анны?
+          answers:
+            - en: The service resumes its open transaction
+              ru: Сервис продолжит начатую транзакцию
+            - en: It is lost unless Anna sends it again
+              ru: Он пропадёт, если Анна его не повторит
+            - en: The relay restores it from the outbox
+              ru: Relay восстановит его из outbox
+          right: 2
+          because:
+            en: The request existed only in the service's memory. An outbox protects only committed orders.
+            ru: Запрос был только в памяти сервиса. Outbox защищает лишь закоммиченные заказы.
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
         say:
-          en: The client asks again.
-          ru: Клиент повторяет запрос.
+          en: Anna got no reply, so she retries.
+          ru: Анна не дождалась ответа и повторяет запрос.
       - run: relay
         expect: { log: { orders: { 0: [c4ca4238-a0b9-4382-8dcc-509a6f75849b] } } }
       - run: billing
@@ -105,22 +144,35 @@ branches:
       ledger: [[charge, c4ca4238-a0b9-4382-8dcc-509a6f75849b]]
       violates: []
   before-outbox:
-    title: { en: "a crash between the order and its event", ru: "падение между заказом и событием" }
+    title: { en: a crash between the two INSERTs, ru: падение между двумя INSERT }
     steps:
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
         fault: { saveOutbox: crash-before }
-        ask:
-          en: The service dies between the order and its event. What is in the two tables?
-          ru: Сервис падает между заказом и событием. Что окажется в двух таблицах?
         expect: { tables: { orders.orders: [], orders.outbox: [] } }
         say:
-          en: "The order is written, the event is not. In a dual write this would be the lost event; here neither is committed."
-          ru: "Заказ записан, событие нет. При двойной записи это было бы потерянное событие, а здесь ничего не закоммичено."
+          en: A database-first dual write would lose the event here.
+          ru: При двойной записи «сначала база, потом Kafka» событие бы тут пропало.
       - restart: order-service
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
-        say:
-          en: The client asks again.
-          ru: Клиент повторяет запрос.
+        ask:
+          question:
+            en: >-
+              The service inserted order-7 before it crashed. Anna retries with the same order_id, the primary key. What
+              will the new INSERT do?
+            ru: >-
+              До падения сервис успел вставить order-7. Анна повторяет запрос с тем же order_id, а это первичный ключ.
+              Что сделает новый INSERT?
+          answers:
+            - en: Conflict with the first INSERT
+              ru: Получит конфликт с первым INSERT
+            - en: Wait for the first transaction's lock
+              ru: Повиснет на блокировке первой транзакции
+            - en: Insert the order as a new one
+              ru: Вставит заказ как новый
+          right: 3
+          because:
+            en: PostgreSQL rolled the first transaction back, so the key is free.
+            ru: PostgreSQL откатил первую транзакцию, и ключ свободен.
       - run: relay
         expect: { log: { orders: { 0: [c4ca4238-a0b9-4382-8dcc-509a6f75849b] } } }
       - run: billing
@@ -144,22 +196,31 @@ branches:
       ledger: [[charge, c4ca4238-a0b9-4382-8dcc-509a6f75849b]]
       violates: []
   before-commit:
-    title: { en: "a crash before COMMIT", ru: "падение до COMMIT" }
+    title: { en: a crash before COMMIT, ru: падение перед COMMIT }
     steps:
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
         fault: { commit: crash-before }
-        ask:
-          en: The service dies before COMMIT. What is in the two tables?
-          ru: Сервис падает до COMMIT. Что окажется в двух таблицах?
         expect: { tables: { orders.orders: [], orders.outbox: [] } }
-        say:
-          en: "Both rows are written and not committed. The database takes both back."
-          ru: "Обе строки записаны, но не закоммичены. База откатывает обе."
+        ask:
+          question:
+            en: Both INSERTs succeed, then the service crashes before COMMIT. What is left for the relay to publish?
+            ru: Оба INSERT проходят, но перед COMMIT сервис падает. Что relay найдёт в базе?
+          answers:
+            - { en: "Nothing: both tables are empty", ru: "Ничего: обе таблицы пусты" }
+            - { en: An event for an order that does not exist, ru: "Событие о заказе, которого нет" }
+            - {
+                en: "The event of a stored order: both INSERTs ran",
+                ru: "Событие о сохранённом заказе: оба INSERT уже выполнены",
+              }
+          right: 1
+          because:
+            en: The event is rolled back with the order, so there is no phantom event.
+            ru: Событие откатилось вместе с заказом, так что фантомному событию взяться неоткуда.
       - restart: order-service
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
         say:
-          en: The client asks again.
-          ru: Клиент повторяет запрос.
+          en: "Anna retries. The row gets seq 2: a rollback does not rewind a sequence."
+          ru: "Анна повторяет запрос. Строка получает seq 2: sequence не откатывается."
       - run: relay
         expect: { log: { orders: { 0: [c81e728d-9d4c-4f63-8f06-7f89cc14862c] } } }
       - run: billing
@@ -183,7 +244,7 @@ branches:
       ledger: [[charge, c81e728d-9d4c-4f63-8f06-7f89cc14862c]]
       violates: []
   after-commit:
-    title: { en: "a crash after COMMIT, before the answer", ru: "падение после COMMIT, до ответа" }
+    title: { en: a crash right after COMMIT, ru: падение сразу после COMMIT }
     steps:
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
         fault: { commit: crash-after }
@@ -196,13 +257,10 @@ branches:
               },
           }
         say:
-          en: Both rows are committed. The client has got no answer.
-          ru: Обе строки закоммичены. Ответа клиент не получил.
+          en: Anna gets no reply and cannot tell whether her order exists.
+          ru: Анна не получает ответа и не знает, создан ли заказ.
       - restart: order-service
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
-        ask:
-          en: The client asks again for the same order. Is there a second event?
-          ru: Клиент повторяет запрос о том же заказе. Появится ли второе событие?
         expect:
           {
             tables:
@@ -211,9 +269,22 @@ branches:
                 orders.outbox: [{ id: c4ca4238-a0b9-4382-8dcc-509a6f75849b, published_at: ~ }],
               },
           }
-        say:
-          en: No. The order is there already, and its event was written with it.
-          ru: Нет. Заказ уже есть, и событие записано вместе с ним.
+        ask:
+          question:
+            en: >-
+              Anna retries with the same order_id. The service inserts orders with ON CONFLICT DO NOTHING. What should
+              it do about the event?
+            ru: >-
+              Анна повторяет запрос с тем же order_id. Заказ сервис вставляет с ON CONFLICT DO NOTHING. Как ему быть с
+              событием?
+          answers:
+            - { en: "Write it again, in case the crash lost it", ru: "Записать ещё раз: вдруг пропало при падении" }
+            - { en: "Skip it, since the order already exists", ru: "Не записывать, раз заказ уже есть" }
+            - { en: Send it straight to Kafka this time, ru: На этот раз отправить сразу в Kafka }
+          right: 2
+          because:
+            en: The order could only be committed together with its event.
+            ru: Заказ мог закоммититься только вместе с событием.
       - run: relay
       - run: billing
         expect: { outcome: applied }
@@ -236,7 +307,7 @@ branches:
       ledger: [[charge, c4ca4238-a0b9-4382-8dcc-509a6f75849b]]
       violates: []
   relay-crash:
-    title: { en: "a crash of the relay between ack and mark", ru: "падение relay между ack и отметкой" }
+    title: { en: the relay crashes after the ack, ru: relay падает после ack }
     steps:
       - run: { process: order-service, request: { order_id: order-7, customer_id: anna } }
       - run: relay
@@ -244,18 +315,24 @@ branches:
         expect: { log: { orders: { 0: [c4ca4238-a0b9-4382-8dcc-509a6f75849b] } } }
       - restart: relay
       - run: relay
-        ask:
-          en: Nothing is lost and nothing is phantom. Is the log without fault too?
-          ru: Ничего не потеряно, фантомов нет. А лог тоже безупречен?
         expect: { log: { orders: { 0: [c4ca4238-a0b9-4382-8dcc-509a6f75849b, c4ca4238-a0b9-4382-8dcc-509a6f75849b] } } }
-        say:
-          en: It holds the event twice. That is what is left of the trouble, and a consumer can deal with it.
-          ru: Событие в нём дважды. Это всё, что осталось от беды, и с этим консюмер справится.
+        ask:
+          question:
+            en: The restarted relay polls the outbox. How many records will the topic hold afterwards?
+            ru: После рестарта relay опрашивает outbox. Сколько записей станет в топике?
+          answers:
+            - { en: "Two: the relay sends the event again", ru: "Две: relay отправит событие ещё раз" }
+            - { en: "One: an outbox delivers exactly once", ru: "Одна: outbox даёт exactly-once" }
+            - { en: "One: Kafka drops the repeated event_id", ru: "Одна: Kafka отбросит повтор по event_id" }
+          right: 1
+          because:
+            en: The crash left the row unmarked. An outbox prevents losses, not duplicates.
+            ru: Строка осталась неотмеченной. Outbox спасает от потерь, но не от дублей.
       - run: { process: billing, until: idle }
         expect: { outcome: already-applied, ledger: [[charge, c4ca4238-a0b9-4382-8dcc-509a6f75849b]] }
         say:
-          en: Billing charges once.
-          ru: Биллинг списывает один раз.
+          en: Billing has stored the event_id, so it does not charge for the second copy.
+          ru: Биллинг сохранил event_id, поэтому по второй копии денег не списывает.
     invariants: [no-lost-event, no-phantom-event, effect-once]
     end:
       tables:

@@ -1,10 +1,12 @@
 id: two-events-901
 title:
   en: Two events of one ticket
-  ru: Два события одного Ticket
+  ru: Два события одного тикета
 teaches:
-  en: One ticket, one key, one partition, and still two facts. Only event_id tells a duplicate from a new event.
-  ru: Один Ticket, один key, одна partition — и всё же два факта. Дубль от нового события отличает только event_id.
+  en: >-
+    Two events share a ticket, a key and a partition, and History stores both. Only the event_id tells a duplicate from
+    a new event.
+  ru: У двух событий общие тикет, ключ и партиция, но History сохранил оба. Дубли он ищет только по event_id.
 
 databases:
   history: { schema: history }
@@ -44,20 +46,29 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
+    say:
+      en: ticket-42 goes from open to resolved. The record key is the ticket_id.
+      ru: ticket-42 переходит из open в resolved. Ключ записи — ticket_id.
   - publisher: { produce: event-ticket-901 }
     say:
-      en: The same ticket moves on from resolved to closed. Its key is the same, so the record lands in the same partition.
-      ru: Тот же Ticket переходит из resolved в closed. Key тот же, поэтому запись попадает в ту же partition.
+      en: Then ticket-42 is closed. Records with the same key share a partition.
+      ru: Потом ticket-42 закрывают. Ключ тот же, значит, и партиция та же.
   - run: history
     expect: { outcome: applied }
   - run: history
     expect: { outcome: applied }
     ask:
-      en: History has met the key and the ticket_id of the next record. Is it a duplicate?
-      ru: Key и ticket_id следующей записи History уже встречала. Это дубль?
-    say:
-      en: "The event_id is another one: a second fact about the same ticket."
-      ru: "event_id другой: это второй факт о том же Ticket."
+      question:
+        en: Event 901 has the same key and ticket_id as event 900. What will History do with it?
+        ru: У события 901 те же ключ и ticket_id, что у 900. Что с ним сделает History?
+      answers:
+        - { en: Skip it as a duplicate, ru: Пропустит как дубль }
+        - { en: Overwrite the row of ticket-42, ru: Перезапишет строку ticket-42 }
+        - { en: Add a second row for ticket-42, ru: Добавит вторую строку для ticket-42 }
+      right: 3
+      because:
+        en: Its event_id is new, and ticket_id is not unique in history_events.
+        ru: Такого event_id ещё не было, а ticket_id в history_events может повторяться.
 
 end:
   tables:

@@ -1,10 +1,14 @@
 id: two-relays-skip-locked
 title:
   en: Two relays share an outbox
-  ru: Два relay делят один outbox
+  ru: Два relay разбирают один outbox
 teaches:
-  en: "SKIP LOCKED lets two relays work at once, and with it the events of one key overtake each other. Without it the second relay waits: the order stays, and a crash costs a second copy."
-  ru: "SKIP LOCKED позволяет двум relay работать одновременно, но события одного ключа начинают обгонять друг друга. Без него второй relay ждёт: порядок сохраняется, а падение стоит лишь повторной копии."
+  en: >-
+    With SKIP LOCKED two relays work in parallel, so events of one ticket can reach Kafka out of order. With plain FOR
+    UPDATE the second relay waits: the order holds, and a crash only causes duplicates.
+  ru: >-
+    Со SKIP LOCKED два relay работают параллельно, и события одного тикета могут попасть в Kafka не по порядку. С
+    обычным FOR UPDATE второй relay ждёт: порядок сохраняется, а падение даёт только дубли.
 
 databases:
   tickets:
@@ -44,14 +48,14 @@ invariants:
 
 steps:
   - say:
-      en: Four changes of one ticket wait in the outbox. Two relays take two rows each, in the order of their numbers.
-      ru: В outbox ждут четыре перехода одного тикета. Два relay берут по две строки в порядке номеров.
+      en: The outbox holds four events of one ticket. Relays R1 and R2 take two each.
+      ru: В outbox четыре события одного тикета. Каждый relay (R1, R2) берёт по два.
   - R1: BEGIN
   - R2: BEGIN
 
 branches:
   skip-locked:
-    title: { en: both skip what is locked, ru: оба пропускают заблокированное }
+    title: { en: "SKIP LOCKED, R2 does not wait", ru: "SKIP LOCKED, R2 не ждёт" }
     steps:
       - R1: |
           SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL
@@ -64,8 +68,8 @@ branches:
         as: batch
         expect: { rows: [[3, event-3, ticket-42, resolved], [4, event-4, ticket-42, closed]], blocked: false }
         say:
-          en: R1 holds rows 1 and 2. R2 does not wait, it takes the next two.
-          ru: Строки 1 и 2 держит R1. R2 не ждёт и берёт следующие две.
+          en: R1 has locked rows 1 and 2, so R2 skips them.
+          ru: Строки 1 и 2 заблокировал R1, поэтому R2 их пропускает.
       - R2:
           {
             produce:
@@ -80,9 +84,6 @@ branches:
         each: batch
         expect: { count: 2 }
       - R2: COMMIT
-        say:
-          en: R2 is quicker.
-          ru: R2 оказался быстрее.
       - R1:
           {
             produce:
@@ -93,6 +94,25 @@ branches:
               },
           }
         each: batch
+        ask:
+          question:
+            en: >-
+              R1 now sends events 1 and 2, with the same key and to the same partition as R2. In what order will a
+              consumer read the four events?
+            ru: >-
+              Теперь R1 отправляет события 1 и 2: ключ и партиция те же, что у R2. В каком порядке консьюмер прочитает
+              все четыре?
+          answers:
+            - en: "Events 1, 2, 3, 4: one key guarantees the order"
+              ru: "События 1, 2, 3, 4: у них общий ключ"
+            - en: "Events 1, 2, 3, 4: both relays use ORDER BY seq"
+              ru: "События 1, 2, 3, 4: у обоих relay стоит ORDER BY seq"
+            - en: "Events 3, 4, 1, 2: R2 sent its batch first"
+              ru: "События 3, 4, 1, 2: R2 отправил свой батч раньше"
+          right: 3
+          because:
+            en: A partition keeps the order of arrival and knows nothing about seq.
+            ru: Партиция хранит записи в порядке прихода, про seq она не знает.
       - R1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 2 }
@@ -108,14 +128,11 @@ branches:
           INSERT INTO ticket_board VALUES (${each.key}, ${each.value.status})
           ON CONFLICT (ticket_id) DO UPDATE SET status = excluded.status
         each: batch
-        ask:
-          en: All four events are there, each once. The ticket was closed last. What will the board show?
-          ru: Все четыре события на месте, каждое по одному разу. Последним тикет был закрыт. Что покажет доска?
-        say:
-          en: The board shows what came last, and event-2 came last.
-          ru: Доска показывает то, что пришло последним, а последним пришло event-2.
       - C1: COMMIT
         concludes: { outcome: applied, record: "${batch}" }
+        say:
+          en: 'The ticket is closed, but the board shows "in progress": event-2 came last.'
+          ru: "Тикет закрыт, а на доске in progress: последним пришло event-2."
       - C1: { commit-offset: 4 }
     end:
       tables:
@@ -132,7 +149,7 @@ branches:
         board: { tickets.status.v1: { 0: 4 } }
       violates: [key-order]
   waiting:
-    title: { en: the second one waits, ru: второй ждёт }
+    title: { en: "FOR UPDATE, R2 waits", ru: "FOR UPDATE, R2 ждёт" }
     steps:
       - R1: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
@@ -141,8 +158,8 @@ branches:
         as: batch
         expect: { blocked: R1, rows: [[3, event-3, ticket-42, resolved], [4, event-4, ticket-42, closed]] }
         say:
-          en: Without SKIP LOCKED R2 has found the same two rows and waits for them.
-          ru: Без SKIP LOCKED R2 нашёл те же две строки и ждёт их.
+          en: Without SKIP LOCKED, R2 stops at the first row that R1 has locked.
+          ru: Без SKIP LOCKED R2 встаёт на первой же строке, которую держит R1.
       - R1:
           {
             produce:
@@ -159,11 +176,17 @@ branches:
       - R1: COMMIT
         expect: { resumed: { R2: 2 } }
         ask:
-          en: "R1 marks rows 1 and 2 and commits. What will R2 get: rows 1 and 2, nothing, or 3 and 4?"
-          ru: R1 отметил строки 1 и 2 и делает commit. Что получит R2 — строки 1 и 2, ничего или 3 и 4?
-        say:
-          en: After the wait PostgreSQL looks at the rows again. 1 and 2 no longer fit, and the search goes on to 3 and 4.
-          ru: После ожидания PostgreSQL смотрит на строки заново. 1 и 2 уже не подходят, и поиск идёт дальше, к 3 и 4.
+          question:
+            en: R1 has marked rows 1 and 2 and now commits. What will R2's waiting SELECT return in READ COMMITTED?
+            ru: R1 отметил строки 1 и 2 и коммитит. Уровень изоляции — READ COMMITTED. Что вернёт SELECT, на котором ждёт R2?
+          answers:
+            - { en: "Rows 1 and 2, as in its snapshot", ru: "Строки 1 и 2, как в его снапшоте" }
+            - { en: "Rows 3 and 4, the next unmarked ones", ru: "Строки 3 и 4, следующие без отметки" }
+            - { en: "No rows: LIMIT 2 was spent on rows 1 and 2", ru: "Ничего: LIMIT 2 ушёл на строки 1 и 2" }
+          right: 2
+          because:
+            en: After the wait PostgreSQL checks WHERE again. Rows 1 and 2 no longer match and do not count toward LIMIT.
+            ru: После ожидания PostgreSQL перепроверяет WHERE. Строки 1 и 2 уже не подходят и в LIMIT не засчитываются.
       - R2:
           {
             produce:
@@ -207,7 +230,7 @@ branches:
         board: { tickets.status.v1: { 0: 4 } }
       violates: []
   dies-after-publishing:
-    title: { en: the first one dies after publishing, ru: первый падает после публикации }
+    title: { en: "FOR UPDATE, R1 crashes after sending", ru: "FOR UPDATE, R1 падает после отправки" }
     steps:
       - R1: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
@@ -227,11 +250,20 @@ branches:
       - crash: R1
         expect: { resumed: { R2: 2 } }
         ask:
-          en: R1 has published two records and dies before it marks the rows. Which rows will R2 get?
-          ru: R1 опубликовал две записи и падает, не отметив строки. Какие строки получит R2?
-        say:
-          en: The lock of R1 is gone with its session, and the rows are as they were.
-          ru: Блокировка R1 исчезла вместе с его сессией, а строки остались прежними.
+          question:
+            en: R1 has sent two events and crashes before it marks their rows. Its connection closes. What will R2 get?
+            ru: R1 отправил два события и падает, не отметив строки. Его соединение закрывается. Что получит R2?
+          answers:
+            - { en: "Rows 1 and 2, which R1 has already sent", ru: "Строки 1 и 2, которые R1 уже отправил" }
+            - { en: "Rows 3 and 4, which are not sent yet", ru: "Строки 3 и 4, которые ещё не отправлены" }
+            - {
+                en: Nothing until R1 restarts and frees its locks,
+                ru: "Ничего, пока R1 не поднимется и не снимет блокировки",
+              }
+          right: 1
+          because:
+            en: PostgreSQL rolls R1 back and releases its locks, and the rows are still unmarked.
+            ru: PostgreSQL откатил транзакцию R1 и снял блокировки, а отметок на строках нет.
       - R2:
           {
             produce:
@@ -242,9 +274,6 @@ branches:
               },
           }
         each: batch
-        say:
-          en: "Rows 1 and 2: no mark, no lock. R2 publishes them a second time."
-          ru: "Строки 1 и 2: ни отметки, ни блокировки. R2 публикует их второй раз."
       - R2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 2 }
@@ -286,8 +315,8 @@ branches:
         expect: { count: 0 }
         concludes: already-applied
         say:
-          en: The consumer meets both events again, and its inbox knows them. The order of the ticket is kept.
-          ru: Консюмер встречает оба события снова, и inbox их узнаёт. Порядок переходов тикета сохранён.
+          en: Both events are already in inbox, so C1 leaves the board as it is.
+          ru: Оба события уже есть в inbox, поэтому доску C1 не трогает.
       - C1: { commit-offset: 4 }
       - C1: fetch
         as: batch

@@ -70,7 +70,7 @@ test('the tests for vitest are those of the example, which run from the packed p
 test('every scenario and invariant that it names is there', () => {
   const named = [...readme.matchAll(/inbox-sim (?:run|show|compare) ([a-z0-9-]+)/g)].map(([, id]) => id ?? '');
   expect(named.filter((id) => !bundledIds().includes(id))).toEqual([]);
-  const listed = [...readme.matchAll(/^\| `([a-z-]+)` +\|[^|]*\|$/gm)].map(([, name]) => name);
+  const listed = [...readme.matchAll(/^\| `([a-z][a-z-]+)` +\|[^|]*\|$/gm)].map(([, name]) => name);
   expect(listed).toEqual([...INVARIANTS]);
 });
 

@@ -8,6 +8,8 @@ export const limits = {
   diagnostics: 500,
   /** Steps of all branches of a scenario together; what the branches share counts for each. */
   steps: 100_000,
+  /** Answers to one question: each has a digit. */
+  answers: 9,
   /** Databases of one scenario. */
   databases: 8,
   /** No step of a scenario may make more events than this with `count`. */
@@ -110,6 +112,8 @@ export const limits = {
     valueChars: Infinity,
     passageChars: Infinity,
   },
+  /** Characters of one table in a report for people: cli-table3 lays a table out in one go, and no signal is heard meanwhile. */
+  tableChars: 10_000,
   /** Diagnostics of one file that are shown; the rest is counted. */
   shownDiagnostics: 200,
   /** Known names that a diagnostic lists where none is near; the rest is left out. */

@@ -63,6 +63,7 @@ export function addExplore(program: Command, done: (code: number) => void): void
       new Option('--format <format>', help.shared.format).choices(['text', 'json', 'markdown']).default('text'),
     )
     .addOption(lang())
+    .option('--no-pager', help.shared.noPager)
     .option('--out <file>', help.shared.out)
     .option('--statement-timeout <duration>', help.shared.statementTimeout, timeoutFlag)
     .option('--memory-limit <MiB>', help.shared.memoryLimit, mebibytesFlag)

@@ -1,12 +1,15 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { LANGUAGES, type Language } from '../model/text.js';
 
-/** What is remembered of somebody between two visits. */
+/** What is remembered of the user between two visits. */
 export interface Progress {
   /** The lessons that were seen to their end, in that order. */
   readonly done: readonly string[];
   /** The scenario that was chosen last. */
   readonly last: string | null;
+  /** Absent until a language is chosen in the menu. */
+  readonly lang?: Language;
 }
 
 export interface ProgressFile {
@@ -56,10 +59,11 @@ export function progressFile(environment: NodeJS.ProcessEnv): ProgressFile {
 
 function readProgress(path: string): Progress {
   try {
-    const { done, last } = JSON.parse(readFileSync(path, 'utf8')) as Partial<Progress>;
+    const { done, last, lang } = JSON.parse(readFileSync(path, 'utf8')) as Partial<Progress>;
     return {
       done: Array.isArray(done) ? done.filter((id) => typeof id === 'string') : [],
       last: typeof last === 'string' ? last : null,
+      ...(lang && LANGUAGES.includes(lang) ? { lang } : {}),
     };
   } catch {
     return nothing;

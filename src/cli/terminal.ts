@@ -3,6 +3,7 @@ import { limits } from '../base/limits.js';
 import { LANGUAGES, type Language } from '../model/text.js';
 import type { DiagnosticPlace } from '../report/diagnostics.js';
 import { UsageError } from './exit.js';
+import { type ProgressFile, progressFile } from './progress.js';
 
 /** What is known of the place that output goes to. Off a terminal nothing of it depends on the machine. */
 export interface Surface {
@@ -45,8 +46,13 @@ export function isInCi({ CI = '' }: Environment): boolean {
   return !['', '0', 'false'].includes(CI.toLowerCase());
 }
 
-/** The flag, else INBOX_SIM_LANG, else on a terminal the locale, else English. */
-export function languageOf(flag: string | undefined, stream: NodeJS.WriteStream, environment: Environment): Language {
+/** The flag, else INBOX_SIM_LANG, else on a terminal the menu's choice or the locale, else English. */
+export function languageOf(
+  flag: string | undefined,
+  stream: NodeJS.WriteStream,
+  environment: Environment,
+  progress?: ProgressFile,
+): Language {
   const wanted = flag ?? environment.INBOX_SIM_LANG;
   if (wanted) {
     const known = LANGUAGES.find((language) => language === wanted);
@@ -54,6 +60,8 @@ export function languageOf(flag: string | undefined, stream: NodeJS.WriteStream,
     throw new UsageError(`INBOX_SIM_LANG is "${wanted}"; it can be ${LANGUAGES.join(' or ')}`);
   }
   if (!stream.isTTY) return 'en';
-  const locale = environment.LC_ALL || environment.LC_MESSAGES || environment.LANG || '';
-  return locale.startsWith('ru') ? 'ru' : 'en';
+  const { LC_ALL, LC_MESSAGES, LANG } = environment;
+  // Container images set LC_ALL=C.UTF-8 for its encoding; it names no language.
+  const locale = [LC_ALL, LC_MESSAGES, LANG].find((each) => each && !/^C\.utf-?8$/i.test(each));
+  return (progress ?? progressFile(environment)).read().lang ?? (locale?.startsWith('ru') ? 'ru' : 'en');
 }

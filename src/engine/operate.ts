@@ -79,7 +79,7 @@ export async function operate(
         report(fault, 'no-reply', serverView(done), done, undefined, 'after-waiting');
         return async () => {};
       });
-      await call.lose(fault.noticed);
+      if (!fault.connection || effect?.blocked) await call.lose(fault.noticed);
       const { settled, error } = silence(call);
       report(fault, 'no-reply', effect ? serverView(effect) : 'nothing', effect, error);
       return settled;

@@ -36,6 +36,7 @@ export function operationEvent(
     name: call.name,
     subject: call.subject,
     ...(call.values && call.values.length > 0 ? { values: call.values } : {}),
+    ...(call.sql ? { sql: call.sql } : {}),
     ...(sender.items ? accessed(sender.items, client, server, effect) : {}),
     fault,
     client,

@@ -63,6 +63,7 @@ export class Player {
       action: step.action,
       subject: subjectOf(step),
       ask: step.ask,
+      ...(step.quiz ? { quiz: step.quiz } : {}),
       say: step.say,
     });
     const first = recorder.events.length;

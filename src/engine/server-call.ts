@@ -1,6 +1,6 @@
 import type { Arrival } from '../model/fault.js';
 import type { Operation } from '../model/names.js';
-import type { SqlValue } from '../model/sql.js';
+import type { SentSql, SqlValue } from '../model/sql.js';
 import type { OperationResult } from '../trace/event.js';
 
 /** What a server said instead of doing what it was asked. */
@@ -62,6 +62,7 @@ export interface ServerCall {
   readonly session?: string;
   /** The values in it that a scenario may write as expressions, so that requests of one step can be told apart. */
   readonly values?: readonly SqlValue[];
+  readonly sql?: SentSql;
   /** Whether the server is away: the request reaches nobody, and no reply comes. */
   unreachable(): boolean;
   /** Why the client's own side refuses to send it; null when it can be sent. */

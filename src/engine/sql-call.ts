@@ -1,6 +1,6 @@
 import type { Arrival } from '../model/fault.js';
 import type { SqlOperation } from '../model/names.js';
-import { closesSession, type SqlResult, type SqlValue, textOffset } from '../model/sql.js';
+import { closesSession, type SentSql, type SqlResult, type SqlValue, textOffset } from '../model/sql.js';
 import type { Database, Executed, Resumed } from '../postgres/ports.js';
 import { SqlError } from '../programs/ports.js';
 import { type Connection, failed } from './connection.js';
@@ -64,6 +64,11 @@ export class SqlCall implements ServerCall {
     return this.request.shown;
   }
 
+  get sql(): SentSql {
+    const { statement, source, parameters, shown } = this.request;
+    return { text: statement, values: source === null ? parameters : shown };
+  }
+
   refusedLocally(): Error | null {
     return this.connection.lost ? new SqlError('08003', null, 'the connection is gone') : null;
   }
@@ -112,6 +117,7 @@ export class SqlCall implements ServerCall {
   }
 
   noReply(): { readonly error: Error } {
+    if (!this.connection.lost) return { error: new SqlError('08007', null, 'no reply to COMMIT came in time') };
     return { error: new SqlError('08006', null, 'the connection was lost before the reply came') };
   }
 

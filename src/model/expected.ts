@@ -36,6 +36,7 @@ export const PLAIN_EXPECTATIONS = [
   'faults-by-operation',
   'one-kind-of-fault',
   'noticed-beside-lost',
+  'connection-kept',
   'step',
   'sql-statement',
   'invariant-query',
@@ -68,6 +69,7 @@ export type Expected =
   | { readonly is: 'with-detail'; readonly kind: string }
   | { readonly is: 'one-for-occurrence'; readonly occurrence: number }
   | { readonly is: 'arrival'; readonly labels: readonly string[] }
+  | { readonly is: 'answers'; readonly most: number }
   | { readonly is: 'more-than'; readonly count: number }
   | { readonly is: 'at-most-databases'; readonly count: number }
   | { readonly is: 'value-for-columns'; readonly columns: readonly string[] }

@@ -17,11 +17,12 @@ export type Arrival =
 
 /**
  * What happens to one operation on its way *sent -> effect at the server -> reply seen*.
- * A lost connection also ends the session; `noticed` says when the server finds out (at once when absent).
+ * A lost connection also ends the session; `noticed` says when the server finds out (at once when absent). With
+ * `connection: kept` the client has only stopped waiting for the reply to its COMMIT, and the session lives on.
  */
 export type Fault =
   | { readonly kind: 'crash-before' | 'crash-after' }
-  | { readonly kind: 'lost-request' | 'lost-reply'; readonly noticed?: Arrival }
+  | { readonly kind: 'lost-request' | 'lost-reply'; readonly noticed?: Arrival; readonly connection?: 'kept' }
   | { readonly kind: 'error'; readonly code: string }
   /** The request takes effect late, or at once and only its reply comes late; later ones may come first. */
   | { readonly kind: 'delay' | 'late-reply'; readonly until: Arrival };

@@ -78,3 +78,9 @@ export interface RowChange {
 export function closesSession(code: string): boolean {
   return code.startsWith('08') || code === '57P01' || code === '57P02' || code === '57P03';
 }
+
+/** A statement with `$1`, `$2`, ... and their values as reports print them. */
+export interface SentSql {
+  readonly text: string;
+  readonly values: readonly SqlValue[];
+}

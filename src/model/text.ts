@@ -3,3 +3,11 @@ export type Language = (typeof LANGUAGES)[number];
 
 /** A text for users in both languages. A scenario that gives one plain string gives it for both. */
 export type LocalText = Readonly<Record<Language, string>>;
+
+/** The answers that an author has written to a question. */
+export interface Quiz {
+  readonly answers: readonly LocalText[];
+  /** The number of the right answer, from 1. */
+  readonly right: number;
+  readonly because: LocalText;
+}

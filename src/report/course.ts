@@ -72,6 +72,17 @@ export const course: readonly Theme[] = [
   },
 ];
 
+/** Lessons that differ in one thing, and end differently because of it. */
+export const twins: readonly (readonly string[])[] = [
+  ['commit-lost-in-network', 'commit-never-arrived'],
+  ['crash-before-offset-commit', 'offset-before-commit'],
+  ['split-transaction-bug', 'history-first-refused'],
+  ['select-then-insert-race', 'concurrent-duplicate'],
+  ['relay-crash-after-ack', 'relay-marks-first'],
+  ['processed-events', 'reserved-twice'],
+  ['stale-dashboard', 'read-from-write-side'],
+];
+
 /** A theme with whatever `entries` belong to it. */
 export interface Chapter<Entry> {
   readonly theme: Theme;

@@ -11,6 +11,7 @@ export function faultText(fault: Fault): string {
       return `${fault.kind}: ${arrivalText(fault.until)}`;
     case 'lost-request':
     case 'lost-reply':
+      if (fault.connection) return `${fault.kind}, connection: kept`;
       return fault.noticed ? `${fault.kind}, noticed: ${arrivalText(fault.noticed)}` : fault.kind;
     default:
       return fault.kind;

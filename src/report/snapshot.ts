@@ -1,23 +1,7 @@
 import { turnIfDue } from '../base/event-loop.js';
-import { limits } from '../base/limits.js';
 import type { Run } from '../engine/run.js';
 import type { SuiteCase } from '../suite/cases.js';
-import { storedWords } from './stored-words/en.js';
-import { storedSummary } from './stored-words/summaries.js';
-import { type TextOptions, type TextPiece, textPieces } from './text/text.js';
-
-/**
- * A snapshot is compared, and its differences are read in reviews: lines are broken nowhere, so that they do not flow when
- * a word changes, and each step shows only what it has changed.
- */
-const layout: TextOptions = {
-  columns: Infinity,
-  color: 0,
-  tables: 'changed',
-  shown: limits.stored,
-  words: storedWords,
-  summaryOf: storedSummary,
-};
+import { snapshotPieces } from './stored/report.js';
 
 /** What a snapshot of some runs holds: the report in English, which depends on nothing but the scenario. */
 export function renderSnapshot(suiteCase: SuiteCase, runs: readonly Run[]): string {
@@ -42,8 +26,4 @@ export function scenarioLine(suiteCase: SuiteCase, runs: readonly Run[], number:
     if (lines >= number) return line;
   }
   return null;
-}
-
-function snapshotPieces({ scenario, variant }: SuiteCase, runs: readonly Run[]): Generator<TextPiece> {
-  return textPieces({ scenario, runs, options: { target: scenario.id, variant, lang: 'en' } }, layout);
 }

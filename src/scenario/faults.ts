@@ -20,6 +20,7 @@ export const longForm = mapping({
   delay: optional(text),
   'late-reply': optional(text),
   noticed: optional(text),
+  connection: optional({ ...text, schema: { enum: ['kept'] } }),
   occurrence: optional(whole(1, limits.faultOccurrence)),
 });
 
@@ -105,6 +106,13 @@ function readFault(node: Node, operation: Operation, place: FaultPlace, reader: 
   }
   const form = longForm.read(node, reader);
   if (!form) return undefined;
+  const { connection } = form;
+  if (
+    connection &&
+    (connection.value !== 'kept' || operation !== 'commit' || form.kind?.value !== 'lost-reply' || form.noticed)
+  ) {
+    return reader.wrongValue(connection.span, 'connection-kept');
+  }
   const fault = longFault(form, place, reader);
   return fault && possible({ line, operation, fault, occurrence: form.occurrence?.value ?? 1 }, form.span, reader);
 }
@@ -129,6 +137,7 @@ function longFault(form: LongForm, place: FaultPlace, reader: Reader): Fault | u
   }
   const kind = form.kind?.value ?? 'crash-before';
   if (kind === 'crash-before' || kind === 'crash-after') return { kind };
+  if (form.connection) return { kind, connection: 'kept' };
   return noticed ? { kind, noticed } : { kind };
 }
 

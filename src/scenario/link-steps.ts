@@ -136,7 +136,8 @@ export class StepLinker {
     if (expect && linked) checkFitting(expect.read, linked.action, linked.name, reader);
     return {
       label: label?.read.value ?? null,
-      ask: ask ? plainText(ask.read) : null,
+      ask: ask ? plainText(ask.read.question) : null,
+      quiz: ask?.read.quiz ?? null,
       say: say ? plainText(say.read) : null,
       as: as?.read.value ?? null,
       each: each?.read.value ?? null,

@@ -277,6 +277,7 @@ function faultForm({ fault, occurrence }: ScheduledFault): string | object {
   const place = occurrence === 1 ? {} : { occurrence };
   if (fault.kind === 'error') return { error: fault.code, ...place };
   if (fault.kind === 'delay' || fault.kind === 'late-reply') return { [fault.kind]: arrivalOf(fault.until), ...place };
+  if ('connection' in fault) return { ...fault, ...place };
   if ('noticed' in fault && fault.noticed) return { kind: fault.kind, noticed: arrivalOf(fault.noticed), ...place };
   return occurrence === 1 ? fault.kind : { kind: fault.kind, ...place };
 }

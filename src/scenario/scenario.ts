@@ -3,7 +3,7 @@ import type { Fault } from '../model/fault.js';
 import type { InvariantName, Operation, Outcome, ResetPolicy, SqlOperation } from '../model/names.js';
 import type { Headers } from '../model/record.js';
 import type { RoleBinding, Row } from '../model/sql.js';
-import type { LocalText } from '../model/text.js';
+import type { LocalText, Quiz } from '../model/text.js';
 import type { KnobValues } from '../programs/knob.js';
 import type { Request } from '../programs/ports.js';
 import type { StateExpectation, StepExpectation } from './expectation.js';
@@ -269,6 +269,7 @@ export type Step = StepAction & {
   readonly label: string | null;
   /** What readers are to answer for themselves before the step is taken. */
   readonly ask: LocalText | null;
+  readonly quiz: Quiz | null;
   readonly say: LocalText | null;
   /** The name under which the actor remembers what came of it. */
   readonly as: string | null;

@@ -2,6 +2,7 @@ import { isMap, isScalar, type Node } from 'yaml';
 import { limits } from '../base/limits.js';
 import type { Span } from '../model/diagnostic.js';
 import { ACTOR_STEPS, type ActorStep, OUTCOMES, WORLD_STEPS, type WorldStep } from '../model/names.js';
+import { ask } from './ask-grammar.js';
 import { entries, list, localText, mapping, optional, required, scalarOr, shorthand } from './collections.js';
 import { stateExpectation, stepExpectation } from './expectation-grammar.js';
 import { faultSchema } from './faults.js';
@@ -159,7 +160,7 @@ const modifierRules = {
   writes: writesItem,
   reads: readsItem,
   label: described('A name of this step for faults that end when it begins.', text),
-  ask: described('A question to the reader, asked before this step; the step answers it.', localText),
+  ask: described('A question to the reader, asked before this step: a text, or one with its answers.', ask),
   say: described('Tells something about this step.', localText),
 };
 

@@ -96,7 +96,7 @@ function faultsOf({ modifiers }: ReadStep, step: Step): { planned: PlannedFault;
   return step.faults.map((planned, index) => ({ planned, span: nodes[index] ? spanOf(nodes[index]) : fault.key.span }));
 }
 
-const longKeys: readonly string[] = [...FAULT_KINDS, 'kind', 'noticed', 'occurrence'];
+const longKeys: readonly string[] = [...FAULT_KINDS, 'kind', 'noticed', 'connection', 'occurrence'];
 
 function faultNodes(node: Node): Node[] {
   const pairs = pairsOf(node);

@@ -91,7 +91,7 @@ function textsOf(read: ReadScenario): NamedText[] {
     steps.push(...(branch.steps ?? []));
   }
   for (const { modifiers } of steps) {
-    if (modifiers.ask) texts.push({ what: 'ask', text: modifiers.ask.read });
+    for (const text of modifiers.ask?.read.texts ?? []) texts.push({ what: 'ask', text });
     if (modifiers.say) texts.push({ what: 'say', text: modifiers.say.read });
   }
   return texts;

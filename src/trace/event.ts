@@ -2,8 +2,8 @@ import type { Instant } from '../base/time.js';
 import type { Fault } from '../model/fault.js';
 import type { ItemRead, ItemWritten } from '../model/item.js';
 import type { ActorStep, InvariantName, Operation, Outcome, ResetPolicy, WorldStep } from '../model/names.js';
-import type { RowChange, SqlValue, TableInfo } from '../model/sql.js';
-import type { LocalText } from '../model/text.js';
+import type { RowChange, SentSql, SqlValue, TableInfo } from '../model/sql.js';
+import type { LocalText, Quiz } from '../model/text.js';
 import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event.js';
 import type {
   AssignmentChanged,
@@ -117,6 +117,8 @@ export interface StepBegan {
   readonly subject: StepSubject;
   /** The question to the reader that stands before the step. */
   readonly ask: LocalText | null;
+  /** Absent where the author has written no answers. */
+  readonly quiz?: Quiz;
   readonly say: LocalText | null;
 }
 
@@ -205,6 +207,8 @@ export interface OperationDone {
   readonly subject: string | null;
   /** The values of a statement's expressions, the event of a record that is sent or of an effect; absent where there are none. */
   readonly values?: readonly SqlValue[];
+  /** What was sent to PostgreSQL; absent for other operations. */
+  readonly sql?: SentSql;
   /** The item that it has written at the server; absent where it has written none. */
   readonly writes?: ItemWritten;
   /** What the client saw of the item that it asked for; absent where it asked for none, or saw no answer. */

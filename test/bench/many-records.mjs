@@ -2,7 +2,7 @@
 // `node many-records.mjs RECORDS PARTITIONS` tells the milliseconds of playing and rendering on standard output.
 import { runBranch } from '../../dist/engine/run.js';
 import { PgliteServer } from '../../dist/postgres/pglite-server.js';
-import { renderText } from '../../dist/report/text/text.js';
+import { renderText } from '../../dist/report/story/render.js';
 import { loadScenario } from '../../dist/scenario/load.js';
 
 const [records, partitions] = process.argv.slice(2).map(Number);

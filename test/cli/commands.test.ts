@@ -42,7 +42,7 @@ describe('run', () => {
 
   test('FORCE_COLOR colours a pipe, NO_COLOR does not, and the text below is the same', async () => {
     const coloured = await cli(['run', 'duplicate-900'], { env: { PATH: process.env.PATH, FORCE_COLOR: '1' } });
-    expect(coloured.out).toContain('\u001b[32m+\u001b[39m \u001b[32mevent-ticket-900\u001b[39m');
+    expect(coloured.out).toContain('\u001b[32m+ event-ticket-900\u001b[39m');
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
     expect(coloured.out.replace(/\u001b\[\d+m/g, '')).toBe(transcript('duplicate-900.en.txt'));
     expect((await cli(['run', 'duplicate-900'], { env: { PATH: process.env.PATH, NO_COLOR: '1' } })).out).toBe(
@@ -53,15 +53,9 @@ describe('run', () => {
   test('--tables changed leaves out what did not change, none leaves out all tables', async () => {
     const changed = await cli(['run', 'two-events-901', '--tables', 'changed']);
     const none = await cli(['run', 'two-events-901', '--tables', 'none']);
-    const headings = (text: string) => text.split('\n').filter((line) => /^ {3}(history|tickets)\./.test(line));
-    expect(headings(changed.out)).toEqual([
-      '   tickets.status.v1-1',
-      '   tickets.status.v1-1',
-      '   history.inbox',
-      '   history.history_events',
-      '   history.inbox',
-      '   history.history_events',
-    ]);
+    const headings = (text: string) =>
+      text.split('\n').filter((line) => /^ {3}(inbox$|history_events|tickets\.|unchanged)/.test(line));
+    expect(headings(changed.out)).toEqual(['   inbox', '   history_events', '   inbox', '   history_events']);
     expect(headings(none.out)).toEqual([]);
   });
 
@@ -69,7 +63,7 @@ describe('run', () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--variant', 'no-inbox', '--tables', 'none']);
     expect(code).toBe(0);
     expect(out).toContain(
-      '✗ one-row-per-event      violated, as announced\n     event-ticket-900 has 2 rows in history.history_events. (step 6)',
+      '✗ Invariant one-row-per-event is violated, as expected:\n     step 6: event-ticket-900 has 2 rows in history.history_events.',
     );
   });
 
@@ -83,19 +77,14 @@ describe('run', () => {
       'none',
     ]);
     expect(code).toBe(0);
-    expect(out).toContain(`     outcome         unknown         the program moves past it all the same, to
-                                     offset 1
-     commit-offset   offset 1
-`);
-    expect(out).not.toContain('offset stays:');
+    expect(out).toContain('   the program skips the record anyway and commits offset 1\n   commit-offset 1\n');
+    expect(out).not.toContain('offset stays');
   });
 
   test('a variant of which the scenario announces nothing is held to its own, and the report says so', async () => {
     const { code, out } = await cli(['run', 'two-events-901', '--variant', 'no-inbox', '--tables', 'none']);
     expect(code).toBe(1);
-    expect(out).toContain(
-      'The scenario announces nothing of its own for no-inbox; it was held to what it\nsays of its own variant.\n',
-    );
+    expect(out).toContain('The scenario has no expectations for no-inbox, so those of its own variant\n   apply.\n');
   });
 
   test('exit codes: 1 not as announced, 3 inconclusive', async () => {
@@ -110,13 +99,13 @@ describe('run', () => {
       );
       const unexpected = await cli(['run', 'a.yaml'], { cwd: folder });
       expect(unexpected.code).toBe(1);
-      expect(unexpected.out).toContain('     line 15: outcome: expected unknown, found applied\n');
+      expect(unexpected.out).toContain('\n   line 15: outcome: expected unknown, found applied\n');
       expect(unexpected.out).toContain(
-        'Not as announced: something else happened than the scenario promises.\nAgain: inbox-sim run a.yaml\n',
+        'The run did not end as the scenario says.\n   step 2, line 15: outcome: expected unknown, found applied\n',
       );
       const unfired = await cli(['run', './b.yaml'], { cwd: folder });
       expect(unfired.code).toBe(3);
-      expect(unfired.out).toContain('line 15: the fault lost-reply of step 2 never fired: no rollback number 1 was');
+      expect(unfired.out).toContain('line 15: the fault lost-reply of step 2 never fired: no rollback number 1');
     });
   });
 
@@ -126,8 +115,8 @@ describe('run', () => {
       writeFileSync(join(folder, 'many.yaml'), smallWorld(steps, 'invariants: [one-row-per-event]'));
       const { code, out } = await cli(['run', './many.yaml'], { cwd: folder });
       expect(code).toBe(0);
-      expect(out).toContain('     ... 96 more records: applied 96\n');
-      expect(out).toContain('     ... 88 more above\n');
+      expect(out).toContain('   ... 96 more records: applied 96\n');
+      expect(out).toContain('     ... 88 more\n');
       expect(out.split('\n').length).toBeLessThan(130);
     });
   });
@@ -248,7 +237,7 @@ describe('list and show', () => {
       id: 'split-transaction-bug',
       title: 'The marker is committed alone',
       teaches:
-        'Two commits in place of one: a crash between them leaves a marker without a row, and the redelivery takes the lost event for one already handled.',
+        'A crash between two commits left a marker without a history row. On redelivery History trusted the marker and skipped the event for good. Write the marker and the row in one transaction.',
       theme: 'one-transaction',
       variants: [
         'split-inbox-first',
@@ -272,16 +261,16 @@ describe('list and show', () => {
     const { code, out } = await cli(['show', 'history-first-refused']);
     expect(code).toBe(0);
     expect(out.split('\n').slice(0, 8)).toEqual([
-      'history-first-refused · The history row is committed first',
-      'The foreign key refuses a history row without a marker. Nothing wrong is stored,',
-      'but the event never is either.',
+      'history-first-refused · The history row goes before the marker',
+      'Swapping the two transactions does not help: the foreign key refuses a history',
+      'row without a marker. No bad data is stored, but every delivery fails, and the',
+      'committed offset never moves.',
       '',
       '   inbox                   commits the marker and the history row together, then',
       '                           the offset',
       '   split-inbox-first       commits the marker first, then the history row in a',
-      '                           second transaction (wrong on purpose)',
     ]);
-    expect(out).toContain('   invariants: no-lost-event, drained (meant to be violated)\n');
+    expect(out).toContain('   invariants: no-lost-event, drained (expected to be violated)\n');
   });
 });
 

@@ -25,17 +25,30 @@ end: { violates: [no-lost-event] }
 test('long values and much evidence are cut, and what is left out is counted', async () => {
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'long.yaml'), scenario);
-    const { code, out } = await cli(['run', 'long.yaml'], { cwd });
+    const { code, out } = await cli(['run', 'long.yaml', '--tables', 'all'], { cwd });
     const text = out.replace(/\s+/g, ' ');
     expect(code).toBe(0);
-    expect(text).toContain('x… (299700 more characters)');
+    expect(text).toMatch(/x ?… \(299700 more characters\)/);
     expect(text).toMatch(/k ?… \(1970\d more characters\)/);
-    expect(text).toContain('e-10 is applied nowhere');
-    expect(out).toContain('(step 2)\n     ... 2 more\n\n');
+    expect(text).toContain('never applied e-10');
+    expect(out).toContain('of orders-0.\n     ... 2 more\n');
     expect(out.length).toBeLessThan(10_000);
 
     const shown = await cli(['show', 'long.yaml'], { cwd });
     expect(shown.out.replace(/\s+/g, ' ')).toContain('k… (');
     expect(shown.out.length).toBeLessThan(5000);
+  });
+});
+
+test('of a huge table the first columns are shown, and the others counted', async () => {
+  await inFolder(async (cwd) => {
+    const columns = Array.from({ length: 200 }, (_, index) => `repeat('日', 250) AS c${index}`).join(', ');
+    writeFileSync(
+      join(cwd, 'wide.yaml'),
+      scenario.replace("repeat('x', 300000)", `${columns} FROM generate_series(1, 12)`),
+    );
+    const { out } = await cli(['run', 'wide.yaml'], { cwd });
+    expect([...new Set(out.match(/(?<=^[ ·]+)c\d+(?= {2})/gm))]).toEqual(['c0', 'c1', 'c2', 'c3']);
+    expect(out).toContain('\n     ... 196 more columns\n');
   });
 });

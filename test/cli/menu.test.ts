@@ -20,11 +20,11 @@ describe('inbox-sim alone', () => {
       const terminal = new OnTerminal([], { cwd });
       await terminal.shown(/\(0 of \d+ lessons done\)[\s\S]*next lesson: The same event arrives twice[\s\S]*↑ ↓/);
       terminal.choose(entries.next);
-      await terminal.shown(/The same event arrives twice\. How\?[\s\S]*↑ ↓/);
+      await terminal.shown(/The same event arrives twice\. How do you want to take it\?[\s\S]*↑ ↓/);
       terminal.choose(0);
-      await terminal.shown(
-        /\$ inbox-sim run duplicate-900[\s\S]*\(1 of \d+ lessons done\)[\s\S]*Two events of one ticket[\s\S]*↑ ↓/,
-      );
+      await terminal.shown(/\$ inbox-sim run duplicate-900[\s\S]*q quit/);
+      terminal.press('a');
+      await terminal.shown(/\(1 of \d+ lessons done\)[\s\S]*Two events of one ticket[\s\S]*↑ ↓/);
       const progress = readFileSync(join(cwd, 'inbox-sim/progress.json'), 'utf8');
       expect(JSON.parse(progress)).toEqual({ version: 1, done: ['duplicate-900'], last: 'duplicate-900' });
       terminal.choose(entries.course);
@@ -41,9 +41,9 @@ describe('inbox-sim alone', () => {
       terminal.choose(entries.language);
       await terminal.shown(/Что будем делать\?[\s\S]*↑ ↓/);
       terminal.choose(entries.search);
-      await terminal.shown(/Слово из имени/);
+      await terminal.shown(/Что ищем/);
       terminal.press('zzz\r');
-      await terminal.shown(/Такого сценария нет\./);
+      await terminal.shown(/Уроков с таким словом нет\./);
       terminal.press('\u007f\u007f\u007fskip-locked\r');
       await terminal.shown(/two-relays-skip-locked[\s\S]*назад[\s\S]*↑ ↓/);
       terminal.press('\u0004');
@@ -51,12 +51,28 @@ describe('inbox-sim alone', () => {
     });
   });
 
+  test('remembers the chosen language for every command on a terminal', async () => {
+    await inFolder(async (cwd) => {
+      const terminal = new SimulatedTerminal([], { cwd });
+      await terminal.shown(/quit[\s\S]*↑ ↓/);
+      terminal.choose(entries.language);
+      await terminal.shown(/Что будем делать\?[\s\S]*↑ ↓/);
+      terminal.choose(entries.quit);
+      await terminal.ended;
+      expect(progressFile({ XDG_STATE_HOME: cwd }).read()).toEqual({ done: [], last: null, lang: 'ru' });
+      const list = new SimulatedTerminal(['list'], { cwd });
+      await list.ended;
+      expect(list.raw).toContain('Одно событие приходит дважды');
+      expect((await cli(['list'], { env: { XDG_STATE_HOME: cwd } })).out).toContain('The same event arrives twice');
+    });
+  });
+
   test('Ctrl-C ends it at each of its questions', async () => {
     await inFolder(async (cwd) => {
       for (const [entry, question] of [
-        [entries.next, /How\?[\s\S]*↑ ↓/],
-        [entries.search, /A word of its name/],
-        [entries.explore, /Which one\?[\s\S]*↑ ↓/],
+        [entries.next, /How do you want to take it\?[\s\S]*↑ ↓/],
+        [entries.search, /Search for/],
+        [entries.explore, /Which lesson\?[\s\S]*↑ ↓/],
       ] as const) {
         const terminal = new SimulatedTerminal([], { cwd });
         await terminal.shown(/quit[\s\S]*↑ ↓/);
@@ -77,11 +93,13 @@ describe('inbox-sim alone', () => {
         /\(0 of \d+ lessons done\)\n1 next lesson: The same event[\s\S]*A number from 1 to 7 \[1\]: /,
       );
       terminal.press('\r');
-      await terminal.shown(/How\?\n1 watch it[\s\S]*A number from 1 to 5 \[1\]: /);
+      await terminal.shown(/How do you want to take it\?\n1 watch it[\s\S]*A number from 1 to 5 \[1\]: /);
       terminal.press('2\r');
-      await terminal.shown(/What does tryInbox tell[\s\S]*A number from 1 to 2 \[1\]: /);
+      await terminal.shown(/What will History do[\s\S]*A number from 1 to 3 \[1\]: /);
       terminal.press('2\r');
-      await terminal.shown(/Right: 1 of 1\.[\s\S]*\(1 of \d+ lessons done\)[\s\S]*A number from 1 to 7 \[1\]: /);
+      await terminal.shown(
+        /Right answers: 1 of 1\.[\s\S]*\(1 of \d+ lessons done\)[\s\S]*A number from 1 to 7 \[1\]: /,
+      );
       terminal.press('7\r');
       expect(await terminal.ended).toBe(0);
     });

@@ -90,7 +90,7 @@ describe('play', () => {
       ];
       const { code, out, err } = await typed(cwd, lines);
       expect([code, err]).toEqual([0, '']);
-      expect(out).toMatch(/history has a transaction\sopen[\s\S]*3 {2}history · [\s\S]*commit {10}ok/);
+      expect(out).toMatch(/history has a transaction\sopen[\s\S]*3 {2}history continues[\s\S]*commit · /);
     });
   });
 
@@ -108,12 +108,12 @@ describe('play', () => {
       terminal.press(' event-t\t');
       await terminal.shown(/event-ticket-1/);
       terminal.press('\r');
-      await terminal.shown(/1 {2}publisher · produce event-ticket-1[\s\S]*> /);
+      await terminal.shown(/1 {2}publisher sends event-ticket-1[\s\S]*> /);
       terminal.press('\u001b[A\r');
-      await terminal.shown(/2 {2}publisher · produce event-ticket-1[\s\S]*> /);
+      await terminal.shown(/2 {2}publisher sends event-ticket-1[\s\S]*> /);
       // Several lines that are pasted at once are several steps.
       terminal.press('crash history\rrestart history\r');
-      await terminal.shown(/3 {2}history · crash[\s\S]*4 {2}history · restart[\s\S]*> /);
+      await terminal.shown(/3 {2}history crashes[\s\S]*4 {2}history restarts[\s\S]*> /);
       terminal.press('half a line\u0003');
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);

@@ -73,10 +73,10 @@ test('who waits is shown, and who still waits at the end', async () => {
     const { code, out } = await run();
     expect(code).toBe(3);
     expect(out).toContain(
-      "3  B · INSERT INTO t VALUES ('x') ON CONFLICT DO NOTHING\n     sql             blocked (by A)\n",
+      " waits\n   INSERT INTO t VALUES ('x') ON CONFLICT DO NOTHING\n   … INSERT INTO t waits for A\n",
     );
-    expect(out).toContain('\nend\n   still blocked: B\n');
-    expect((await run('--lang', 'ru')).out).toContain('sql             ждёт (A)\n');
+    expect(out).toContain('\n   still blocked: B\n');
+    expect((await run('--lang', 'ru')).out).toContain('INSERT INTO t ждёт A\n');
     const json = JSON.parse((await run('--format', 'json')).out) as {
       steps: { operations: { blockedBy: string[] | null; server: string }[] }[];
       final: { blocked: string[] };
@@ -124,7 +124,7 @@ test('Ctrl-C leaves nothing on the server', async () => {
     const child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
     const end = ended(child);
     child.stdout.on('data', (text: Buffer) => {
-      if (String(text).includes('blocked (by A)')) child.kill('SIGINT');
+      if (String(text).includes('waits for A')) child.kill('SIGINT');
     });
     expect(await end).toMatchObject({ code: 130, err: '' });
     expect(await left()).toEqual([]);
@@ -140,11 +140,11 @@ test('a server that goes away in the middle: the step, code 3, and what ran befo
     const child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
     const end = ended(child);
     child.stdout.on('data', (text: Buffer) => {
-      if (String(text).includes('blocked (by A)')) void lost.stop();
+      if (String(text).includes('waits for A')) void lost.stop();
     });
     const { code, out, err } = await end;
     expect([code, err]).toEqual([3, '']);
-    expect(out).toContain('sql             blocked (by A)');
+    expect(out).toContain('INSERT INTO t waits for A');
     expect(out).toContain('line 11: step 4 was stopped: the connection to the server was lost\n');
   });
 });

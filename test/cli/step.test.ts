@@ -37,10 +37,11 @@ describe('run --step', () => {
       await spoilTheCommit(terminal, 3);
       terminal.choose(deeds.step);
       const step = await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
-      const lost = / {5}commit {10}no reply[\s\S]*?checkpoint of\n.*waits\n/;
+      const lost = /✗ commit: [\s\S]*?can come again\n/;
+      expect(step).toMatch(lost);
       expect(lost.exec(step)?.[0]).toBe(lost.exec(twin)?.[0]);
       terminal.choose(deeds.end);
-      await terminal.shown(/✓ drained {16}holds[\s\S]*End of the scenario[\s\S]*↑ ↓/);
+      await terminal.shown(/✓ All 7 invariants hold[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       terminal.choose(afterAll.save);
       await terminal.shown(/File name/);
       terminal.press('\r');
@@ -49,7 +50,7 @@ describe('run --step', () => {
       expect(await terminal.ended).toBe(0);
       expect(readFileSync(join(cwd, 'duplicate-900-by-hand.yaml'), 'utf8')).toContain('fault: { commit: lost-reply }');
       const again = await cli(['run', 'duplicate-900-by-hand.yaml'], { cwd });
-      expect([again.code, again.out]).toEqual([0, expect.stringContaining('✓ drained                holds')]);
+      expect([again.code, again.out]).toEqual([0, expect.stringContaining('✓ All 7 invariants hold')]);
       expect((await cli(['test', 'duplicate-900-by-hand.yaml'], { cwd })).code).toBe(0);
     });
   });
@@ -59,14 +60,14 @@ describe('run --step', () => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await spoilTheCommit(terminal, 0);
       terminal.choose(deeds.end);
-      await terminal.shown(/commit {10}dies[\s\S]*End of the scenario[\s\S]*↑ ↓/);
+      await terminal.shown(/✗ commit: the process crashes[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       terminal.choose(afterAll.back);
       await terminal.shown(/Go back to which point\?[\s\S]*6 · history\n[\s\S]*5 · history · commit[\s\S]*↑ ↓/);
       terminal.choose(1);
       await terminal.shown(/The state at that point:[\s\S]*Next: history · commit[\s\S]*↑ ↓/);
       terminal.choose(deeds.end);
-      const end = await terminal.shown(/As announced[\s\S]*End of the scenario[\s\S]*↑ ↓/);
-      expect(end).toMatch(/commit {10}ok\n/);
+      const end = await terminal.shown(/ended as the scenario says[\s\S]*End of the scenario[\s\S]*↑ ↓/);
+      expect(end).toMatch(/saveHistory · commit · /);
       terminal.press('\u0003');
       expect(await terminal.ended).toBe(130);
     });
@@ -85,14 +86,14 @@ describe('run --step', () => {
       await terminal.shown(/history: \{[\s\S]*Next: history · commit[\s\S]*↑ ↓/);
       await look(2);
       await terminal.shown(
-        /history: INSERT INTO inbox[\s\S]*\[event-ticket-900\][\s\S]*Next: history · commit[\s\S]*↑ ↓/,
+        /history: INSERT INTO inbox[\s\S]*'event-ticket-900'[\s\S]*Next: history · commit[\s\S]*↑ ↓/,
       );
       await look(3);
       await terminal.shown(/SQL \(its changes/);
       terminal.press('SELECT count(*) FROM inbox\r');
       const found = await terminal.shown(/Next: history · commit[\s\S]*↑ ↓/);
       // History has not committed its marker yet.
-      expect(found).toMatch(/SELECT 1\n +count\n +0\n/);
+      expect(found).toMatch(/→ count\n +0\n/);
       terminal.press('\u0003');
       expect(await terminal.ended).toBe(130);
     });
@@ -131,7 +132,7 @@ describe('run --step', () => {
       terminal.choose(0);
       await terminal.shown(/Next: restart history[\s\S]*↑ ↓/);
       terminal.choose(deeds.end);
-      await terminal.shown(/tryInbox {8}false[\s\S]*✓ drained[\s\S]*↑ ↓/);
+      await terminal.shown(/tryInbox false[\s\S]*✓ All 7[\s\S]*↑ ↓/);
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);
     });

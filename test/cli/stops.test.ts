@@ -42,12 +42,12 @@ describe('a run that PostgreSQL cannot go on with', () => {
   test('says at which step, which limit, and how to raise it; what ran before is reported', async () => {
     const { code, out, err } = await run(stopping, '--statement-timeout', '1s');
     expect({ code, err }).toEqual({ code: 3, err: '' });
-    expect(out).toContain('1  A · INSERT INTO t VALUES (1)\n     sql             INSERT 0 1\n');
-    expect(out).toContain('     a statement took longer than 1s (--statement-timeout raises the limit)\n');
+    expect(out).toMatch(/1 {2}A inserts into t +1 row\n {3}INSERT INTO t VALUES \(1\)\n/);
+    expect(out).toContain('\n   a statement took longer than 1s (--statement-timeout raises the limit)\n');
     expect(out).toContain('   line 11: step 2 was stopped: a statement took longer than 1s\n');
     expect(out).not.toContain('SELECT 1\n');
     expect(out).not.toContain('shop.t: expected');
-    expect(out).toContain('Inconclusive');
+    expect(out).toContain('The run is inconclusive.');
   });
 
   test('says it in Russian and as JSON', async () => {
@@ -194,8 +194,8 @@ const isolated = scenario(
 test('what the embedded PostgreSQL cannot give is refused in Russian too', async () => {
   const { code, out, err } = await run(isolated, '--lang', 'ru');
   expect(code).toBe(2);
-  expect(out).toContain('\n3  B · SELECT 1\n     B обращается к PostgreSQL');
-  expect(out).toMatch(/\n\nПрогон остановлен на шаге 3; ничего не проверено\.\n$/);
+  expect(out).toContain('\n3  B выполняет запрос\n   SELECT 1\n   B обращается к PostgreSQL');
+  expect(out).toMatch(/\n\nЗапуск остановлен на шаге 3; ничего не проверено\.\n$/);
   expect(err).toMatch(
     /^inbox-sim: own\.yaml:12: шаг 3: B обращается к PostgreSQL, пока у A открыта транзакция с изоляцией/,
   );

@@ -49,6 +49,8 @@ describe('language', () => {
     ['the locale of a terminal', undefined, terminal, { LANG: 'ru_RU.UTF-8' }, 'ru'],
     ['LC_ALL before LANG', undefined, terminal, { LC_ALL: 'en_US.UTF-8', LANG: 'ru_RU.UTF-8' }, 'en'],
     ['LC_MESSAGES before LANG', undefined, terminal, { LC_MESSAGES: 'ru_RU', LANG: 'C' }, 'ru'],
+    ['LC_ALL that names only an encoding', undefined, terminal, { LC_ALL: 'C.UTF-8', LANG: 'ru_RU.UTF-8' }, 'ru'],
+    ['LC_ALL=C', undefined, terminal, { LC_ALL: 'C', LANG: 'ru_RU.UTF-8' }, 'en'],
     ['another locale', undefined, terminal, { LANG: 'de_DE.UTF-8' }, 'en'],
     ['no locale', undefined, terminal, {}, 'en'],
     ['off a terminal the locale says nothing', undefined, pipe, { LANG: 'ru_RU.UTF-8' }, 'en'],

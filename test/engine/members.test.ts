@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Run } from '../../src/engine/run.js';
-import { renderText } from '../../src/report/text/text.js';
+import { renderText } from '../../src/report/story/render.js';
 import { operationLines, play, scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
@@ -166,7 +166,7 @@ test('what auto-commit commits is told of, in the poll in which it happens', asy
   const options = { target: 'members', variant: null, lang: 'en' } as const;
   const report = { scenario: scenarioOf(text), runs: [run], options };
   const printed = renderText(report, { columns: 80, color: 0, tables: 'none' });
-  expect(printed).toContain('6  C1 · fetch\n     the client of C1 commits offset 1 of t-0 of its own accord\n');
+  expect(printed).toContain('nothing new\n   the client of C1 commits offset 1 of t-0 in the background\n');
 });
 
 test.each([

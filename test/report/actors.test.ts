@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { PgliteServer } from '../../src/postgres/pglite-server.js';
-import { renderText } from '../../src/report/text/text.js';
+import { renderText } from '../../src/report/story/render.js';
 import { play, scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
@@ -33,21 +33,28 @@ ${steps}`;
   ).split('\n');
 }
 
+const headed = (heading: string, result: string) => heading + result.padStart(80 - heading.length);
+
 test('an outcome says nothing of an offset that a later step commits', async () => {
   const lines = await printed(`  - C1: INSERT INTO biz VALUES ('e1')
     concludes: applied
   - C1: {commit-offset: 1}`);
-  expect(lines).toContain('     outcome         applied         t-0@0 e1');
+  expect(lines).toContain(headed('3  C1 inserts into biz', '1 row · applied'));
+  expect(lines.filter((line) => /offset (stays|is not)/.test(line))).toEqual([]);
 });
 
 test.each([
-  ['a statement', 'C1: INSERT INTO biz VALUES (${each.event})', '     sql             INSERT 0 1      e1'],
+  ['a statement', 'C1: INSERT INTO biz VALUES (${each.event})', "   INSERT INTO biz VALUES ('e1')"],
   [
     'a record',
     'C1: {produce: {topic: t, value: {event_id: "${each.event}"}, key: "${each.key}"}}',
-    '     produce         acked t-0@1 e1',
+    headed('5  C1 sends e1', 'offset 1'),
   ],
-  ['an effect', 'C1: {effect: {name: mail, event: "${each.event}"}}', '     effect          ok              e1'],
+  [
+    'an effect',
+    'C1: {effect: {name: mail, event: "${each.event}"}}',
+    headed('5  C1 makes an outside call: mail', 'e1'),
+  ],
 ])('%s with expressions shows the values that they came to', async (_, step, line) => {
   const lines = await printed(`  - C1: {seek: {offset: 0}}
   - C1: fetch
@@ -59,20 +66,27 @@ test.each([
 
 test('the ack of a record that is written out names the event that it carries', async () => {
   const lines = await printed('  - C1: {produce: {topic: t, key: a, value: {event_id: x9}}}');
-  expect(lines).toContain('     produce         acked t-0@1 x9');
+  expect(lines).toContain(headed('3  C1 sends x9', 'offset 1'));
 });
 
 test('values that the heading shows are not repeated', async () => {
   const lines = await printed("  - C1: INSERT INTO biz VALUES ('e1')");
-  expect(lines).toContain('     produce         acked t-0@0');
-  expect(lines).toContain('     sql             INSERT 0 1');
+  expect(lines.slice(3, 9)).toEqual([
+    headed('1  W1 sends e1', 'offset 0'),
+    headed('2  C1 reads from Kafka', 'e1 at offset 0'),
+    '',
+    headed('3  C1 inserts into biz', '1 row'),
+    "   INSERT INTO biz VALUES ('e1')",
+    '',
+  ]);
 });
 
 test('an unknown outcome leaves the offset where it is', async () => {
   const lines = await printed(`  - C1: INSERT INTO biz VALUES ('e1')
     concludes: unknown`);
-  expect(lines.join('\n')).toContain(`     outcome         unknown         t-0@0 e1; offset stays: the checkpoint of
-                                     t-0 waits`);
+  expect(lines.join('\n')).toContain(
+    '   C1 returns unknown\n   no confirmed COMMIT, so the offset stays and the record can come again',
+  );
 });
 
 test('a COMMIT that answers ROLLBACK is told apart from one that commits', async () => {
@@ -80,20 +94,22 @@ test('a COMMIT that answers ROLLBACK is told apart from one that commits', async
   - C1: INSERT INTO biz VALUES ('e1')
     fault: {error: 40P01}
   - C1: COMMIT`);
-  expect(lines.join('\n')).toContain('     commit          ROLLBACK        the answer was ROLLBACK: the transaction\n');
+  expect(lines.join('\n')).toContain(
+    '   ✗ commit: the answer was ROLLBACK: the transaction had been aborted\n   ▶ the client sees no error; the server has rolled back',
+  );
 });
 
 test('a world in which nobody goes on by itself has no step after the last one', async () => {
   const lines = await printed('  - C1: {commit-offset: 1}');
   expect(lines.filter((line) => /^\d/.test(line)).map((line) => line.slice(0, 3))).toEqual(['1  ', '2  ', '3  ']);
-  expect(lines).toContain('   ✓ drained                holds');
+  expect(lines).toContain('   ✓ Invariant drained holds.');
 });
 
 test('an invariant with a long name has its verdict apart, and a query names no step', async () => {
   const own = '{name: an-invariant-with-a-long-name, sql: SELECT event_id FROM biz, message: There is a row}';
   const lines = await printed("  - C1: INSERT INTO biz VALUES ('e1')", `[one-row-per-event, ${own}]`);
-  expect(lines).toContain('   ✓ one-row-per-event              holds');
-  expect(lines).toContain('   ✗ an-invariant-with-a-long-name  violated, not announced');
+  expect(lines).toContain('   ✓ Invariant one-row-per-event holds.');
+  expect(lines).toContain('   ✗ Invariant an-invariant-with-a-long-name is violated:');
   expect(lines).toContain('     There is a row (event_id=e1)');
 });
 

@@ -4,7 +4,7 @@ import type { PgliteServer } from '../../src/postgres/pglite-server.js';
 import { differenceLines } from '../../src/report/difference.js';
 import { renderJson, traceDocument } from '../../src/report/json.js';
 import { statementFrame } from '../../src/report/statement-frame.js';
-import { renderText } from '../../src/report/text/text.js';
+import { renderText } from '../../src/report/story/render.js';
 import { wordings } from '../../src/report/wording/wordings.js';
 import { play, scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
@@ -159,32 +159,7 @@ end:
       { scenario, runs: [run], options: { target: 'acts', variant: null, lang: 'en' } },
       { columns: 80, color: 0, tables: 'none' },
     );
-    expect(printed.slice(printed.indexOf('\n2 ')).split('\n')).toEqual([
-      '',
-      '2  A · SELECT id FROM notes ORDER BY id',
-      '     sql             SELECT 2',
-      '       id',
-      '       1',
-      '       2',
-      `     ${shown.count}`,
-      ...shown.rows.map((line) => `     ${line}`),
-      '',
-      '3  A · SELECT nope FROM notes',
-      '     sql             error 42703',
-      '     SELECT nope FROM notes',
-      '            ^',
-      `     ${shown.error}`,
-      '',
-      'end',
-      '   step 2, line 18: count: expected 3, found 2',
-      '   step 2, line 19: rows: expected ["1"], ["3"], found ["1"], ["2"]',
-      '   step 3, line 20: no error expected, found 42703',
-      ...shown.table.map((line) => `   ${line}`),
-      '',
-      'Not as announced: something else happened than the scenario promises.',
-      'Again: inbox-sim run acts',
-      '',
-    ]);
+    await expect(printed.slice(printed.indexOf('\n2 '))).toMatchFileSnapshot('unmet.txt');
   });
 
   test('is repeated at the end with its branch; of many the first ten, and long ones cut', async () => {
@@ -202,21 +177,21 @@ end:
     const twice = { ...scenario, branches: runs.map(({ branch }) => branch) };
     const options = { target: 'acts', variant: null, lang: 'en' } as const;
     const printed = renderText({ scenario: twice, runs, options }, { columns: 80, color: 0, tables: 'none' });
-    const end = printed.slice(printed.indexOf('\nend'));
+    const end = printed.slice(printed.indexOf('\nThe run did not end'));
     expect(end).toContain('\n   branch first, step 10, line ');
     expect(end).toContain(`${'9'.repeat(57)}…`);
     expect(end).not.toContain('branch first, step 11,');
     expect(end).toContain('\n   ... 2 more\n');
-    expect(end).toContain('\nBranches that are not as announced: first.\n');
+    expect(printed).toMatch(/^ {3}1 {2}first +not as expected$/m);
   });
 
-  test('leaves no heading of an end in which nothing stands', async () => {
+  test('says nothing of invariants where there are none', async () => {
     const yaml = actorWorld('  - A: SELECT 1\n    expect: {count: 1}');
     const options = { target: 'acts', variant: null, lang: 'en' } as const;
     const report = { scenario: scenarioOf(yaml), runs: [await play(server, yaml)], options };
     const printed = renderText(report, { columns: 80, color: 0, tables: 'none' });
-    expect(printed).not.toMatch(/^end$/m);
-    expect(printed).toContain('\nAs announced');
+    expect(printed).not.toMatch(/invariant/i);
+    expect(printed).toContain('The run ended as the scenario says.');
   });
 
   test('is a problem in the JSON, with its line and its text', async () => {

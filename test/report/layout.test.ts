@@ -1,6 +1,7 @@
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
-import { differenceLine, graphemesOf, grid, paragraph, widthOf, wrap } from '../../src/report/text/layout.js';
+import { differenceLine, graphemesOf, paragraph, widthOf, wrap } from '../../src/report/text/layout.js';
+import { grid } from '../../src/report/text/table.js';
 import { visible } from '../../src/report/text/visible.js';
 
 describe('untrusted text', () => {
@@ -55,12 +56,12 @@ describe('a grid', () => {
     expect(new Set(starts(lines, Array(values.length).fill('end')))).toEqual(new Set([14]));
   });
 
-  test('a value that is too long is broken under itself, and nothing of it is lost', () => {
+  test('a word that is too long turns its row into a list, and nothing of it is lost', () => {
     const long = 'x'.repeat(100);
     const lines = grid([{ cells: ['id', 'value', 'end'] }, { sign: '+', cells: ['1', long, 'z'] }], 3, 40);
     expect(lines.every((line) => stringWidth(line) <= 40)).toBe(true);
     expect(lines.join('').replace(/[^x]/g, '')).toBe(long);
-    expect(lines.slice(0, 2)).toEqual(['     id  value                       end', `   + 1   ${'x'.repeat(26)}  z`]);
+    expect(lines.slice(0, 2)).toEqual(['   + id     1', `     value  ${'x'.repeat(28)}`]);
   });
 
   test('a value keeps its blanks, and what is broken stands below its beginning', () => {
@@ -81,11 +82,11 @@ describe('a grid', () => {
     ]);
   });
 
-  test('the sign stands before its row, and colours go round cells, not into the widths', () => {
+  test('the sign stands before its row, and colours go round rows, not into the widths', () => {
     const paint = (text: string) => `\u001b[32m${text}\u001b[39m`;
     expect(grid([{ cells: ['a', 'b'] }, { sign: '~', cells: ['1', '2'], paint }], 2, 80)).toEqual([
       '    a  b',
-      `  ${paint('~')} ${paint('1')}  ${paint('2')}`,
+      `  ${paint('~ 1  2')}`,
     ]);
   });
 
@@ -100,7 +101,7 @@ describe('a grid', () => {
       '                  -900',
       '     from_status  open',
       '     to_status    resolved',
-      '     event_id     event-ticket',
+      '   · event_id     event-ticket',
       '                  -901',
       '     from_status  resolved',
       '     to_status    closed',

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { PgliteServer } from '../../src/postgres/pglite-server.js';
-import { renderText } from '../../src/report/text/text.js';
+import { renderText } from '../../src/report/story/render.js';
 import { play, scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 import { actorWorld } from '../support/story.js';
@@ -18,6 +18,6 @@ test.each(LANGUAGES)('why an invariant was not judged, and what to do about it, 
   const report = { scenario: scenarioOf(yaml), runs: [await play(server, yaml)] };
   const options = { target: 'acts', variant: null, lang };
   const printed = renderText({ ...report, options }, { columns: 80, color: 0, tables: 'none' });
-  const end = printed.slice(printed.search(/^(end|итог)$/m));
+  const end = printed.slice(printed.search(/^(What you saw|Итог)$/m));
   await expect(end).toMatchFileSnapshot(`not-exercised.${lang}.txt`);
 });

@@ -4,7 +4,7 @@ import { LANGUAGES } from '../../src/model/text.js';
 import type { PgliteServer } from '../../src/postgres/pglite-server.js';
 import { traceDocument } from '../../src/report/json.js';
 import { renderScript } from '../../src/report/script.js';
-import { renderText } from '../../src/report/text/text.js';
+import { renderText } from '../../src/report/story/render.js';
 import { bundledScenarios } from '../support/bundled.js';
 import { play, scenarioOf, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';
@@ -37,7 +37,7 @@ describe.each(LANGUAGES)('a question in %s', (lang) => {
     const lines = printed.split('\n');
     for (const [index, step] of ['2 ', '3 '].entries()) {
       const at = lines.findIndex((line) => line.startsWith(step));
-      expect(lines.slice(at - 3, at)).toEqual(['', `   ${questions[lang][index]}`, '']);
+      expect(lines.slice(at - 2, at)).toEqual(['', `   ${questions[lang][index]}`]);
     }
   });
 

@@ -20,10 +20,10 @@ test('an invariant that is violated although nothing is announced: the line of t
     'invariants: [marker-with-row]',
   );
   expect(await textsOf(world, 'no-inbox')).toEqual([
-    'line 14: marker-with-row: violated, not announced. e1 has a row in history.history_events and no marker. (step 2) e2 has a row in history.history_events and no marker. (step 4)',
+    'line 14: marker-with-row: violated, not expected. e1 has a row in history.history_events and no marker. (step 2) e2 has a row in history.history_events and no marker. (step 4)',
   ]);
   expect(await textsOf(world, 'no-inbox', 'ru')).toEqual([
-    'строка 14: marker-with-row: нарушен, не объявлено. У e1 есть строка в history.history_events, а маркера нет. (шаг 2) У e2 есть строка в history.history_events, а маркера нет. (шаг 4)',
+    'строка 14: marker-with-row: нарушен, этого не ожидалось. У e1 есть строка в history.history_events, а маркера нет. (шаг 2) У e2 есть строка в history.history_events, а маркера нет. (шаг 4)',
   ]);
 });
 
@@ -33,7 +33,7 @@ test('an invariant that is announced and holds, and one that nothing exercised',
     'invariants: [marker-with-row, key-order, {name: own, sql: SELECT 1 WHERE false, message: never}]\nend: {violates: [marker-with-row]}',
   );
   expect(await textsOf(world)).toEqual([
-    'marker-with-row: announced as violated, and is not',
+    'marker-with-row: expected a violation, found none',
     'key-order: not exercised. No two events of one key came to the same place.',
     'line 12: violates: expected marker-with-row, found -',
   ]);
@@ -47,7 +47,7 @@ test('expectations, faults that never fired, steps that were not taken', async (
   expect(await textsOf(smallWorld(steps.join('\n'), 'end: {tables: {history.inbox: [[e1], [e2]]}}'))).toEqual([
     'line 16: the fault lost-reply of step 2 never fired: no rollback number 1 was sent',
     'line 15: outcome: expected unknown, found applied',
-    'line 18: step 4 was not taken',
+    'line 18: step 4 was skipped',
     'line 11: history.inbox (- expected, + found):\n  ["e1"]\n- ["e2"]',
   ]);
 });
@@ -81,7 +81,7 @@ test('what could steer a terminal is written out, and the lines of a difference 
 invariants: [{name: own, sql: SELECT 1 AS a, message: "turned \u202e round"}]`,
   );
   expect(await textsOf(world)).toEqual([
-    String.raw`own: violated, not announced. turned \u{202e} round (a=1)`,
+    String.raw`own: violated, not expected. turned \u{202e} round (a=1)`,
     'line 15: rows (- expected, + found):\n  ["1"]\n- ["2"]',
   ]);
 });

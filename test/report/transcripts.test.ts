@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { PgliteServer } from '../../src/postgres/pglite-server.js';
 import { traceDocument } from '../../src/report/json.js';
-import { renderText } from '../../src/report/text/text.js';
+import { renderText } from '../../src/report/story/render.js';
 import { playScenario } from '../../src/suite/play.js';
 import { traceSchema } from '../../src/trace/document-schema.js';
 import { bundledText } from '../support/bundled.js';
@@ -44,7 +44,9 @@ describe.each([{ id: 'duplicate-900', text: bundledText('duplicate-900') }, ...o
     const printed = renderText(await reported(text, lang), {
       columns: 80,
       color: 0,
-      tables: id === 'duplicate-900' ? 'all' : 'changed',
+      tables: id === 'processes-and-replicas' ? 'all' : 'changed',
+      branch: 'all',
+      namesLanguage: lang !== 'en',
     });
     await expect(printed).toMatchFileSnapshot(`../transcripts/${id}.${lang}.txt`);
   });

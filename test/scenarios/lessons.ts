@@ -6,7 +6,7 @@ import type { Run } from '../../src/engine/run.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { traceDocument } from '../../src/report/json.js';
 import { renderSnapshot } from '../../src/report/snapshot.js';
-import { renderText } from '../../src/report/text/text.js';
+import { renderText } from '../../src/report/story/render.js';
 import { wholeVerdict } from '../../src/suite/play.js';
 import { traceSchema } from '../../src/trace/document-schema.js';
 import { played } from '../support/played.js';
@@ -22,7 +22,7 @@ const cases = casesIn(new URL('../../scenarios/', import.meta.url));
 
 describe.each(cases)('$name', (suiteCase) => {
   const { name, scenario, variant } = suiteCase;
-  const text = { color: 0, tables: 'all' } as const;
+  const text = { color: 0, tables: 'changed', branch: 'all' } as const;
   let runs: readonly Run[];
   beforeAll(async () => {
     runs = await played(scenario, variant, server);
@@ -48,10 +48,28 @@ describe.each(cases)('$name', (suiteCase) => {
   ])('on a terminal of %i columns, no line is wider than %i', (columns, widest) => {
     for (const lang of LANGUAGES) {
       const report = { scenario, runs, options: { target: name, variant, lang } };
-      const lines = renderText(report, { ...text, columns }).split('\n');
-      expect(lines.filter((line) => isWider(line, widest))).toEqual([]);
+      const lines = renderText(report, { ...text, columns, tables: columns === 120 ? 'all' : 'changed' }).split('\n');
+      // A command stays in one line, so that it can be copied.
+      expect(lines.filter((line) => isWider(line, widest) && !line.startsWith('   inbox-sim '))).toEqual([]);
     }
   });
+
+  if (variant === null) {
+    test.each(LANGUAGES)('is short unasked, answers its questions and suggests what to try, in %s', (lang) => {
+      const printed = renderText(
+        { scenario, runs, options: { target: name, variant, lang } },
+        { color: 0, tables: 'changed', columns: 80 },
+      );
+      // Two rows of the screen go to the command and to the next prompt.
+      expect(printed.trimEnd().split('\n').length).toBeLessThanOrEqual(name === 'duplicate-900' ? 43 : 150);
+      expect(printed.match(/^ {3}(Answer|Ответ): /gm)?.length).toBe(
+        scenario.branches[0]?.steps.filter(({ ask }) => ask).length,
+      );
+      const suggested = [...printed.matchAll(/^ {3}inbox-sim (?:run|compare) (\S+)/gm)].map(([, id]) => id);
+      expect(suggested).not.toEqual([]);
+      expect(suggested.filter((id) => !cases.some((each) => each.name === id))).toEqual([]);
+    });
+  }
 
   test('says the same in colour', () => {
     const report = { scenario, runs, options: { target: name, variant, lang: 'en' } } as const;

@@ -7,12 +7,13 @@ export interface TerminalOptions {
   readonly columns?: number;
   /** Where the program keeps its progress. */
   readonly state?: string;
+  readonly env?: NodeJS.ProcessEnv;
 }
 
 /** The environment of a command on a terminal. */
-export function terminalEnvironment({ cwd, state = cwd }: TerminalOptions): NodeJS.ProcessEnv {
+export function terminalEnvironment({ cwd, state = cwd, env }: TerminalOptions): NodeJS.ProcessEnv {
   const { PATH, HOME } = process.env;
-  return { PATH, HOME, TERM: 'xterm', LANG: 'en_US.UTF-8', XDG_STATE_HOME: state };
+  return { PATH, HOME, TERM: 'xterm', LANG: 'en_US.UTF-8', XDG_STATE_HOME: state, ...env };
 }
 
 /** A terminal as its user knows it: text appears, and keys are pressed. */

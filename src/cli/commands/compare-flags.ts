@@ -4,6 +4,8 @@ import type { LimitFlags } from './run-flags.js';
 export interface CompareFlags extends LimitFlags {
   readonly format: 'text' | 'json';
   readonly lang?: string;
+  /** False with `--no-pager`. */
+  readonly pager: boolean;
   readonly out?: string;
   readonly postgres?: string;
 }

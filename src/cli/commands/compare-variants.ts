@@ -8,10 +8,12 @@ import { visible } from '../../report/text/visible.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { playScenario } from '../../suite/play.js';
 import { complain } from '../complain.js';
+import { Dismissed } from '../dismissed.js';
 import type { Engine } from '../engine.js';
 import { exitCodes, UsageError } from '../exit.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { fileOutput, standardOutput } from '../output.js';
+import { page, pagerPrompt } from '../pager.js';
 import type { ScenarioFile } from '../scenario-files.js';
 import { surfaceOf } from '../terminal.js';
 import { words } from '../words.js';
@@ -46,10 +48,11 @@ export async function compareVariants(
         ? renderComparisonJson(comparison)
         : renderComparison(comparison, surfaceOf(process.stdout, process.env, flags.out !== undefined));
     });
-    output.put(text);
+    await page(text, output, pagerPrompt(flags, lang));
     await output.finish();
     return exitCodes.asAnnounced;
   } catch (error) {
+    if (error instanceof Dismissed) return error.code;
     if (!(error instanceof NothingPlayed)) throw error;
     complain(`inbox-sim: ${error.message}\n`);
     return exitCodes.inconclusive;

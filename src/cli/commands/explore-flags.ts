@@ -20,6 +20,8 @@ export interface ExploreFlags extends Omit<LimitFlags, 'scenarioTimeout'> {
   readonly save?: string;
   readonly format: 'text' | 'json' | 'markdown';
   readonly lang?: string;
+  /** False with `--no-pager`. */
+  readonly pager: boolean;
   readonly out?: string;
 }
 

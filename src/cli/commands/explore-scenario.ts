@@ -15,11 +15,13 @@ import { nearest } from '../../scenario/nearest.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { FreeWorld } from '../../scenario/scenario-text.js';
 import { complain } from '../complain.js';
+import { Dismissed } from '../dismissed.js';
 import type { Engine } from '../engine.js';
 import { exitCodes, UsageError } from '../exit.js';
 import { machine } from '../host.js';
 import { interruptSignal, onInterrupt, unlessAborted, withoutSignalHandlers } from '../interrupt.js';
 import { fileOutput, type Output, standardOutput } from '../output.js';
+import { page, pagerPrompt } from '../pager.js';
 import type { ScenarioFile } from '../scenario-files.js';
 import { surfaceOf } from '../terminal.js';
 import { words } from '../words.js';
@@ -56,12 +58,18 @@ export async function exploreScenario(
     const surface = surfaceOf(process.stdout, process.env, flags.out !== undefined);
     if (flags.format === 'json') output.put(renderExplorationJson(second ? [first, second] : [first]));
     else if (flags.format === 'markdown') output.put(renderExplorationMarkdown(all, lang));
-    else output.put(renderExploration(all, { ...surface, lang }));
+    else
+      await page(
+        renderExploration(all, { ...surface, lang }),
+        output,
+        signal.aborted || saved ? null : pagerPrompt(flags, lang),
+      );
     await output.finish();
     const broken = all.find(({ exploration }) => exploration.counterexample) ?? first;
     if (saved) await save(broken.exploration, saved, flags.save ?? '', lang);
     return signal.aborted ? (signal.reason as number) : codeOf(all.map(({ exploration }) => verdictOf(exploration)));
   } catch (error) {
+    if (error instanceof Dismissed) return error.code;
     const told = explained(error, file.name, lang);
     if (!(told instanceof NothingPlayed)) throw told;
     complain(`inbox-sim: ${told.message}\n`);

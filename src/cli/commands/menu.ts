@@ -20,9 +20,11 @@ export interface MenuFlags {
 
 /** Leads through the course and to all that the command line can do. Returns the exit code. */
 export async function menu(flags: MenuFlags): Promise<number> {
-  const lang = languageOf(flags.lang, process.stdout, process.env);
+  const progress = flags.progress ? progressFile(process.env) : noProgress();
+  const lang = languageOf(flags.lang, process.stdout, process.env, progress);
+  speak(lang);
   const plain = flags.plain === true;
-  const visit = new Visit(talk(plain), flags.progress ? progressFile(process.env) : noProgress(), lang, plain);
+  const visit = new Visit(talk(plain), progress, lang, plain);
   try {
     while (await visit.choose());
     return exitCodes.asAnnounced;
@@ -71,6 +73,7 @@ class Visit {
   #speak(lang: Language): void {
     this.lang = lang;
     speak(lang);
+    this.progress.write({ ...this.progress.read(), lang });
   }
 
   async #course(): Promise<void> {
@@ -111,11 +114,12 @@ class Visit {
     const all = (Object.keys(ways) as Way[]).map((way) => ({ value: way, name: ways[way] }));
     const way = await this.asking.choose<Way | null>(how(title[this.lang]), [...all, { value: null, name: back }]);
     if (way === null) return;
-    const { done } = this.progress.read();
-    this.progress.write({ done, last: id });
+    const progress = { ...this.progress.read(), last: id };
+    const { done } = progress;
+    this.progress.write(progress);
     const code = await this.#start(way === 'explore' || way === 'run' ? [way, id] : ['run', id, `--${way}`]);
     if (way !== 'explore' && code === exitCodes.asAnnounced && !done.includes(id)) {
-      this.progress.write({ done: [...done, id], last: id });
+      this.progress.write({ ...progress, done: [...done, id] });
     }
   }
 
@@ -125,7 +129,7 @@ class Visit {
       ...args,
       '--lang',
       this.lang,
-      ...(this.plain && (args.length > 2 || args[0] === 'play') ? ['--plain'] : []),
+      ...(this.plain ? [args[0] === 'explore' ? '--no-pager' : '--plain'] : []),
     ];
     process.stdout.write(`\n$ inbox-sim ${all.join(' ')}\n\n`);
     // What is typed now is for the other process.
@@ -133,7 +137,10 @@ class Visit {
     const code = await leavingInterrupts(
       () =>
         new Promise<number>((resolve, reject) => {
-          const child = spawn(process.execPath, [process.argv[1] ?? '', ...all], { stdio: 'inherit' });
+          const child = spawn(process.execPath, [process.argv[1] ?? '', ...all], {
+            stdio: 'inherit',
+            env: { ...process.env, INBOX_SIM_MENU: '1' },
+          });
           child.on('error', reject);
           child.on('close', (ended) => resolve(ended ?? exitCodes.interrupted));
         }),

@@ -1,19 +1,8 @@
 import type { Run } from '../../engine/run.js';
-import {
-  feedbackLines,
-  nextStepLines,
-  optionsOf,
-  type PredictionContext,
-  questionText,
-} from '../../report/predict/prediction.js';
-import { type Question, questionsOf } from '../../report/predict/question.js';
-import type { RunOptionsShown } from '../../report/report.js';
-import { paragraph } from '../../report/text/layout.js';
-import { paintFor } from '../../report/text/paint.js';
-import { type TextOptions, TextReport } from '../../report/text/text.js';
+import { feedbackLines, type QuizQuestion, quizOf } from '../../report/predict/quiz.js';
+import { block } from '../../report/story/look.js';
+import type { Story } from '../../report/story/story.js';
 import { visible } from '../../report/text/visible.js';
-import { wordings } from '../../report/wording/wordings.js';
-import type { Scenario } from '../../scenario/scenario.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { WorldState } from '../../trace/world-state.js';
 import { type Answers, answersFrom } from '../answers.js';
@@ -21,13 +10,16 @@ import { complain } from '../complain.js';
 import { Dismissed } from '../dismissed.js';
 import { exitCodes } from '../exit.js';
 import type { Output } from '../output.js';
+import { Pager } from '../pager.js';
 
-/** What was asked and answered, for whoever teaches. */
+/** What was asked and answered, for the instructor. */
 interface Answered {
   readonly branch: string | null;
   readonly step: number;
   readonly question: string;
   readonly options: readonly string[];
+  /** The words of each option. */
+  readonly words: readonly string[];
   /** Null where no answer was given. */
   readonly given: string | null;
   readonly right: string;
@@ -43,102 +35,141 @@ interface AnswersDocument {
   readonly answers: readonly Answered[];
 }
 
-/**
- * Tells of runs that are over step by step, and asks before each decisive one what will come of it. Returns the exit code
- * where whoever was asked has ended it, else null.
- */
-export async function predict(
-  scenario: Scenario,
-  runs: readonly Run[],
-  options: RunOptionsShown,
-  output: Output,
-  textOptions: TextOptions,
-  answersFile: Output | null,
-  plain: boolean,
-): Promise<number | null> {
-  const { lang } = options;
-  const report = new TextReport(scenario, options, textOptions);
-  const context = { lang, paint: paintFor(textOptions.color), columns: textOptions.columns };
-  const answers = answersFrom(process.stdin, process.stdout, plain);
-  const answered: Answered[] = [];
-  const questions = questionsOf(runs);
-  output.put(report.head());
+interface PredictOptions {
+  readonly output: Output;
+  readonly answersFile: Output | null;
+  readonly plain: boolean;
+  /** Of the pager; null never pauses. */
+  readonly prompt: string | null;
+}
+
+/** Rows that a question's answers and the line of keys take below the text. */
+const promptRows = 8;
+
+/** Tells finished runs step by step, and asks before each decisive step. Returns the exit code where the reader has left, else null. */
+export async function predict(story: Story, runs: readonly Run[], options: PredictOptions): Promise<number | null> {
+  const shown = runs.filter(({ branch }) => story.shows(branch));
+  const questions = quizOf(story, shown);
+  const quiz = new QuizSession(story, options);
   try {
-    for (const [index, run] of runs.entries()) {
-      output.put(report.branch(run.branch));
-      await tell(scenario, run, questions[index] ?? [], { report, output, context, answers, answered });
-      output.put(report.end(run));
-    }
-    output.put(report.closing(runs));
+    if (shown[0]) quiz.begin(shown[0].world);
+    for (const [index, run] of shown.entries()) await quiz.tell(run, questions[index] ?? []);
+    await quiz.close(runs);
     return null;
   } catch (error) {
     if (!(error instanceof Dismissed)) throw error;
-    // What was left before its end says nothing about the scenario.
+    // A quiz that was left early says nothing about the scenario.
     return error.code || exitCodes.inconclusive;
   } finally {
-    answers.close();
-    const { score, nothingToAsk } = wordings[lang].prediction;
+    quiz.answers.close();
+    const { answered } = quiz;
+    const { score, nothingToAsk } = story.look.wording.prediction;
     const right = answered.filter((each) => each.given === each.right).length;
-    const end = questions.flat().length === 0 ? nothingToAsk : score(right, answered.length);
-    output.put(`\n${paragraph(end, 0, context.columns).join('\n')}\n`);
-    const { id, hash } = scenario;
+    options.output.put(
+      block(story.look.prose(questions.flat().length === 0 ? nothingToAsk : score(right, answered.length), 0)),
+    );
+    const { id, hash } = story.scenario;
     const document: AnswersDocument = {
-      ...{ format: 'inbox-sim/answers', version: 1, scenario: { id, hash }, variant: options.variant, right },
+      format: 'inbox-sim/answers',
+      version: 1,
+      scenario: { id, hash },
+      variant: story.options.variant,
+      right,
       answers: answered,
     };
-    answersFile?.put(`${JSON.stringify(document, null, 2)}\n`);
+    options.answersFile?.put(`${JSON.stringify(document, null, 2)}\n`);
   }
 }
 
-interface Telling {
-  readonly report: TextReport;
-  readonly output: Output;
-  readonly context: PredictionContext;
+/** Titles and the summaries of variants would give answers away, so a quiz shows neither before its end. */
+class QuizSession {
   readonly answers: Answers;
-  readonly answered: Answered[];
-}
+  readonly answered: Answered[] = [];
+  #pager: Pager;
 
-async function tell(scenario: Scenario, run: Run, questions: readonly Question[], telling: Telling): Promise<void> {
-  const { report, output, context, answered } = telling;
-  const world = new WorldState();
-  let asked: { question: Question; given: string | null } | null = null;
-  for (const event of run.trace) {
-    let shown: TraceEvent = event;
-    const question = event.kind === 'step-began' ? questions.find(({ step }) => step === event.step) : undefined;
-    if (question && event.kind === 'step-began') {
-      output.put(`${nextStepLines(scenario, run, event, question, context).join('\n')}\n`);
-      asked = { question, given: await answerTo(question, telling) };
-      answered.push({
-        branch: run.branch.name,
-        step: event.step,
-        question: questionText(question, context.lang),
-        options: question.options,
-        given: asked.given,
-        right: question.right,
-      });
-      if (question.isAuthors) shown = { ...event, ask: null };
+  constructor(
+    readonly story: Story,
+    readonly options: PredictOptions,
+  ) {
+    this.answers = answersFrom(process.stdin, process.stdout, options.plain);
+    this.#pager = this.#newPager();
+  }
+
+  begin(world: WorldState): void {
+    const { paint, wording } = this.story.look;
+    this.#pager.put(`${[paint.heading(wording.prediction.title), ...this.story.cast(world)].join('\n')}\n`);
+  }
+
+  async tell(run: Run, questions: readonly QuizQuestion[]): Promise<void> {
+    const { story } = this;
+    const { look } = story;
+    const { branches } = story.scenario;
+    if (story.branch(run.branch) !== '') {
+      const heading = look.wording.prediction.branch(branches.indexOf(run.branch) + 1, branches.length);
+      this.#pager.put(block(look.prose(heading, 0).map(look.paint.heading)));
     }
-    world.apply(event);
-    output.put(report.see(shown, world));
-    if (event.kind !== 'step-ended' || !asked) continue;
-    output.put(`\n${feedbackLines(asked.question, asked.given, context).join('\n')}\n`);
-    asked = null;
+    const byStep = new Map(questions.map((question) => [question.step, question]));
+    const world = new WorldState();
+    for (const event of run.trace) {
+      world.apply(event);
+      const [sharedSteps, asked, text] = story.see(withoutQuiz(event), world);
+      if (text === '') continue;
+      const question = byStep.get(world.step);
+      this.#pager.put(sharedSteps);
+      if (question) await this.#ask(question, run);
+      // A blank line sets the step apart from the feedback.
+      this.#pager.put(question ? (asked + text).replace(/^\n?/, '\n') : asked + text);
+    }
+    this.#pager.put(story.branchEnd(run));
+  }
+
+  async close(runs: readonly Run[]): Promise<void> {
+    this.#pager.put(this.story.comparison(runs));
+    this.#pager.put(this.story.closing(runs));
+    await this.#pager.finish();
+  }
+
+  async #ask(question: QuizQuestion, { branch }: Run): Promise<void> {
+    const { look } = this.story;
+    const { step, lead, text, options, right } = question;
+    const { prediction } = look.wording;
+    const listed = this.answers.isSilent
+      ? options.flatMap(({ code, words }) =>
+          look.fact(words === code || words.startsWith(`${code}:`) ? words : `${code}: ${words}`, 5),
+        )
+      : [];
+    this.#pager.put(block([...look.prose(look.wording.question(text)).map(look.paint.question), ...lead, ...listed]));
+    if (!(await this.#pager.finish())) throw new Dismissed(exitCodes.inconclusive);
+    const line = await this.answers.choose(
+      prediction.yourAnswer,
+      options.map(({ code, words }) => ({ code, words: visible(words) })),
+    );
+    const codes = options.map(({ code }) => code);
+    const given = line !== null && codes.includes(line) ? line : null;
+    if (line !== null && given === null)
+      complain(`inbox-sim: ${prediction.noAnswer(visible(line), codes.join(', '))}\n`);
+    this.answered.push({
+      branch: branch.name,
+      step,
+      question: text,
+      options: codes,
+      words: options.map(({ words }) => words),
+      given,
+      right,
+    });
+    // A new screenful begins with the feedback, so that it cannot scroll away unread.
+    this.#pager = this.#newPager();
+    this.#pager.put(block(feedbackLines(question, given, look)));
+  }
+
+  #newPager(): Pager {
+    const { output, prompt } = this.options;
+    return new Pager(output.put, prompt, promptRows);
   }
 }
 
-/** Asks until the answer is one of those that there are; a line of a pipe that is none counts as no answer. */
-async function answerTo(question: Question, { answers, output, context }: Telling): Promise<string | null> {
-  const { lang, columns } = context;
-  const text = questionText(question, lang);
-  const options = optionsOf(question, lang);
-  if (answers.isSilent) {
-    const listed = options.flatMap(({ code, words }) =>
-      paragraph(words.startsWith(code) ? words : `${code}: ${words}`, 5, columns),
-    );
-    output.put(`${[...paragraph(text, 3, columns), ...listed].join('\n')}\n`);
-  }
-  const given = await answers.choose(text, options);
-  if (given === null || question.options.includes(given)) return given;
-  complain(`inbox-sim: ${wordings[lang].prediction.noAnswer(visible(given), question.options.join(', '))}\n`);
-  return null;
+function withoutQuiz(event: TraceEvent): TraceEvent {
+  if (event.kind !== 'step-began' || !event.quiz) return event;
+  const { quiz, ...began } = event;
+  return { ...began, ask: null };
 }

@@ -1,11 +1,17 @@
 import type { EngineLimits } from '../../postgres/watchdog.js';
-import type { TableChoice } from '../../report/text/state.js';
+import type { TableChoice } from '../../report/story/look.js';
 
 /** The options of `run`, as the command line gives them. */
 export interface RunFlags extends LimitFlags {
   readonly variant?: string;
   readonly format: 'text' | 'json';
   readonly tables: TableChoice;
+  /** A number, a name or `all`. */
+  readonly branch?: string;
+  readonly sql?: boolean;
+  readonly payloads?: boolean;
+  /** False with `--no-pager`. */
+  readonly pager: boolean;
   readonly lang?: string;
   readonly out?: string;
   readonly postgres?: string;

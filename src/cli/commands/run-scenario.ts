@@ -4,9 +4,11 @@ import type { DatabaseServer } from '../../postgres/ports.js';
 import { notesText } from '../../report/failures.js';
 import { renderJson } from '../../report/json.js';
 import type { RunOptionsShown } from '../../report/report.js';
-import { type TextOptions, TextReport } from '../../report/text/text.js';
+import type { TextOptions } from '../../report/story/look.js';
+import { Story } from '../../report/story/story.js';
+import { visible } from '../../report/text/visible.js';
 import { wordings } from '../../report/wording/wordings.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { type PlayOptions, playScenario, wholeVerdict } from '../../suite/play.js';
 import { complain } from '../complain.js';
 import { Dismissed } from '../dismissed.js';
@@ -14,7 +16,9 @@ import type { Engine } from '../engine.js';
 import { exitCodes, UsageError } from '../exit.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { fileOutput, type Output, standardOutput } from '../output.js';
+import { Pager, pagerPrompt } from '../pager.js';
 import type { ScenarioFile } from '../scenario-files.js';
+import { StatusLine } from '../status-line.js';
 import { surfaceOf } from '../terminal.js';
 import { words } from '../words.js';
 import { loadOrExplain } from './load.js';
@@ -33,25 +37,29 @@ export async function runScenario(
   const written = await withoutSignalHandlers(() => loadOrExplain(file, lang));
   const scenario = flags.replay === undefined ? written : await replayed(file, written, flags.replay, lang);
   if (flags.variant !== undefined) checkVariant(scenario, flags.variant);
+  const look = textOptionsOf(scenario, flags, lang);
   const output = flags.out === undefined ? standardOutput(process.stdout) : fileOutput(flags.out, [file.path]);
   try {
     const engine = await starting;
     const { server, about } = engine;
     const play: PlayFlags = { server, file: file.name, variant: flags.variant, lang };
     const options = { target: file.wanted, variant: flags.variant ?? null, lang, server: about };
-    const look = { ...surfaceOf(process.stdout, process.env, flags.out !== undefined), tables: flags.tables };
     if (flags.step) return await stepThrough(file, scenario, play, options, output, look, flags.plain);
     if (flags.predict) return await predictScenario(scenario, play, options, output, look, flags);
-    const runs =
-      flags.format === 'json' ? await runAll(scenario, play) : await runAloud(scenario, play, options, output, look);
+    const { runs, isRead } =
+      flags.format === 'json'
+        ? { runs: await runAll(scenario, play), isRead: true }
+        : await runAloud(new Story(scenario, options, look), play, output, pagerPrompt(flags, lang));
     if (flags.format === 'json') {
       await engine.close();
       output.put(await withoutSignalHandlers(() => renderJson({ scenario, runs, options })));
     }
     await output.finish();
     complain(runs.map(({ notes }) => notesText(notes, file.name, wordings[lang])).join(''));
-    return codeOf(runs);
+    // The menu counts a lesson as done by its exit code.
+    return !isRead && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : codeOf(runs);
   } catch (error) {
+    if (error instanceof Dismissed) return error.code;
     if (!(error instanceof NothingPlayed)) throw error;
     complain(`inbox-sim: ${error.message}\n`);
     return exitCodes.inconclusive;
@@ -59,6 +67,30 @@ export async function runScenario(
     output.abandon();
     await starting.then((engine) => engine.close()).catch(() => {});
   }
+}
+
+function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): TextOptions {
+  const { tables, sql, payloads, out } = flags;
+  const branch = flags.branch === undefined ? undefined : wantedBranch(scenario, flags.branch, lang);
+  return {
+    ...surfaceOf(process.stdout, process.env, out !== undefined),
+    tables,
+    sql,
+    payloads,
+    branch,
+    namesLanguage: flags.lang !== undefined,
+  };
+}
+
+/** A branch by its number or its name. @throws UsageError */
+function wantedBranch({ branches }: Scenario, wanted: string, lang: Language): number | 'all' {
+  const number =
+    branches.findIndex((_, index) => String(index + 1) === wanted) + 1 ||
+    branches.findIndex(({ name }) => name === wanted) + 1;
+  if (number > 0) return number;
+  if (wanted === 'all') return wanted;
+  const known = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
+  throw new UsageError(visible(wordings[lang].story.unknownBranch(wanted, known.join(', '))));
 }
 
 /** The schedule that `explore` has found, in the world of the scenario. @throws UsageError where the token says none. */
@@ -86,11 +118,18 @@ async function stepThrough(
   const asking = talk(plain);
   let stepping: Stepping | null = null;
   try {
-    const branch = await chosenBranch(scenario, play.lang, asking);
+    const named = typeof look.branch === 'number' ? scenario.branches[look.branch - 1] : undefined;
+    const branch = named ?? (await chosenBranch(scenario, play.lang, asking));
     const { server, variant = null } = play;
     const world = { source, scenario, branch: branch.name, variant, processes: 1 };
     const written = () => runBranch(scenario, branch, server, { variant: play.variant });
-    const screen = new SteppingScreen(scenario, options, look, output, written);
+    const screen = new SteppingScreen(
+      scenario,
+      options,
+      { ...look, branch: scenario.branches.indexOf(branch) + 1 },
+      output,
+      written,
+    );
     stepping = await Steps.begin(world, server, screen, asking);
     await stepping.go();
     if (!stepping.isOver) return exitCodes.inconclusive;
@@ -109,13 +148,20 @@ async function predictScenario(
   options: RunOptionsShown,
   output: Output,
   look: TextOptions,
-  { answers, plain = false }: RunFlags,
+  flags: RunFlags,
 ): Promise<number> {
+  const { answers, plain = false } = flags;
   const file = answers === undefined ? null : fileOutput(answers);
   try {
     const runs = await runAll(scenario, play);
     const { predict } = await import('./predict.js');
-    const endedBy = await predict(scenario, runs, options, output, look, file, plain);
+    const story = new Story(scenario, options, { ...look, branch: look.branch ?? 'all' });
+    const endedBy = await predict(story, runs, {
+      output,
+      answersFile: file,
+      plain,
+      prompt: pagerPrompt(flags, play.lang),
+    });
     await output.finish();
     await file?.finish();
     return endedBy ?? codeOf(runs);
@@ -133,35 +179,46 @@ interface PlayFlags {
   readonly lang: Language;
 }
 
-/** Plays every branch and shows each step as soon as it has been taken. */
+/** Plays every branch, and shows each step of the chosen ones as soon as it has been taken. */
 async function runAloud(
-  scenario: Scenario,
+  story: Story,
   play: PlayFlags,
-  options: RunOptionsShown,
   output: Output,
-  textOptions: TextOptions,
-): Promise<readonly Run[]> {
-  const report = new TextReport(scenario, options, textOptions);
-  // Where PostgreSQL does not take the scenario, there is no report to begin.
-  let pending = report.head();
-  const put = (text: string) => {
-    output.put(pending + text);
-    pending = '';
+  prompt: string | null,
+): Promise<{ readonly runs: readonly Run[]; readonly isRead: boolean }> {
+  const status = new StatusLine();
+  const write = (text: string) => {
+    status.clear();
+    output.put(text);
   };
+  const pager = new Pager(write, prompt);
+  let branch: BranchSpec | undefined;
+  // Where PostgreSQL does not take the scenario, there is no report to begin.
+  let hasBegun = false;
   try {
-    const runs = await runAll(scenario, play, {
-      began: (branch) => {
-        pending += report.branch(branch);
+    const runs = await runAll(story.scenario, play, {
+      began: (next) => {
+        branch = next;
       },
-      onEvent: (event, world) => put(report.see(event, world)),
-      ended: (run) => put(report.end(run)),
+      onEvent: (event, world) => {
+        if (!hasBegun) pager.put(story.head(world));
+        hasBegun = true;
+        status.update(() => story.look.words.pager.playing(world.step));
+        if (!branch || !story.shows(branch)) return story.skip(event);
+        if (event.kind === 'world-began') pager.put(story.branch(branch));
+        for (const part of story.see(event, world)) pager.put(part);
+      },
+      ended: (run) => pager.put(story.shows(run.branch) ? story.branchEnd(run) : ''),
     });
-    put(report.closing(runs));
-    return runs;
+    pager.put(story.comparison(runs));
+    pager.put(story.closing(runs));
+    return { runs, isRead: await pager.finish() };
   } catch (error) {
+    status.clear();
     const reason = reasonInReport(error, play.file, play.lang);
-    if (reason === null || pending !== '') throw error;
-    put(report.brokenOff(reason));
+    if (reason === null || !hasBegun) throw error;
+    pager.put((branch && !story.shows(branch) ? story.branch(branch) : '') + story.brokenOff(reason));
+    await pager.finish();
     await output.finish();
     throw error;
   }

@@ -4,8 +4,10 @@ import { ACTOR_STEPS, WORLD_STEPS } from '../../model/names.js';
 import type { Language } from '../../model/text.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import type { RunOptionsShown } from '../../report/report.js';
+import type { TextOptions } from '../../report/story/look.js';
+import { holdingsText, textOfStep } from '../../report/story/render.js';
+import { Story } from '../../report/story/story.js';
 import { paragraph } from '../../report/text/layout.js';
-import { holdingsText, type TextOptions, TextReport, textOfStep } from '../../report/text/text.js';
 import { visible } from '../../report/text/visible.js';
 import { type FreeWorld, guestName } from '../../scenario/scenario-text.js';
 import type { ScheduledStep } from '../../scenario/schedule.js';
@@ -14,7 +16,6 @@ import type { Output } from '../output.js';
 import { SavedScenarios } from '../saved-scenarios.js';
 import { words } from '../words.js';
 import { stepNotes, unfiredFaults } from './step-notes.js';
-import { byHand } from './step-screen.js';
 import { examplesOf, explainRefusal } from './typed-hints.js';
 import { readStep } from './typed-step.js';
 
@@ -179,7 +180,7 @@ export class Sandbox {
   async #judge(): Promise<void> {
     const played = await this.#current();
     if (!played) return;
-    const text = new TextReport(played.scenario, this.options, this.textOptions).end(byHand(played.run), false);
+    const text = new Story(played.scenario, this.options, this.textOptions).verdicts(played.run);
     this.output.put(text || `${words().sandbox.notJudged}\n`);
     this.#put(this.#wrapped(unfiredFaults(played.run.trace), 3));
   }

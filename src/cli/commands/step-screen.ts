@@ -1,19 +1,18 @@
-import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
 import type { PlayedByHand } from '../../explore/by-hand.js';
 import type { Stop } from '../../explore/stops.js';
 import type { Language } from '../../model/text.js';
 import type { RunOptionsShown } from '../../report/report.js';
-import { oneLine } from '../../report/text/heading.js';
+import type { TextOptions } from '../../report/story/look.js';
+import { operationLines } from '../../report/story/operation.js';
+import { holdingsText, textOfStep } from '../../report/story/render.js';
+import { sqlText } from '../../report/story/sql.js';
+import { Story } from '../../report/story/story.js';
 import { paragraph } from '../../report/text/layout.js';
-import { operationLines } from '../../report/text/operations.js';
-import { paintFor } from '../../report/text/paint.js';
 import { type Holdings, holdingsOf, summaryText } from '../../report/text/summary.js';
-import { holdingsText, type TextOptions, TextReport, textOfStep } from '../../report/text/text.js';
 import { visible } from '../../report/text/visible.js';
-import { wordings } from '../../report/wording/wordings.js';
 import type { Scenario, Step } from '../../scenario/scenario.js';
-import type { StepBegan, TraceEvent } from '../../trace/event.js';
+import type { TraceEvent } from '../../trace/event.js';
 import { WorldState } from '../../trace/world-state.js';
 import type { Output } from '../output.js';
 import { words } from '../words.js';
@@ -22,11 +21,10 @@ import { stepNotes, unfiredFaults } from './step-notes.js';
 /** What somebody sees who goes through a run: each operation as it happens, each step as soon as it is over. */
 export class SteppingScreen {
   readonly lang: Language;
-  #report: TextReport;
+  #report: Story;
   #world = new WorldState();
   /** So many events have been shown. */
   #shown = 0;
-  #step: StepBegan | null = null;
   #held: Holdings = new Map();
   /** The run whose end has been told. */
   #ended: Run | null = null;
@@ -40,8 +38,7 @@ export class SteppingScreen {
     readonly written: () => Promise<Run>,
   ) {
     this.lang = options.lang;
-    this.#report = new TextReport(scenario, options, textOptions);
-    output.put(this.#report.head());
+    this.#report = new Story(scenario, options, textOptions);
   }
 
   get columns(): number {
@@ -72,9 +69,9 @@ export class SteppingScreen {
     const isInside = trace.slice(this.#shown, at).every(({ kind }) => kind !== 'step-ended');
     for (const event of trace.slice(this.#shown, at)) {
       this.output.put(this.#see(event));
+      if (event.kind === 'world-began') this.output.put(this.#report.head(this.#world));
       // Once its step is over, an operation is told with that.
-      if (isInside && event.kind === 'operation')
-        this.#put(operationLines(event, this.#step ? [this.#step] : [], this.#context));
+      if (isInside && event.kind === 'operation') this.#put(operationLines(event, this.#world, this.#context));
     }
     this.#putNotes(unfiredFaults(trace.slice(this.#shown, at)));
     this.#shown = at;
@@ -83,14 +80,13 @@ export class SteppingScreen {
   /** Takes an event in; returns the text of a step that is over with it. */
   #see(event: TraceEvent): string {
     this.#world.apply(event);
-    if (event.kind === 'step-began') this.#step = event;
     // The author's question has been asked before.
-    return this.#report.see(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world);
+    return this.#report.see(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world).join('');
   }
 
   /** Is at `at` in another trace from now on, without showing how it came there. */
   enter(trace: readonly TraceEvent[], at: number): void {
-    this.#report = new TextReport(this.scenario, this.options, this.textOptions);
+    this.#report = new Story(this.scenario, this.options, this.textOptions);
     this.#world = new WorldState();
     for (const event of trace.slice(0, at)) this.#see(event);
     this.#shown = at;
@@ -122,10 +118,9 @@ export class SteppingScreen {
     this.#put(
       own.length === 0
         ? [`   ${words().stepping.nothingSaid}`]
-        : own.flatMap(({ session, text, parameters }) => {
-            const values = parameters.length === 0 ? '' : ` [${parameters.map((value) => value ?? 'NULL').join(', ')}]`;
-            return paragraph(`${session}: ${oneLine(text)}${values}`, 3, this.columns);
-          }),
+        : own.flatMap(({ session, text, parameters }) =>
+            paragraph(`${session}: ${sqlText({ text, values: parameters })}`, 3, this.columns),
+          ),
     );
   }
 
@@ -140,14 +135,14 @@ export class SteppingScreen {
   async end(run: Run, isChanged: boolean): Promise<void> {
     if (this.#ended === run) return;
     this.#ended = run;
-    const judged = isChanged ? byHand(run) : await this.written();
-    this.output.put(this.#report.end(judged, !isChanged));
-    if (!isChanged) this.output.put(this.#report.closing([judged]));
+    const judged = isChanged ? run : await this.written();
+    this.output.put(
+      isChanged ? this.#report.verdicts(judged) : this.#report.branchEnd(judged) + this.#report.closing([judged]),
+    );
   }
 
   get #context() {
-    const { columns, color, tables, shown = limits.report } = this.textOptions;
-    return { wording: wordings[this.lang], paint: paintFor(color), columns, tables, shown, language: this.lang };
+    return this.#report.look;
   }
 
   #putNotes(notes: readonly string[]): void {
@@ -157,10 +152,4 @@ export class SteppingScreen {
   #put(lines: readonly string[]): void {
     this.output.put(`${lines.join('\n')}\n`);
   }
-}
-
-/** A run of which nobody has announced anything: what was not taken has been told with its step. */
-export function byHand(run: Run): Run {
-  const trace = run.trace.filter(({ kind }) => kind !== 'step-skipped' && kind !== 'fault-unfired');
-  return { ...run, trace, invariants: run.invariants.map((each) => ({ ...each, needed: false })) };
 }

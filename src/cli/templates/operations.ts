@@ -5,7 +5,7 @@ export const operations: Template = (id, language) => {
   const t = inLanguage(language);
   return `\
 ${head(id, language)}title: ${t('The ack of an outbox row is lost', 'Подтверждение строки outbox потеряно')}
-teaches: ${t('A relay that has got no ack must publish again, so that one event can be in the log twice.', 'Публикатор без ack обязан опубликовать ещё раз, поэтому одно событие может оказаться в логе дважды.')}
+teaches: ${t('A relay that has got no ack must publish again, so that one event can be in the log twice.', 'Паблишер без ack обязан опубликовать ещё раз, поэтому одно событие может оказаться в логе дважды.')}
 
 # ${t('A database is made by SQL, by ./file.sql beside this file, or by the name of a built-in schema.', 'База создаётся из SQL, из ./file.sql рядом с этим файлом или по имени встроенной схемы.')}
 databases:
@@ -46,12 +46,12 @@ steps:
   - relay:
       produce: { topic: orders.v1, key: "\${pending.first.order_id}", value: { event_id: "\${pending.first.event_id}" } }
     fault: lost-reply
-    say: ${t('The broker has the record, and the relay does not know.', 'Запись у брокера есть, а публикатор этого не знает.')}
+    say: ${t('The broker has the record, and the relay does not know.', 'Запись у брокера есть, а паблишер этого не знает.')}
     expect: { client: no-reply, server: done }
   - relay:
       produce: { topic: orders.v1, key: "\${pending.first.order_id}", value: { event_id: "\${pending.first.event_id}" } }
     # ${t('What readers are asked before the step.', 'О чём читателя спрашивают перед шагом.')}
-    ask: ${t('The relay sends it again. How many records will the log hold?', 'Публикатор отправляет его ещё раз. Сколько записей будет в логе?')}
+    ask: ${t('The relay sends it again. How many records will the log hold?', 'Паблишер отправляет его ещё раз. Сколько записей будет в логе?')}
     say: ${t('It sends the same event again.', 'Он отправляет то же событие ещё раз.')}
   - relay: UPDATE outbox SET published_at = now() WHERE event_id = \${pending.first.event_id}
     expect: { count: 1 }

@@ -5,7 +5,7 @@ export const program: Template = (id, language) => {
   const t = inLanguage(language);
   return `\
 ${head(id, language)}title: ${t('The answer to COMMIT is lost', 'Ответ на COMMIT потерян')}
-teaches: ${t('After a lost answer the consumer may not move its offset; the next delivery finds the marker.', 'После потерянного ответа консюмер не вправе двигать offset; следующая доставка найдёт маркер.')}
+teaches: ${t('After a lost answer the consumer may not move its offset; the next delivery finds the marker.', 'После потерянного ответа консьюмер не вправе двигать offset; следующая доставка найдёт маркер.')}
 
 # ${t('history is a built-in schema: the tables inbox and history_events.', 'history — встроенная схема: таблицы inbox и history_events.')}
 databases:
@@ -43,7 +43,7 @@ steps:
     # ${t('The operation that goes wrong, and how.', 'Операция, в которой происходит сбой, и какой.')}
     fault: { commit: lost-reply }
     expect: { outcome: unknown }
-    say: ${t('PostgreSQL has committed, and the consumer cannot know.', 'PostgreSQL закоммитил, а консюмер этого знать не может.')}
+    say: ${t('PostgreSQL has committed, and the consumer cannot know.', 'PostgreSQL закоммитил, а консьюмер этого знать не может.')}
   - restart: history
   - run: history
     # ${t('What readers are asked before the step.', 'О чём читателя спрашивают перед шагом.')}

@@ -5,7 +5,7 @@ import type { ProgramVariant } from '../../programs/program.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { stepText } from '../step-text.js';
 import { type StepEvents, stepsOf } from '../steps.js';
-import { stepHeading } from '../text/heading.js';
+import { stepHeading } from '../story/heading.js';
 import { wordings } from '../wording/wordings.js';
 import { align, type Likeness, type Pair } from './alignment.js';
 import { endFacts, type Fact, stepFacts } from './facts.js';

@@ -4,9 +4,9 @@ import type { TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { stopText } from '../failures.js';
 import { faultText } from '../fault-text.js';
+import { replyOf } from '../reply.js';
 import type { StepEvents } from '../steps.js';
 import { newsOf } from '../text/news.js';
-import { replyOf } from '../text/operations.js';
 import type { Wording } from '../wording/wording.js';
 
 /** One thing that happened in a step, or that is left at the end, short enough to stand in half a line. */

@@ -3,7 +3,7 @@ import type { CallSite } from '../../explore/state-graph.js';
 import type { Language } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
 import { eventsOf, stepsOf } from '../steps.js';
-import { stepHeading } from '../text/heading.js';
+import { stepHeading } from '../story/heading.js';
 import type { Wording } from '../wording/wording.js';
 import { numberedOperation } from './matrix.js';
 

@@ -165,7 +165,8 @@ function faultQuestions(operations: readonly OperationDone[]): Asked[] {
 
 function outcomeQuestion({ began, events }: StepEvents): Asked[] {
   const [concluded, ...more] = eventsOf(events, 'concluded').filter(({ process }) => process === began.actor);
-  if (!concluded || more.length > 0) return [];
+  // What an actor without a program concludes is the author's choice, and cannot be worked out.
+  if (!concluded || more.length > 0 || concluded.unit === 0) return [];
   return [
     {
       kind: 'outcome',

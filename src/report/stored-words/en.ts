@@ -1,10 +1,10 @@
 import type { Operation } from '../../model/names.js';
 import { skipped } from './skipped-en.js';
 import { traceEn } from './trace-en.js';
-import type { ReportWords } from './words.js';
+import type { StoredWords } from './words.js';
 
 /** The texts of snapshots and results. Never reword them: users compare stored ones with new ones. */
-export const storedWords: ReportWords = {
+export const storedWords: StoredWords = {
   ...traceEn,
   variant: 'variant',
   ofProcesses: (names) => ` (${names})`,

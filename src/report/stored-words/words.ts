@@ -24,17 +24,14 @@ export type TraceWords = Pick<
   readonly failure: Pick<Wording['failure'], 'raise' | 'stopped'>;
 };
 
-/** The texts that `src/report/text` lays out: those of snapshots and results, or those for people. */
+/** The texts that stored output and the report for people both need, each in words of its own. */
 export type ReportWords = TraceWords &
   Pick<
     Wording,
-    | 'again'
-    | 'announced'
     | 'announcedButHolds'
     | 'atStep'
     | 'branch'
     | 'checkpointPasses'
-    | 'checkpointWaits'
     | 'end'
     | 'furtherCharacters'
     | 'furtherOperations'
@@ -48,7 +45,6 @@ export type ReportWords = TraceWords &
     | 'note'
     | 'notNamed'
     | 'nothingCommitted'
-    | 'ofProcesses'
     | 'outcome'
     | 'question'
     | 'reply'
@@ -62,14 +58,19 @@ export type ReportWords = TraceWords &
   > & {
     readonly atEnd: Pick<
       EndWording,
-      | 'exerciseThem'
-      | 'furtherEvidence'
-      | 'furtherUnmet'
-      | 'inBranch'
-      | 'inBranches'
-      | 'notAsked'
-      | 'notExercised'
-      | 'stillBlocked'
-      | 'unmetInStep'
+      'exerciseThem' | 'furtherEvidence' | 'inBranch' | 'notAsked' | 'notExercised' | 'stillBlocked' | 'unmetInStep'
     >;
   };
+
+/** All texts that `src/report/stored` lays out. */
+export type StoredWords = ReportWords & {
+  readonly again: string;
+  readonly announced: string;
+  readonly ofProcesses: (names: string) => string;
+  readonly checkpointWaits: (partition: string) => string;
+  readonly note: { readonly resumed: (rows: number | null) => string };
+  readonly atEnd: {
+    readonly furtherUnmet: (count: number) => string;
+    readonly inBranches: (verdict: 'not-as-announced' | 'inconclusive', names: string) => string;
+  };
+};

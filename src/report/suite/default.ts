@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
 import type { DiagnosticPlace } from '../diagnostics.js';
+import type { TextOptions } from '../story/look.js';
 import { differenceLine, hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
-import type { TextOptions } from '../text/text.js';
 import { visible } from '../text/visible.js';
 import type { Wording } from '../wording/wording.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from './reporter.js';

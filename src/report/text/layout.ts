@@ -2,7 +2,10 @@ import stringWidth from 'string-width';
 import { visible } from './visible.js';
 
 /** Latin, Greek and Cyrillic letters, dashes, quotes and lines: each takes one column. */
-const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○]*$/;
+const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○▶→]*$/;
+
+/** Letters that never join their neighbours, kana and CJK ideographs among them. */
+const oneGraphemeEach = /^[\x20-\x7e\xc0-\u02ff\u0370-\u0482\u2010-\u2027\u3041-\u3096\u30a1-\u30fa\u4e00-\u9fff]*$/;
 
 const graphemes = new Intl.Segmenter('en', { granularity: 'grapheme' });
 
@@ -13,7 +16,16 @@ const segmented = 500;
 export function widthOf(text: string): number {
   if (oneColumnEach.test(text)) return text.length;
   let width = 0;
-  for (const part of partsOf(text)) width += stringWidth(part);
+  for (const grapheme of graphemesOf(text)) width += graphemeWidth(grapheme);
+  return width;
+}
+
+const knownWidths = new Map<string, number>();
+
+/** string-width takes some microseconds for each grapheme, and a table measures its cells several times. */
+function graphemeWidth(grapheme: string): number {
+  const width = knownWidths.get(grapheme) ?? stringWidth(grapheme);
+  if (knownWidths.size < 100_000) knownWidths.set(grapheme, width);
   return width;
 }
 
@@ -34,7 +46,8 @@ function* partsOf(text: string): Generator<string> {
 }
 
 export function* graphemesOf(text: string): Generator<string> {
-  for (const part of partsOf(text)) for (const { segment } of graphemes.segment(part)) yield segment;
+  if (oneGraphemeEach.test(text)) yield* text;
+  else for (const part of partsOf(text)) for (const { segment } of graphemes.segment(part)) yield segment;
 }
 
 /** Breaks `text` into lines of at most `columns`, at spaces where there are any, else behind commas as in JSON, else anywhere. */
@@ -43,13 +56,14 @@ export function wrap(text: string, columns: number): string[] {
 }
 
 /** The same for a value, which keeps its blanks: the plan of EXPLAIN is told by them. */
-function wrapValue(text: string, columns: number): string[] {
+export function wrapValue(text: string, columns: number): string[] {
+  if (text.includes('\n')) return text.split('\n').flatMap((line) => wrapValue(line, columns));
   const value = text.trimStart();
   const indent = text.slice(0, text.length - value.length);
-  if (widthOf(text) <= columns && !text.includes('\n')) return [text];
+  if (widthOf(text) <= columns) return [text];
   // A value with more blanks than text at its beginning would have no room left.
-  const kept = indent.length <= columns / 2 && !indent.includes('\n') ? indent : '';
-  return wrapWords(value.split(/ |\n/), columns - kept.length).map((line) => kept + line);
+  const kept = indent.length <= columns / 2 ? indent : '';
+  return wrapWords(value.split(' '), columns - kept.length).map((line) => kept + line);
 }
 
 function wrapWords(words: readonly string[], columns: number): string[] {
@@ -98,8 +112,23 @@ export function paragraph(text: string, indent: number, columns: number): string
 
 /** Further lines stand deeper than the first, so that it is seen where the next begins. */
 export function hanging(text: string, indent: number, columns: number): string[] {
+  const whole = paragraph(text, indent, columns);
+  if (whole.length === 1) return whole;
   const [first = '', ...rest] = paragraph(text, indent + 2, columns);
   return [' '.repeat(indent) + first.trimStart(), ...rest];
+}
+
+/** Items with `separator` between them, as many in a line as fit; an item is broken only where it is longer than a line. */
+export function packed(items: readonly string[], separator: string, indent: number, columns: number): string[] {
+  const lines: string[] = [];
+  for (const [index, item] of items.entries()) {
+    const text = item + (index < items.length - 1 ? separator : '');
+    const joined = `${lines.at(-1)} ${visible(text)}`;
+    if (index === 0) lines.push(...hanging(text, indent, columns));
+    else if (widthOf(joined) <= columns) lines[lines.length - 1] = joined;
+    else lines.push(...paragraph(text, indent + 2, columns));
+  }
+  return lines;
 }
 
 /**
@@ -121,93 +150,4 @@ export function differenceLine(line: string, indent: number, columns: number): s
 
 export function padEnd(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - widthOf(text)));
-}
-
-export interface GridRow {
-  /** One character before the row: what has changed about it. */
-  readonly sign?: string;
-  readonly cells: readonly string[];
-  /** Colours a whole row; lines of cells are laid out before. */
-  readonly paint?: (text: string) => string;
-}
-
-const plain = (text: string): string => text;
-const gap = 2;
-const signWidth = 2;
-const narrowestCell = 9;
-
-/**
- * A table whose first row is its heading: columns with two spaces between them and no lines, so that five columns fit
- * where boxes would not. Cells that are too long are broken over several lines; where even that leaves no room to read,
- * each row becomes a list of its cells with their headings. Nothing is cut off.
- */
-export function grid(rows: readonly GridRow[], indent: number, columns: number): string[] {
-  const natural = naturalWidths(rows);
-  if (natural.length === 0) return [];
-  const widths = narrowed(natural, roomFor(natural.length, indent, columns));
-  return widths ? sideBySide(rows, widths, indent) : oneBelowTheOther(rows, indent, columns);
-}
-
-/** Whether a table needs no cell broken. */
-export function fits(rows: readonly GridRow[], indent: number, columns: number): boolean {
-  const natural = naturalWidths(rows);
-  return natural.reduce((sum, width) => sum + width, 0) <= roomFor(natural.length, indent, columns);
-}
-
-function naturalWidths(rows: readonly GridRow[]): number[] {
-  const count = Math.max(0, ...rows.map(({ cells }) => cells.length));
-  return Array.from({ length: count }, (_, column) =>
-    Math.max(1, ...rows.map(({ cells }) => widthOf(cells[column] ?? ''))),
-  );
-}
-
-function roomFor(cells: number, indent: number, columns: number): number {
-  return columns - indent - signWidth - gap * (cells - 1);
-}
-
-function sideBySide(rows: readonly GridRow[], widths: readonly number[], indent: number): string[] {
-  return rows.flatMap(({ sign = '', cells, paint = plain }) => {
-    const lines = widths.map((width, column) => wrapValue(cells[column] ?? '', width));
-    const height = Math.max(...lines.map(({ length }) => length));
-    return Array.from({ length: height }, (_, line) => {
-      const parts = [
-        padEnd(line === 0 ? sign : '', signWidth - 1),
-        ...lines.map((cell, column) => padEnd(cell[line] ?? '', widths[column] ?? 0)),
-      ];
-      const [first = '', ...others] = parts.map((part) => painted(part, paint));
-      return `${' '.repeat(indent)}${first} ${others.join(' '.repeat(gap))}`.trimEnd();
-    });
-  });
-}
-
-/** Colours the text and not the blanks behind it. */
-function painted(part: string, paint: (text: string) => string): string {
-  const text = part.trimEnd();
-  return text === '' ? part : paint(text) + part.slice(text.length);
-}
-
-function oneBelowTheOther([heading, ...rows]: readonly GridRow[], indent: number, columns: number): string[] {
-  const names = heading?.cells ?? [];
-  const width = Math.max(0, ...names.map(widthOf)) + gap;
-  return rows.flatMap(({ sign = '', cells, paint = plain }) =>
-    cells.flatMap((cell, column) =>
-      wrapValue(cell, Math.max(narrowestCell, columns - indent - signWidth - width)).map((line, number) => {
-        const before =
-          number === 0 ? padEnd(column === 0 ? sign : '', signWidth) + padEnd(names[column] ?? '', width) : '';
-        return ' '.repeat(indent) + paint(padEnd(before, signWidth + width) + line).trimEnd();
-      }),
-    ),
-  );
-}
-
-/** Takes width from the widest columns until all fit; null when that would leave columns too narrow to read. */
-function narrowed(natural: readonly number[], available: number): number[] | null {
-  const widths = [...natural];
-  for (;;) {
-    const total = widths.reduce((sum, width) => sum + width, 0);
-    if (total <= available) return widths;
-    const widest = Math.max(...widths);
-    if (widest <= narrowestCell) return null;
-    widths[widths.indexOf(widest)] = widest - 1;
-  }
 }

@@ -1,5 +1,7 @@
 import type { TraceEvent } from '../../trace/event.js';
 import type { GroupChanged } from '../../trace/group-event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { eventsOf } from '../steps.js';
 import type { ReportWords } from '../stored-words/words.js';
 
 /** The members of a group, with their partitions once these have been given out. */
@@ -48,4 +50,11 @@ export function newsOf(event: TraceEvent, { news }: ReportWords): string | null 
     default:
       return null;
   }
+}
+
+/** The members of each group of which `events` have not told. */
+export function membershipTexts(world: WorldState, events: readonly TraceEvent[], wording: ReportWords): string[] {
+  const told = new Set(eventsOf(events, 'group-changed').map(({ group }) => group));
+  const others = [...world.memberships.values()].filter(({ group, state }) => !told.has(group) && state !== 'Dead');
+  return others.flatMap((group) => newsOf(group, wording) ?? []);
 }

@@ -6,12 +6,17 @@ type Colour = (text: string) => string;
 export interface Paint {
   readonly heading: Colour;
   readonly quiet: Colour;
+  readonly code: Colour;
+  readonly question: Colour;
+  readonly prompt: Colour;
   readonly added: Colour;
   readonly changed: Colour;
   readonly removed: Colour;
   readonly good: Colour;
   readonly bad: Colour;
   readonly doubtful: Colour;
+  /** What the client knows beside what the server has: the most visible thing on the screen. */
+  readonly alarm: Colour;
 }
 
 /** `level` 0 paints nothing. */
@@ -20,11 +25,15 @@ export function paintFor(level: ColorSupportLevel): Paint {
   return {
     heading: (text) => chalk.bold(text),
     quiet: (text) => chalk.dim(text),
+    code: (text) => chalk.cyan(text),
+    question: (text) => chalk.magenta(text),
+    prompt: (text) => chalk.inverse(text),
     added: (text) => chalk.green(text),
     changed: (text) => chalk.yellow(text),
     removed: (text) => chalk.red(text),
     good: (text) => chalk.green(text),
     bad: (text) => chalk.red(text),
     doubtful: (text) => chalk.yellow(text),
+    alarm: (text) => chalk.bold.inverse.yellow(text),
   };
 }

@@ -39,6 +39,7 @@ const plain: DiagnosticParts['plain'] = {
   fault: 'a fault',
   'faults-by-operation': 'a mapping from operations to faults, such as {commit: lost-reply}',
   'one-kind-of-fault': 'exactly one of kind, error, delay and late-reply',
+  'connection-kept': '"connection: kept" only beside lost-reply of a commit, and without "noticed"',
   'noticed-beside-lost': '"noticed" only beside lost-request or lost-reply, which alone close a connection unseen',
   step: 'a step, such as "run: history" (with the colon)',
   'sql-statement': 'an SQL statement, not an empty text',
@@ -81,6 +82,8 @@ function expected(it: Expected): string {
       return `one fault for each occurrence, and there are two for occurrence ${it.occurrence}`;
     case 'arrival':
       return `a duration such as 5s, "later", or the label of a later step${it.labels.length > 0 ? ` (here ${it.labels.join(', ')})` : ''}`;
+    case 'answers':
+      return `2 to ${it.most} answers`;
     case 'more-than':
       return `more partitions than the ${it.count} there are: Kafka takes none away`;
     case 'value-for-columns':

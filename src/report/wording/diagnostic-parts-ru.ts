@@ -39,6 +39,7 @@ const plain: DiagnosticParts['plain'] = {
   fault: 'сбой',
   'faults-by-operation': 'сбои по операциям, например {commit: lost-reply}',
   'one-kind-of-fault': 'ровно один из ключей kind, error, delay и late-reply',
+  'connection-kept': '"connection: kept" только рядом с lost-reply у commit и без "noticed"',
   'noticed-beside-lost': '"noticed" только рядом с lost-request или lost-reply: лишь они незаметно рвут соединение',
   step: 'шаг, например "run: history" (с двоеточием)',
   'sql-statement': 'SQL-запрос, а не пустой текст',
@@ -81,6 +82,8 @@ function expected(it: Expected): string {
       return `один сбой на каждую операцию по счёту, а для номера ${it.occurrence} их два`;
     case 'arrival':
       return `длительность, например 5s, "later" или метка более позднего шага${it.labels.length > 0 ? ` (здесь ${it.labels.join(', ')})` : ''}`;
+    case 'answers':
+      return `от 2 до ${it.most} ответов`;
     case 'more-than':
       return `больше partitions, чем есть (${it.count}): Kafka не убирает partitions`;
     case 'value-for-columns':

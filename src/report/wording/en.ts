@@ -5,15 +5,15 @@ import { exploration } from './exploration-en.js';
 import { failure } from './failure-en.js';
 import { inOneLine } from './in-one-line.js';
 import { prediction } from './prediction-en.js';
-import { skipped } from './skipped-en.js';
+import { step } from './step-en.js';
+import { story } from './story-en.js';
 import { suite } from './suite-en.js';
 import type { Wording } from './wording.js';
 
 export const en: Wording = {
   variant: 'variant',
-  ofProcesses: (names) => ` (${names})`,
   wrongOnPurpose: 'wrong on purpose',
-  branch: (name, number, of) => `branch ${number} of ${of}: ${name}`,
+  branch: (name, number, of) => `Branch ${number} of ${of}: ${name}`,
   question: (text) => `Question: ${text}`,
   end: 'end',
   noRows: 'no rows',
@@ -22,59 +22,20 @@ export const en: Wording = {
   furtherPartitions: (count) => `... ${count} more partitions`,
   rowsAbove: (count) => `... ${count} more above`,
   furtherRows: (count) => `... ${count} more`,
-  uncommitted: (session) => `not committed, seen by session ${session} alone:`,
+  uncommitted: (session) => `not committed, visible only to ${session}:`,
 
-  step: {
-    produce: (event, count) => (count === undefined ? `produce ${event}` : `produce ${count} events like ${event}`),
-    enqueue: (event, count) => (count === undefined ? `enqueue ${event}` : `enqueue ${count} events like ${event}`),
-    ack: (name) => `ack of ${name}`,
-    nack: (name) => `gives ${name} up`,
-    fetch: 'fetch',
-    fetchFrom: (partition) => `fetch from partition ${partition}`,
-    commitOffset: (offsets) => `commit offset ${offsets}`,
-    seek: (partition, offset) => `seek partition ${partition} to offset ${offset}`,
-    join: 'join the group',
-    leave: 'leave the group',
-    effect: (effect) => `effect ${effect}`,
-    freeze: 'stands still: no poll, no heartbeat',
-    thaw: 'goes on, not knowing that time has passed',
-    recreateSlot: 'its slot is lost and made anew: it begins now',
-    killSession: 'the server ends the session',
-    rebalance: (group, without) =>
-      `rebalance of group ${group}${without === undefined ? '' : `, which ${without} does not notice`}`,
-    replay: (replica, commits) =>
-      `${replica} replays ${commits === undefined ? 'all that it has received' : `${commits} ${commits === 1 ? 'commit' : 'commits'}`}`,
-    addPartitions: (topic, partitions) => `${topic} gets more partitions: ${partitions} now`,
-    deleteRecords: (partition, offset) =>
-      `delete records of ${partition} ${offset < 0 ? 'up to the high watermark' : `before offset ${offset}`}`,
-    broker: (change) => `broker ${change}`,
-    crash: 'crash: memory is wiped, connections are gone',
-    restart: 'restart with empty memory',
-    advance: (duration) => `${duration} later`,
-    check: 'check',
-    runIdle: 'run until idle',
-    run: 'run',
-    runUntil: (operation) => `pauses before ${operation}`,
-    nothingToRead: 'nothing to read',
-    drain: 'no more faults: everything works on, restarts once, and works until nothing is left to do',
-    nobodyToDrain: 'no more steps: what is not done by now is done by nobody',
-    arrivals: 'what was still on its way arrives',
-    skipped,
-    ofStep: (step, text) => `step ${step}: ${text}`,
-    position: (partition, offset, cause, reset) =>
-      `${partition}: reads on at offset ${offset} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
-    clock: (iso) => `the clock says ${iso}`,
-  },
+  step,
+  story,
 
   news: {
-    queued: (place) => `queued for ${place}; the broker knows nothing of it yet`,
+    queued: (place) => `queued for ${place}; not sent to the broker yet`,
     effect: (effect, event) => `${effect}${event === null ? '' : ` for ${event}`} is done, outside the databases`,
     group: (group, state, generation, members) => `group ${group}: ${state}, generation ${generation}, ${members}`,
     noMembers: 'no members',
     removed: (member, group, why) =>
       `${member} is out of group ${group}: ${
         {
-          left: 'it has left',
+          left: 'its client has sent LeaveGroup',
           'session-timeout': 'no heartbeat within session.timeout.ms',
           'rebalance-timeout': 'it did not join again in time',
           'sync-timeout': 'it did not fetch its assignment in time',
@@ -83,16 +44,16 @@ export const en: Wording = {
       }`,
     membershipLost: (process, group, cause) => {
       if (cause === 'ILLEGAL_GENERATION')
-        return `${process} learns that group ${group} has a newer generation, and has to join anew`;
+        return `${process} learns that group ${group} has a newer generation, and has to rejoin`;
       if (cause === 'max.poll.interval.ms')
         return `${process} has not polled within max.poll.interval.ms; its client takes it out of group ${group}`;
       return `${process} learns that it is out of group ${group}: ${cause}`;
     },
-    assigned: (process, partitions) => `${process} is given ${partitions || 'no partition'}`,
+    assigned: (process, partitions) => `${process} gets ${partitions || 'no partition'}`,
     givenUp: (process, cause) =>
-      cause === 'lost' ? `${process} has lost its partitions` : `${process} gives its partitions up`,
+      cause === 'lost' ? `${process} has lost its partitions` : `${process} gives up its partitions`,
     logStart: (partition, from, offset, cause) =>
-      `${partition}: records ${from} to ${offset - 1} are deleted (${
+      `${partition}: ${offset - from === 1 ? `record ${from} is` : `records ${from} to ${offset - 1} are`} deleted (${
         { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
           cause
         ]
@@ -101,10 +62,10 @@ export const en: Wording = {
     expired: (group, partition, offset) =>
       `group ${group}: its committed offset ${offset} of ${partition} has expired (offsets.retention.minutes)`,
     committed: (process, partition, offset) =>
-      `the client of ${process} commits offset ${offset} of ${partition} of its own accord`,
+      `the client of ${process} commits offset ${offset} of ${partition} in the background`,
     commitRefused: (process, code, exception) => `a commit of ${process} is refused: ${code} (${exception})`,
     sessionEnded: (session, timeout) =>
-      `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}, which does not know yet`,
+      `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
     brokerAway: 'the broker is down',
   },
   ledger: 'effects outside the databases',
@@ -156,21 +117,18 @@ export const en: Wording = {
     },
     fault: (text) => `fault: ${text}`,
     pending: 'the server has nothing of it yet',
-    resumed: (rows) => (rows === null ? 'resumed' : `resumed with ${rows} ${rows === 1 ? 'row' : 'rows'}`),
     rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
     unseenError: 'the application sees no error',
   },
   outcome: 'outcome',
-  checkpointPasses: (offset) => `the program moves past it all the same, to offset ${offset}`,
-  checkpointWaits: (partition) => `offset stays: the checkpoint of ${partition} waits`,
+  checkpointPasses: (offset) => `the program skips the record anyway and commits offset ${offset}`,
   furtherUnits: (count, outcomes) => `... ${count} more records: ${outcomes}`,
   furtherOperations: (count) => `... ${count} more operations`,
 
   verdict: { holds: 'holds', violated: 'violated', 'not-exercised': 'not exercised' },
   notClaimed: 'not claimed by this variant',
-  announced: 'as announced',
-  notAnnounced: 'not announced',
-  announcedButHolds: 'announced as violated, and is not',
+  notAnnounced: 'not expected',
+  announcedButHolds: 'expected a violation, found none',
   atStep: (step) => (step === 0 ? '' : ` (step ${step})`),
   evidence: {
     'rows-of-one-event': ({ event, table, count }) => `${event} has ${count} rows in ${table}.`,
@@ -179,54 +137,53 @@ export const en: Wording = {
     'row-without-marker': ({ event, table, others }) =>
       `${event} has a row in ${table} and no marker${within(others)}.`,
     'lost-behind-offset': ({ event, record, group, committed }) =>
-      `${event} is applied nowhere, and group ${group} reads on at offset ${committed}, past ${record}.`,
+      `group ${group} never applied ${event}: it continues from offset ${committed} and skips ${record}.`,
     'lost-behind-reset': ({ event, record, group, committed, reset }) =>
-      `${event} is applied nowhere, and group ${group} will not read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=${reset} goes past it.`,
+      `group ${group} never applied ${event} and will not read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=${reset} skips it.`,
     'lost-without-position': ({ event, record, group, committed }) =>
-      `${event} is applied nowhere, and group ${group} cannot read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=none refuses to choose.`,
+      `group ${group} never applied ${event} and cannot read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=none picks no offset.`,
     'lost-with-record': ({ event, record, group }) =>
-      `${event} is applied nowhere, and its record ${record} is gone from the log before group ${group} handled it.`,
-    'lost-before-publish': ({ event, table }) =>
-      `${event} no longer waits in ${table} (marked or deleted), and no record carries it.`,
-    'never-published': ({ event, table }) => `${event} has a row in ${table}, and no record carries it.`,
+      `group ${group} never applied ${event}, and ${record} is gone from the log.`,
+    'lost-before-publish': ({ event, table }) => `${event} counts as published in ${table}, but it is not in Kafka.`,
+    'never-published': ({ event, table }) => `${event} has a row in ${table}, but it is not in Kafka.`,
     'event-without-fact': ({ event, record, table }) =>
-      `${record} tells of ${event}, of which ${table} never had a committed row.`,
+      `${record} carries ${event}, but ${table} never had a committed row for it.`,
     'effect-again': ({ effect, event, actor, first }) =>
-      `${effect} was done again for ${event}: by ${actor}, after ${first}.`,
+      `${actor} repeated the effect ${effect} for ${event}${actor === first ? '' : `, after ${first}`}.`,
     'later-before-earlier': ({ event, later, key, where }) =>
-      `${event} comes after ${later} in ${where}, although it came to be before it; both have the key ${key}.`,
+      `${event} comes after ${later} in ${where}, although it happened first; both have the key ${key}.`,
     'own-write-unseen': ({ client, item, wrote, saw }) =>
-      `${client} has written ${item}${shownAs(wrote)} and then reads ${seenAs(saw)}.`,
+      `${client} writes ${item}${shownAs(wrote)}, but later ${seenAs(saw)}.`,
     'read-went-back': ({ client, item, before, saw }) =>
-      `${client} has read ${item}${shownAs(before)} and then reads ${seenAs(saw)}.`,
+      `${client} reads ${item}${shownAs(before)}, but later ${seenAs(saw)}.`,
     'query-found-rows': ({ en: message = '', row }) => `${inOneLine(message)} (${row})`,
     'offset-over-unresolved': ({ process, group, offset, record }) =>
-      `${process} committed offset ${offset} for group ${group} while ${record} was not resolved.`,
+      `${process} committed offset ${offset} for group ${group} while ${record} was not handled.`,
     'claim-without-row': ({ process, outcome, event, table }) =>
-      `${process} concluded ${outcome} for ${event}, and ${table} had no committed row of it.`,
+      `${process} returned ${outcome} for ${event}, but ${table} had no committed row for it.`,
     'record-unresolved': ({ record, event, group, error }) =>
-      `group ${group} cannot get past ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it stays unresolved' : `each delivery ends with ${error}`}.`,
+      `group ${group} cannot get past ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it stays unhandled' : `each delivery fails (${error})`}.`,
     'no-position': ({ group, partition }) =>
-      `group ${group} has no offset in ${partition} from which it could read on, and auto.offset.reset=none refuses to choose.`,
+      `group ${group} has no offset in ${partition} to continue from, and auto.offset.reset=none picks no offset.`,
     'offset-behind': ({ group, partition, position, end }) =>
-      `every record of ${partition} is resolved, yet group ${group} stays at ${position} of ${end}.`,
+      `every record of ${partition} is handled, yet group ${group} stays at ${position} of ${end}.`,
     'row-pending': ({ event, table }) => `${event} still waits in ${table}.`,
     unfinished: ({ actor }) => `${actor} still has a transaction open or waits for a reply.`,
     'contract-unexpected-call': ({ process, call }) =>
       `${process} called ${call} where the contract does not allow it.`,
     'contract-rollback-after-commit': ({ process }) => `${process} rolled back after a successful commit.`,
     'contract-no-clean-up': ({ process, record }) =>
-      `${process} concluded ${record} without the one clean-up rollback.`,
+      `${process} finished ${record} without exactly one clean-up rollback.`,
     'contract-wrong-outcome': ({ process, record, outcome }) =>
-      `${process} concluded ${outcome} for ${record}, which the replies do not bear out.`,
+      `${process} returned ${outcome} for ${record}, which does not match what the database answered.`,
     'contract-other-error': ({ process, record }) =>
-      `${process} handed on another error for ${record} than the one it got.`,
+      `${process} returned a different error for ${record} than the one it got.`,
   },
 
   run: {
-    'as-announced': 'As announced: what the scenario promises is what happened.',
-    'not-as-announced': 'Not as announced: something else happened than the scenario promises.',
-    inconclusive: 'Inconclusive: something that was meant to be shown never happened.',
+    'as-announced': 'The run ended as the scenario says.',
+    'not-as-announced': 'The run did not end as the scenario says.',
+    inconclusive: 'The run is inconclusive.',
   },
   unmetRows: (line, subject) => `line ${line}: ${subject} (- expected, + found):`,
   line: (line, what) => `line ${line}: ${what}`,
@@ -240,18 +197,16 @@ export const en: Wording = {
       ? `line ${line}: step ${step}: the scenario's own invariants could not be asked, because a transaction was open`
       : why === 'item-in-transaction' || why === 'no-column'
         ? `line ${line}: what step ${step} writes or reads could not be judged`
-        : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'not taken'}`,
+        : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'skipped'}`,
   nothingJudged: 'nothing was judged: the scenario lists no invariant and expects nothing',
   stoppedStep: (line, step, why) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
-  notNamed: (variant) =>
-    `The scenario announces nothing of its own for ${variant}; it was held to what it says of its own variant.`,
+  notNamed: (variant) => `The scenario has no expectations for ${variant}, so those of its own variant apply.`,
   atEnd: end,
   suite,
   comparison,
   exploration,
   prediction,
-  again: 'Again:',
   failure,
   script: {
     databases: 'databases',
@@ -266,7 +221,7 @@ export const en: Wording = {
     tombstone: 'no value (a tombstone)',
     groups: 'groups',
     processes: 'processes',
-    knobs: 'knobs (a key of the process; * unless said)',
+    knobs: 'knobs (a key of the process; * marks the default)',
     actors: 'actors',
     subscribes: 'subscribes',
     ownInvariants: 'invariants of its own',
@@ -274,20 +229,20 @@ export const en: Wording = {
     committed: 'committed',
     expect: 'expect',
     invariants: 'invariants',
-    violated: 'meant to be violated',
+    violated: 'expected to be violated',
     end: 'at the end',
   },
 };
 
 /** What an item was, in brackets behind its name; nothing where it was only there. */
 function shownAs(text: string | undefined): string {
-  if (text === '-') return ' (no more)';
+  if (text === '-') return ' (deleted)';
   return text === '+' ? '' : ` (${text})`;
 }
 
 function seenAs(text: string | undefined): string {
-  if (text === '-') return 'nothing of it';
-  return text === '+' ? 'that it is there' : `${text}`;
+  if (text === '-') return 'does not find it';
+  return text === '+' ? 'finds it' : `reads ${text}`;
 }
 
 /** Where, as far as there is such a table. */

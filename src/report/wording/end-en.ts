@@ -11,7 +11,6 @@ export const subjects: SubjectWording = {
 export const end: EndWording = {
   unmetInStep: (branch, step, line, what) =>
     `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${what}`,
-  furtherUnmet: (count) => `... ${count} more`,
   furtherEvidence: (count) => `... ${count} more`,
   notExercised: {
     'one-row-per-event': 'No event has a row in a table with the role effect.',
@@ -23,18 +22,16 @@ export const end: EndWording = {
     'key-order': 'No two events of one key came to the same place.',
     'read-your-writes': 'No client wrote an item and read it later ("writes", "reads").',
     'monotonic-reads': 'No client read an item twice ("reads").',
-    'contiguous-checkpoint': 'Nobody committed an offset.',
+    'contiguous-checkpoint': 'No consumer committed an offset.',
     'honest-outcome':
-      'Nobody concluded applied or already-applied for a record with an event, in a group with a table of the role effect.',
+      'No consumer returned applied or already-applied for a record with an event, in a group with a table of the role effect.',
     'repository-contract': 'No program called its repository.',
     drained: 'There is no record in the log, and no row in a table with the role source.',
   },
   playedOn: (about) => `on ${about} (--postgres)`,
   stillBlocked: (names) => `still blocked: ${names}`,
-  notAsked: 'Its query was never asked.',
-  exerciseThem: 'What was not exercised: let it happen in the steps, or leave it out of the list "invariants".',
+  notAsked: 'Its query never ran.',
+  exerciseThem: 'Add steps that exercise the invariant, or remove it from "invariants".',
   brokenOff: (step) => `The run stopped ${step === null ? 'after the steps' : `at step ${step}`}; nothing was judged.`,
-  inBranches: (verdict, names) =>
-    `${{ 'not-as-announced': 'Branches that are not as announced', inconclusive: 'Branches that are inconclusive' }[verdict]}: ${names}.`,
   inBranch: (branch, what) => `branch ${branch}: ${what}`,
 };

@@ -1,4 +1,3 @@
-import type { RunVerdict } from '../../engine/run.js';
 import type { InvariantName } from '../../model/names.js';
 
 /** What an expectation is about, where that is no word of the scenario language. */
@@ -14,7 +13,6 @@ export interface SubjectWording {
 export interface EndWording {
   /** An expectation of a step that was not met; `branch` is null in a scenario without branches. */
   readonly unmetInStep: (branch: string | null, step: number, line: number, what: string) => string;
-  readonly furtherUnmet: (count: number) => string;
   /** Below the evidence of one violated invariant, of which only a part is shown; null where that is not said. */
   readonly furtherEvidence: (count: number) => string | null;
   /** Why an invariant was not judged: what never happened that it speaks of. */
@@ -29,8 +27,6 @@ export interface EndWording {
   readonly playedOn: (about: string) => string;
   /** At the end of a run; `names` are sessions. */
   readonly stillBlocked: (names: string) => string;
-  /** Which of several branches have kept the whole from being as announced. */
-  readonly inBranches: (verdict: Exclude<RunVerdict, 'as-announced'>, names: string) => string;
   /** `what` has kept a run from being as announced; it stands by itself. */
   readonly inBranch: (branch: string, what: string) => string;
 }

@@ -19,6 +19,7 @@ export const help = {
   shared: {
     scenario: 'the id of a bundled scenario, or the path to a YAML file',
     format: 'output format',
+    noPager: 'do not pause when the screen is full',
     out: 'write the output to a file',
     lang: 'output language',
     postgres: 'use this server instead of the embedded PostgreSQL: postgres://user@host/database',
@@ -35,7 +36,10 @@ export const help = {
   run: {
     about: 'run a scenario and check the result',
     variant: 'run another variant of the program, correct or wrong on purpose',
-    tables: 'which tables to show after each step',
+    tables: 'which tables to show after each step; "all" also shows logs, offsets and every branch',
+    branch: 'the branch to show in full: its number, its name or "all" (default: 1)',
+    sql: 'show the SQL behind the operations of programs',
+    payloads: 'show the keys and values of records, and the payloads of outbox rows',
     replay: 'replay a schedule found by "explore" instead of the steps of the scenario',
     step: 'pause before each operation, so you can see the state, go back or inject a fault',
     predict: 'quiz: predict the result of each key step',

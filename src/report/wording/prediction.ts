@@ -2,6 +2,9 @@ import type { QuestionKind } from '../predict/question.js';
 
 /** What `run --predict` says, in one language. */
 export interface PredictionWording {
+  readonly title: string;
+  readonly branch: (number: number, of: number) => string;
+  readonly yourAnswer: string;
   /** Stands before the step that is asked about, which is named in the words of the scenario language. */
   readonly next: (step: string) => string;
   readonly ask: Readonly<Record<QuestionKind, (actor: string, subject: string) => string>>;

@@ -12,6 +12,7 @@ import type { ComparisonWording } from './comparison.js';
 import type { EndWording, SubjectWording } from './end.js';
 import type { ExplorationWording } from './exploration.js';
 import type { PredictionWording } from './prediction.js';
+import type { StoryWording } from './story-en.js';
 import type { SuiteWording } from './suite.js';
 
 type Args = Readonly<Record<string, string>>;
@@ -26,8 +27,8 @@ export type WaitObstacleWording = Readonly<Record<WaitObstacle['kind'], (words: 
 
 /** Every text of a report, in one language. */
 export interface Wording {
+  readonly story: StoryWording;
   readonly variant: string;
-  readonly ofProcesses: (names: string) => string;
   readonly wrongOnPurpose: string;
   readonly branch: (name: string, number: number, of: number) => string;
   /** What readers are asked before a step. */
@@ -137,21 +138,17 @@ export interface Wording {
     readonly serverHas: (operation: Operation, done: boolean) => string;
     readonly fault: (text: string) => string;
     readonly pending: string;
-    /** After it had waited for another session; null where it is about no rows. */
-    readonly resumed: (rows: number | null) => string;
     readonly rolledBackInstead: string;
     /** The client keeps the error of the broker to itself. */
     readonly unseenError: string;
   };
   readonly outcome: string;
-  readonly checkpointWaits: (partition: string) => string;
   readonly checkpointPasses: (offset: number) => string;
   readonly furtherUnits: (count: number, outcomes: string) => string;
   readonly furtherOperations: (count: number) => string;
 
   readonly verdict: Readonly<Record<InvariantVerdict, string>>;
   readonly notClaimed: string;
-  readonly announced: string;
   readonly notAnnounced: string;
   readonly announcedButHolds: string;
   readonly atStep: (step: number) => string;
@@ -176,7 +173,6 @@ export interface Wording {
   readonly comparison: ComparisonWording;
   readonly exploration: ExplorationWording;
   readonly prediction: PredictionWording;
-  readonly again: string;
 
   /** What keeps a scenario from being played to its end. */
   readonly failure: {

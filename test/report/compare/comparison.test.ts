@@ -102,7 +102,7 @@ describe('a comparison', () => {
 variant inbox: commits the marker and the history row together, then the offset
 variant no-inbox (wrong on purpose): has no inbox, so every delivery adds a row
 
-= 1  publisher · produce e1
+= 1  publisher sends e1
 Both variants do the same in every step.
 The final state is the same.
 

@@ -1,15 +1,15 @@
 import { formatDuration } from '../../base/time.js';
 import { recordName } from '../../model/record.js';
-import type { Language } from '../../model/text.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import { eventsOf, type StepEvents } from '../steps.js';
-import type { ReportWords } from '../stored-words/words.js';
+import { storedWords } from '../stored-words/en.js';
+
+const { step } = storedWords;
 
 /** What a step does, in a line. */
-export function stepHeading({ began, events }: StepEvents, wording: ReportWords, language: Language): string {
+export function stepHeading({ began, events }: StepEvents): string {
   const { actor, subject, action } = began;
-  const { step } = wording;
   const name = subject.session === undefined ? actor : `${actor}.${subject.session}`;
   const named = (text: string) => (actor === null ? text : `${name} · ${text}`);
   switch (action) {
@@ -45,9 +45,7 @@ export function stepHeading({ began, events }: StepEvents, wording: ReportWords,
     case 'kill-session':
       return named(step.killSession);
     case 'run':
-      return named(
-        runHeading(subject.until, events, wording) + (subject.text === undefined ? '' : ` · ${subject.text}`),
-      );
+      return named(runHeading(subject.until, events) + (subject.text === undefined ? '' : ` · ${subject.text}`));
     case 'replay':
       return step.replay(subject.replica ?? '', subject.count);
     case 'rebalance':
@@ -67,12 +65,12 @@ export function stepHeading({ began, events }: StepEvents, wording: ReportWords,
     case 'arrivals':
       return step.arrivals;
     case 'say':
-      return began.say?.[language] ?? '';
+      return began.say?.en ?? '';
   }
 }
 
 /** The record that a run has read; a fetch that failed or died has read nothing, and one that went on reads none. */
-function runHeading(until: string | undefined, events: readonly TraceEvent[], { step }: ReportWords): string {
+function runHeading(until: string | undefined, events: readonly TraceEvent[]): string {
   if (until === 'idle') return step.runIdle;
   const fetched = eventsOf(events, 'operation').find(({ name, client }) => name === 'fetch' && client === 'ok');
   const pause = until === undefined ? '' : `, ${step.runUntil(until)}`;
@@ -83,6 +81,6 @@ function runHeading(until: string | undefined, events: readonly TraceEvent[], { 
 }
 
 /** A statement of several lines in one. */
-export function oneLine(statement: string): string {
+function oneLine(statement: string): string {
   return statement.trim().replace(/\s+/g, ' ');
 }

@@ -1,0 +1,87 @@
+import { SQL_OPERATIONS } from '../model/names.js';
+import { recordName } from '../model/record.js';
+import type { OperationDone } from '../trace/event.js';
+import type { ReportWords } from './stored-words/words.js';
+import { visible } from './text/visible.js';
+
+export function isSql(name: string): boolean {
+  return (SQL_OPERATIONS as readonly string[]).includes(name);
+}
+
+export interface Reply {
+  readonly reply: string;
+  readonly note: string;
+}
+
+/** What the client saw of an operation, in a word or two, and what else there is to know. */
+export function replyOf(event: OperationDone, wording: ReportWords, mostRecords: number): Reply {
+  const { reply, note } = wording;
+  const server =
+    event.result?.kind === 'offset'
+      ? reply.offset(event.result.offset)
+      : note.serverHas(event.name, event.server === 'done');
+  const constraint =
+    event.error?.constraint ?? (event.error?.exception === event.error?.code ? '' : (event.error?.exception ?? ''));
+  switch (event.client) {
+    case 'ok': {
+      const shown = seen(event, wording, mostRecords);
+      return event.error?.exception === null ? { ...shown, note: note.unseenError } : shown;
+    }
+    case 'error':
+      if (event.server === 'done') return { reply: reply.error(event.error?.code ?? ''), note: note.rolledBackInstead };
+      return { reply: reply.error(event.error?.code ?? ''), note: constraint };
+    case 'no-reply':
+      // Without a fault it is the broker that is away.
+      if (event.fault === null && event.server === 'nothing')
+        return { reply: reply.noReply, note: wording.news.brokerAway };
+      return { reply: reply.noReply, note: note.clientAndServer(server) };
+    case 'crashed':
+      return { reply: reply.crashed, note: note.died(server) };
+    case 'not-sent':
+      if (isSql(event.name)) return { reply: reply.notSent, note: note.sessionGone };
+      return { reply: reply.notSent, note: [event.error?.code ?? '', constraint].filter(Boolean).join('; ') };
+    case 'waiting':
+      if (event.blockedBy) return { reply: reply.blocked(event.blockedBy.map(visible).join(', ')), note: '' };
+      return { reply: reply.underWay, note: event.server === 'pending' ? note.pending : note.clientAndServer(server) };
+  }
+}
+
+/** A reply that came; of many records the first `most` are named. */
+function seen({ name, result, subject }: OperationDone, { reply, note }: ReportWords, most: number): Reply {
+  if (result?.kind === 'record') {
+    if (!result.record) return { reply: reply.nothingNew, note: '' };
+    const place = recordName(result.record);
+    if (name === 'produce') return { reply: `${reply.acked} ${place}`, note: '' };
+    return { reply: result.record.event === null ? place : `${place} ${result.record.event}`, note: '' };
+  }
+  if (result?.kind === 'records') {
+    const places = result.records.map(
+      (record) => recordName(record) + (record.event === null ? '' : ` ${record.event}`),
+    );
+    const shown = places.slice(0, most);
+    const left = places.length - shown.length;
+    return {
+      reply: places.length === 0 ? reply.nothingNew : shown.join(', ') + (left > 0 ? ` ... ${left}` : ''),
+      note: '',
+    };
+  }
+  if (result?.kind === 'changes') {
+    return { reply: result.transactions === 0 ? reply.nothingNew : reply.changes(result.transactions), note: '' };
+  }
+  if (result?.kind === 'position') return { reply: reply.confirmed(result.position), note: '' };
+  if (result?.kind === 'offset') return { reply: reply.offset(result.offset), note: '' };
+  if (name === 'poll' && result?.kind === 'sql') {
+    return { reply: result.rows.length === 0 ? reply.nothingNew : result.tag, note: '' };
+  }
+  // A statement of a scenario's own shows the server's own word on it.
+  if (result?.kind === 'sql' && subject !== null) {
+    const aborted = name === 'commit' && result.tag === 'ROLLBACK';
+    return { reply: result.tag, note: aborted ? note.rolledBackInstead : '' };
+  }
+  if (name === 'tryInbox' && result?.kind === 'sql') {
+    return result.rows.length > 0
+      ? { reply: 'true', note: note.markerNew }
+      : { reply: 'false', note: note.markerKnown };
+  }
+  return { reply: 'ok', note: '' };
+}

@@ -1,0 +1,130 @@
+/** What the events of one step add up to, whichever layout prints them. */
+import { present } from '../base/assert.js';
+import type { Row } from '../model/sql.js';
+import type { Concluded, TraceEvent } from '../trace/event.js';
+import { fetchedRecords } from '../trace/fetched-records.js';
+import type { GroupChanged, PositionMoved } from '../trace/group-event.js';
+import type { PartitionState } from '../trace/partition-state.js';
+import type { RowsCommitted } from '../trace/store-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import { eventsOf } from './steps.js';
+import type { ReportWords } from './stored-words/words.js';
+
+/** The first few units of a step, and the first few of the others in which something went other than well. */
+export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitOf, most: number): ReadonlySet<string> {
+  const all = new Set<string>();
+  const notable = new Set<string>();
+  for (const event of events) {
+    const unit = unitOf(event);
+    if (unit === null) continue;
+    all.add(unit);
+    const failed = event.kind === 'operation' && (event.fault !== null || event.client !== 'ok');
+    if (failed || (event.kind === 'concluded' && event.outcome === 'unknown')) notable.add(unit);
+  }
+  const first = [...all].slice(0, most);
+  const others = [...notable].filter((unit) => !first.includes(unit)).slice(0, most);
+  return new Set([...first, ...others]);
+}
+
+/** A fetch that found nothing; the drain ends with some, and they say no more than that it ended. */
+export function isEmptyPoll(event: TraceEvent): boolean {
+  return (
+    event.kind === 'operation' && event.name === 'fetch' && event.client === 'ok' && fetchedRecords(event).length === 0
+  );
+}
+
+/** A state of a group that it leaves again at the same instant. */
+export function isPassing({ group }: GroupChanged, later: readonly TraceEvent[]): boolean {
+  const next = later.find((event) => event.kind === 'clock-advanced' || isChangeOf(group, event));
+  return next?.kind === 'group-changed';
+}
+
+function isChangeOf(group: string, event: TraceEvent): boolean {
+  return event.kind === 'group-changed' && event.group === group;
+}
+
+type UnitOf = (event: TraceEvent) => string | null;
+
+/**
+ * The unit of work that an event belongs to. An operation of an actor without a program is a unit of its own, and what
+ * the actor concludes belongs to the last of them.
+ */
+export function unitsOf(events: readonly TraceEvent[]): UnitOf {
+  const units = new Map<TraceEvent, string>();
+  const last = new Map<string, string>();
+  for (const event of events) {
+    if (event.kind === 'operation') {
+      const unit = `${event.actor} ${event.unit || `#${event.id}`}`;
+      units.set(event, unit);
+      last.set(event.actor, unit);
+    } else if (event.kind === 'concluded') {
+      units.set(event, event.unit > 0 ? `${event.process} ${event.unit}` : (last.get(event.process) ?? event.process));
+    }
+  }
+  return (event) => units.get(event) ?? null;
+}
+
+/**
+ * What became of a record's offset: committed past, tried to be, passed by the group anyway, left where it was; or open,
+ * because an actor commits in a step of its own.
+ */
+export type CheckpointFate = { readonly past: number } | 'tried' | 'passed' | 'stays' | 'open';
+
+/** What became of a record's offset in its own unit of work, and whether the group is past it by now in any case. */
+export function checkpointFate(
+  { process, unit, record, outcome }: Concluded,
+  events: readonly TraceEvent[],
+  world: WorldState,
+): CheckpointFate {
+  const commits = eventsOf(events, 'operation').filter(
+    (event) => event.actor === process && event.unit === unit && event.name === 'commit-offset',
+  );
+  for (const { server, result } of commits) {
+    if (server === 'done' && result?.kind === 'offset' && result.offset > record.offset) return { past: result.offset };
+  }
+  if (commits.length > 0) return 'tried';
+  const { group, program } = present(world.processes.get(process), `process ${process}`);
+  if (program === null && outcome !== 'unknown') return 'open';
+  const committed = world.committed(group ?? '', record.topic, record.partition);
+  return committed !== null && committed > record.offset ? 'passed' : 'stays';
+}
+
+export function touches(committed: readonly RowsCommitted[], database: string, table: string): boolean {
+  return committed.some(
+    (event) => event.database === database && event.changes.some((change) => change.table === table),
+  );
+}
+
+export function removedRows(committed: readonly RowsCommitted[], database: string, table: string): Row[] {
+  return committed
+    .filter((event) => event.database === database)
+    .flatMap(({ changes }) => changes)
+    .flatMap((change) => (change.table === table && change.kind === 'delete' && change.before ? [change.before] : []));
+}
+
+/** The partitions whose log has changed in this step. */
+export function touchedPartitions(world: WorldState, events: readonly TraceEvent[]): PartitionState[] {
+  const changes = [
+    ...eventsOf(events, 'record-appended').map(({ record }) => record),
+    ...eventsOf(events, 'log-start-moved'),
+    ...eventsOf(events, 'log-truncated'),
+  ];
+  const names = new Set(changes.map(({ topic, partition }) => `${topic} ${partition}`));
+  return [...world.partitions.values()].flat().filter(({ topic, partition }) => names.has(`${topic} ${partition}`));
+}
+
+/** The units of work that are not written out, in a line. */
+export function hiddenUnitsText(hidden: readonly TraceEvent[], wording: ReportWords): string {
+  const byOutcome = new Map<string, number>();
+  for (const { outcome } of eventsOf(hidden, 'concluded')) byOutcome.set(outcome, (byOutcome.get(outcome) ?? 0) + 1);
+  const records = [...byOutcome.values()].reduce((sum, count) => sum + count, 0);
+  if (records === 0) return wording.furtherOperations(hidden.length);
+  return wording.furtherUnits(records, [...byOutcome].map(([outcome, count]) => `${outcome} ${count}`).join(', '));
+}
+
+/** Where a consumer continues; null for a partition without a record, which has nothing to teach about positions. */
+export function positionText(moved: PositionMoved, world: WorldState, { step }: ReportWords): string | null {
+  if (world.partition(moved.topic, moved.partition).end === 0) return null;
+  const reset = world.groups.get(moved.group)?.reset ?? '';
+  return step.position(`${moved.topic}-${moved.partition}`, moved.offset, moved.cause, reset);
+}

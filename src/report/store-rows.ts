@@ -1,0 +1,90 @@
+/** The rows that reports list of each store, with a sign at those that the current step has changed. */
+import { lsnText } from '../model/lsn.js';
+import { eventIdOf } from '../model/record.js';
+import type { Row, RowChange } from '../model/sql.js';
+import type { TraceEvent } from '../trace/event.js';
+import type { GroupMember } from '../trace/group-event.js';
+import type { PartitionState } from '../trace/partition-state.js';
+import type { RowsCommitted } from '../trace/store-event.js';
+import type { TableRows } from '../trace/table-rows.js';
+import type { WorldState } from '../trace/world-state.js';
+import { eventsOf } from './steps.js';
+
+export interface StoreRow {
+  readonly sign: '+' | '~' | '-' | '';
+  readonly values: Row;
+}
+
+export const headers = {
+  log: ['OFFSET', 'KEY', 'EVENT'],
+  ledger: ['EFFECT', 'EVENT', 'BY'],
+  replicas: ['REPLICA', 'PRIMARY', 'CURRENT-LSN', 'REPLAY-LSN'],
+  groups: ['GROUP', 'TOPIC', 'PARTITION', 'CURRENT-OFFSET', 'LOG-END-OFFSET', 'LAG', 'CONSUMER-ID'],
+} as const;
+
+export function tableRows(table: TableRows, step: number): StoreRow[] {
+  return [...table.rows()].map(({ values, step: written, change }) => {
+    if (written !== step || step === 0) return { sign: '', values };
+    return { sign: change === 'insert' ? '+' : '~', values };
+  });
+}
+
+export function changedRow({ kind, before, after }: RowChange): StoreRow {
+  const signs = { insert: '+', update: '~', delete: '-', truncate: '-' } as const;
+  return { sign: signs[kind], values: after ?? before ?? [] };
+}
+
+/** The last `most` records of a partition. */
+export function logRows({ records }: PartitionState, step: number, most: number): StoreRow[] {
+  return records.slice(-most).map(({ record: { offset, key, value }, step: appended }) => ({
+    sign: appended === step ? '+' : '',
+    values: [String(offset), key, eventIdOf(value) ?? value],
+  }));
+}
+
+/** The last `most` effects outside the databases. */
+export function ledgerRows({ ledger, step }: WorldState, most: number): StoreRow[] {
+  return ledger.slice(-most).map(({ effect, event, actor, step: at }) => ({
+    sign: at === step ? '+' : '',
+    values: [effect, event ?? '-', actor],
+  }));
+}
+
+/** How far each replica has come, beside the log that it repeats. */
+export function replicaRows({ replicas, positions }: WorldState, committed: readonly RowsCommitted[]): StoreRow[] {
+  const lsn = (database: string) => lsnText(positions.get(database) ?? 0);
+  return [...replicas].map(([name, { of }]) => {
+    const moved = committed.some(({ database, position }) => position !== undefined && [name, of].includes(database));
+    return { sign: moved ? '~' : '', values: [name, of, lsn(of), lsn(name)] };
+  });
+}
+
+/** The groups as `kafka-consumer-groups --describe` lists them, without unused partitions. */
+export function groupRows(
+  world: WorldState,
+  events: readonly TraceEvent[],
+  partitionsOf: (member: GroupMember) => readonly number[],
+): StoreRow[] {
+  const moved = new Set(
+    [...eventsOf(events, 'offset-committed'), ...eventsOf(events, 'offset-expired')].map(
+      ({ group, topic, partition }) => `${group} ${topic} ${partition}`,
+    ),
+  );
+  return [...world.groups.values()].flatMap(({ name, topic }) =>
+    (world.partitions.get(topic) ?? []).flatMap(({ partition, end, highWatermark }): StoreRow[] => {
+      const committed = world.committed(name, topic, partition);
+      const member = world.memberships.get(name)?.members.find((each) => partitionsOf(each).includes(partition));
+      if (committed === null && end === 0 && !member) return [];
+      const lag = committed === null ? '-' : highWatermark - committed;
+      const values = [name, topic, partition, committed ?? '-', highWatermark, lag, member?.memberId ?? '-'];
+      return [{ sign: moved.has(`${name} ${topic} ${partition}`) ? '~' : '', values: values.map(String) }];
+    }),
+  );
+}
+
+/** Of too many rows the changed ones are shown, if there are any. */
+export function changedFirst(rows: readonly StoreRow[], most: number): readonly StoreRow[] {
+  if (rows.length <= most) return rows;
+  const changed = rows.filter(({ sign }) => sign !== '');
+  return (changed.length > 0 ? changed : rows).slice(0, most);
+}

@@ -1,0 +1,137 @@
+/** The layout of snapshots and of the text of `runScenario`. Users compare these byte for byte, so it never changes. */
+import { limits } from '../../base/limits.js';
+import type { JudgedInvariant, Run } from '../../engine/run.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { SuiteCase } from '../../suite/cases.js';
+import { wholeVerdict } from '../../suite/play.js';
+import { WorldState } from '../../trace/world-state.js';
+import { problemsOf, unmetInStepText } from '../problems.js';
+import { whyNot } from '../run-findings.js';
+import { isAnnounced, runningVariants } from '../running-variants.js';
+import { eventsOf, StepCollector, type StepEvents } from '../steps.js';
+import { storedWords as wording } from '../stored-words/en.js';
+import { storedSummary } from '../stored-words/summaries.js';
+import { padEnd, widthOf } from '../text/layout.js';
+import { shellWord } from '../text/visible.js';
+import { differenceLine, line } from './lines.js';
+import { stepLines } from './step.js';
+
+/** A part of a report, and the line of the scenario that it tells of; null where there is none. */
+export interface TextPiece {
+  readonly text: string;
+  readonly line: number | null;
+}
+
+/** The head, each branch's heading, steps and end, and the verdict on the whole. */
+export function* snapshotPieces(suiteCase: SuiteCase, runs: readonly Run[]): Generator<TextPiece> {
+  yield { text: `${headLines(suiteCase).join('\n')}\n`, line: null };
+  for (const run of runs) {
+    const world = new WorldState();
+    const steps = new StepCollector();
+    yield piece(branchLines(suiteCase.scenario, run.branch), null);
+    for (const event of run.trace) {
+      world.apply(event);
+      const step = steps.see(event);
+      if (step && !isEmptyDrain(step)) yield piece(stepLines(step, world), step.began.line);
+    }
+    yield piece(endLines(run), run.branch.end.violates?.line ?? null);
+  }
+  yield piece(closingLines(suiteCase, runs), null);
+}
+
+function piece(lines: readonly string[], at: number | null): TextPiece {
+  return { text: lines.length === 0 ? '' : `\n${lines.join('\n')}\n`, line: at };
+}
+
+function headLines({ scenario, variant: override }: SuiteCase): string[] {
+  const variants = runningVariants(scenario, override).map(({ program, variant, processes }, _, all) => {
+    const who = all.length > 1 ? wording.ofProcesses(processes.join(', ')) : '';
+    const wrong = variant.correct ? '' : ` (${wording.wrongOnPurpose})`;
+    return `${wording.variant} ${variant.name}${who}${wrong}: ${storedSummary(program, variant)}`;
+  });
+  return [`${scenario.id} · ${scenario.title.en}`, scenario.teaches.en, ...variants].map((text) => line(0, text));
+}
+
+function branchLines({ branches }: Scenario, branch: BranchSpec): string[] {
+  if (branch.name === null) return [];
+  return [line(0, wording.branch(branch.title?.en ?? branch.name, branches.indexOf(branch) + 1, branches.length))];
+}
+
+/** The drain of a world without processes. */
+function isEmptyDrain({ events }: StepEvents): boolean {
+  return events.length === 2 && events[0]?.kind === 'drain-began';
+}
+
+/** The verdicts stand below each other, whichever of the known invariants a scenario lists. */
+const invariantColumns = 23;
+
+function endLines(run: Run): string[] {
+  const nameColumns = Math.max(invariantColumns, ...run.invariants.map(({ name }) => widthOf(name) + 2));
+  // What a run that was stopped has not judged says nothing about the scenario.
+  const isCutShort = run.trace.some(({ kind }) => kind === 'run-stopped');
+  const isUntried = ({ verdict, needed }: JudgedInvariant) => !isCutShort && verdict === 'not-exercised' && needed;
+  const blocked = eventsOf(run.trace, 'run-ended').flatMap((ended) => ended.blocked);
+  const lines = [
+    ...(blocked.length > 0 ? [line(3, wording.atEnd.stillBlocked(blocked.join(', ')))] : []),
+    ...run.invariants.flatMap((invariant) => [
+      ...invariantLines(invariant, nameColumns),
+      ...(isUntried(invariant) ? [line(5, whyNot(invariant, wording))] : []),
+    ]),
+    ...(run.invariants.some(isUntried) ? [line(3, wording.atEnd.exerciseThem)] : []),
+    ...problemLines(run),
+  ];
+  return lines.length === 0 ? [] : [wording.end, ...lines];
+}
+
+function invariantLines(
+  { name, verdict, applies, announced, evidence }: JudgedInvariant,
+  nameColumns: number,
+): string[] {
+  const sign = { holds: '✓', violated: '✗', 'not-exercised': '○' }[verdict];
+  const words = [applies ? wording.verdict[verdict] : wording.notClaimed];
+  if (verdict === 'violated') words.push(announced ? wording.announced : wording.notAnnounced);
+  else if (announced) words.push(wording.announcedButHolds);
+  return [
+    `   ${sign} ${padEnd(name, nameColumns)}${words.join(', ')}`,
+    ...evidence
+      .slice(0, limits.stored.evidence)
+      .map(({ code, step, args }) => line(5, wording.evidence[code](args) + wording.atStep(step))),
+  ];
+}
+
+/** What keeps the run from being as announced besides the invariants; what its step tells of in full is repeated in short. */
+function problemLines(run: Run): string[] {
+  const most = limits.stored;
+  const problems = problemsOf(run, wording, most);
+  const short = problems.flatMap(({ unmetInStep }) =>
+    unmetInStep ? [unmetInStepText(unmetInStep, run.branch.name, wording, most)] : [],
+  );
+  const left = short.length - most.unmet;
+  return [
+    ...[...short.slice(0, most.unmet), ...(left > 0 ? [wording.atEnd.furtherUnmet(left)] : [])].map((text) =>
+      line(3, text),
+    ),
+    ...problems
+      .filter(({ unmetInStep }) => unmetInStep === null)
+      .flatMap(({ text }) => text.split('\n'))
+      .map((text) => differenceLine(3, text)),
+  ];
+}
+
+/** The verdict on the whole, and how to see it again where it is not as announced. */
+function closingLines({ scenario, variant }: SuiteCase, runs: readonly Run[]): string[] {
+  const whole = wholeVerdict(runs);
+  if (whole === 'as-announced') return [wording.run[whole]];
+  const branches = (['not-as-announced', 'inconclusive'] as const).flatMap((verdict) => {
+    const names = runs.filter((run) => run.verdict === verdict).map(({ branch }) => branch.name ?? '');
+    return scenario.branches.length < 2 || names.length === 0
+      ? []
+      : [wording.atEnd.inBranches(verdict, names.join(', '))];
+  });
+  return [
+    wording.run[whole],
+    ...(variant === null || isAnnounced(scenario, variant) ? [] : [wording.notNamed(variant)]),
+    ...branches.map((text) => line(0, text)),
+    `${wording.again} inbox-sim run ${shellWord(scenario.id)}${variant === null ? '' : ` --variant ${variant}`}`,
+  ];
+}

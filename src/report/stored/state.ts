@@ -1,0 +1,112 @@
+import { limits } from '../../base/limits.js';
+import type { Row } from '../../model/sql.js';
+import type { StepEnded, TraceEvent } from '../../trace/event.js';
+import type { PartitionState } from '../../trace/partition-state.js';
+import type { TableRows } from '../../trace/table-rows.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { removedRows, touchedPartitions, touches } from '../step-facts.js';
+import { eventsOf } from '../steps.js';
+import {
+  changedFirst,
+  changedRow,
+  groupRows,
+  headers,
+  ledgerRows,
+  logRows,
+  replicaRows,
+  type StoreRow,
+  tableRows,
+} from '../store-rows.js';
+import { storedWords as wording } from '../stored-words/en.js';
+import { membershipTexts } from '../text/news.js';
+import { cell, columns, line } from './lines.js';
+
+const most = limits.stored;
+
+/** The stores that a step has changed, with its changes marked by a sign. */
+export function stateLines(world: WorldState, events: readonly TraceEvent[]): string[] {
+  const committed = eventsOf(events, 'rows-committed');
+  const touched = touchedPartitions(world, events);
+  const lines = touched.slice(0, most.partitions).flatMap((partition) => ['', ...logLines(partition, world.step)]);
+  if (touched.length > most.partitions)
+    lines.push('', line(3, wording.furtherPartitions(touched.length - most.partitions)));
+  for (const [database, tables] of world.databases) {
+    for (const [name, table] of tables) {
+      if (!touches(committed, database, name)) continue;
+      const shown = tableLines(`${database}.${name}`, table, removedRows(committed, database, name), world.step);
+      // Empty tables are one line each, and stand together.
+      lines.push(...(shown.length === 1 && lines.at(-1)?.endsWith(wording.noRows) ? shown : ['', ...shown]));
+    }
+  }
+  for (const ended of eventsOf(events, 'step-ended')) lines.push(...uncommittedLines(ended, world));
+  if (eventsOf(events, 'effect-done').length > 0) {
+    lines.push(
+      '',
+      ...titled(wording.ledger, world.ledger.length - most.rows),
+      ...grid(headers.ledger, ledgerRows(world, most.rows)),
+    );
+  }
+  if (world.replicas.size > 0 && committed.some(({ position }) => position !== undefined)) {
+    lines.push('', ...grid(headers.replicas, replicaRows(world, committed)));
+  }
+  const groups = touchesGroups(events) ? groupLines(world, events) : [];
+  return groups.length > 0 ? [...lines, '', ...groups] : lines;
+}
+
+/** Whether a step has changed anything that the list of groups shows. */
+function touchesGroups(events: readonly TraceEvent[]): boolean {
+  const kinds: readonly TraceEvent['kind'][] = [
+    'record-appended',
+    'log-truncated',
+    'offset-committed',
+    'offset-expired',
+    'group-changed',
+    'assignment-changed',
+  ];
+  return events.some(({ kind }) => kinds.includes(kind));
+}
+
+function titled(title: string, leftOut: number): string[] {
+  return [`   ${title}`, ...(leftOut > 0 ? [line(5, wording.rowsAbove(leftOut))] : [])];
+}
+
+function grid(header: readonly string[], rows: readonly StoreRow[]): string[] {
+  // A row without columns is one all the same.
+  const signed = rows.map(({ sign, values }) => ({ sign, cells: values.length === 0 ? ['()'] : values.map(cell) }));
+  return columns(3, header, signed);
+}
+
+function tableLines(name: string, table: TableRows, removed: readonly Row[], step: number): string[] {
+  if (table.size === 0 && removed.length === 0) return [`   ${name}  ${wording.noRows}`];
+  const gone = removed.slice(-most.rows).map((values): StoreRow => ({ sign: '-', values }));
+  const rows = [...tableRows(table, step).slice(-most.rows), ...gone];
+  return [...titled(name, table.size - most.rows), ...grid(table.info.columns, rows)];
+}
+
+/** Rows that one session has written and no other can see, apart from the tables. */
+function uncommittedLines({ uncommitted }: StepEnded, world: WorldState): string[] {
+  return uncommitted
+    .filter(({ changes }) => changes.length > 0)
+    .flatMap(({ database, session, changes }) => [
+      '',
+      line(3, wording.uncommitted(session)),
+      ...[...new Set(changes.map(({ table }) => table))].flatMap((table) => {
+        const own = changes.filter((change) => change.table === table).slice(-most.rows);
+        return [`   ${database}.${table}`, ...grid(world.table(database, table).info.columns, own.map(changedRow))];
+      }),
+    ]);
+}
+
+function logLines(log: PartitionState, step: number): string[] {
+  const rows = logRows(log, step, most.records);
+  return [...titled(`${log.topic}-${log.partition}`, log.records.length - rows.length), ...grid(headers.log, rows)];
+}
+
+function groupLines(world: WorldState, events: readonly TraceEvent[]): string[] {
+  const rows = groupRows(world, events, ({ partitions }) => partitions);
+  if (rows.length === 0) return world.groups.size > 0 ? [line(3, wording.nothingCommitted)] : [];
+  const shown = changedFirst(rows, most.rows);
+  const left = rows.length - shown.length;
+  const notes = [...(left > 0 ? [wording.furtherPartitions(left)] : []), ...membershipTexts(world, events, wording)];
+  return [...grid(headers.groups, shown), ...notes.map((text) => line(5, text))];
+}

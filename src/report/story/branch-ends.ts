@@ -1,0 +1,76 @@
+import type { Run } from '../../engine/run.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { eventsOf } from '../steps.js';
+import type { Look } from './look.js';
+import { databasesOf, namedTables } from './tables.js';
+
+const mostFacts = 4;
+const longestValue = 16;
+
+/** Sentences about the end of a run, by what they are about. */
+type Facts = ReadonlyMap<string, string>;
+
+/** For each run the facts in which the ends differ. Where the stores end alike, the last outcome tells them apart. */
+export function differingEnds(scenario: Scenario, runs: readonly Run[], look: Look): string[][] {
+  const updated = updatedColumns(runs);
+  const stores = differences(
+    runs.map((run) => new Map([...tableFacts(scenario, run, updated, look), ...kafkaFacts(run, look)])),
+  );
+  return stores.flat().length > 0 ? stores : differences(runs.map((run) => lastOutcome(run, look)));
+}
+
+function differences(ends: readonly Facts[]): string[][] {
+  const differs = (key: string) => new Set(ends.flatMap((end) => end.get(key) ?? [])).size > 1;
+  const keys = new Set([...new Set(ends.flatMap((end) => [...end.keys()]))].filter(differs));
+  return ends.map((end) => {
+    const facts = [...end].filter(([key]) => keys.has(key)).map(([, fact]) => fact);
+    return facts.length > mostFacts + 1 ? [...facts.slice(0, mostFacts), '…'] : facts;
+  });
+}
+
+/** The columns that some run updates, as `table.column`. */
+function updatedColumns(runs: readonly Run[]): ReadonlySet<string> {
+  const names = runs.flatMap(({ trace, world }) =>
+    eventsOf(trace, 'rows-committed').flatMap(({ database, changes }) =>
+      changes.flatMap(({ table, before, after }) => {
+        const { columns } = world.table(database, table).info;
+        return columns
+          .filter((_, index) => before && after && before[index] !== after[index])
+          .map((column) => `${table}.${column}`);
+      }),
+    ),
+  );
+  return new Set(names);
+}
+
+/** The size of each table, and of a table with one row, such as a counter, the values that change. */
+function tableFacts(scenario: Scenario, { world, branch }: Run, updated: ReadonlySet<string>, look: Look): Facts {
+  const facts = new Map([['effects', look.words.effects(world.ledger.length)]]);
+  for (const { name, table } of namedTables(world, databasesOf(scenario, branch))) {
+    facts.set(`table ${name}`, look.words.size(name, table.size));
+    const [row] = table.size === 1 ? table.rows() : [];
+    for (const [index, column] of table.info.columns.entries()) {
+      const value = look.value(row?.values[index] ?? null);
+      if (row && updated.has(`${table.info.name}.${column}`) && value.length <= longestValue)
+        facts.set(`column ${name} ${column}`, `${name}.${column} = ${value}`);
+    }
+  }
+  return facts;
+}
+
+function kafkaFacts({ world }: Run, { words }: Look): Facts {
+  const records = [...world.partitions.values()].flat().reduce((sum, log) => sum + log.records.length, 0);
+  const offsets = [...world.groups.values()].flatMap(({ name, topic }) =>
+    (world.partitions.get(topic) ?? []).flatMap(({ partition }) => world.committed(name, topic, partition) ?? []),
+  );
+  const facts = new Map([['records', words.inKafka(records)]]);
+  // Several offsets would need the names of their groups and partitions.
+  return offsets.length > 1 ? facts : facts.set('offset', words.committed(offsets[0] ?? null));
+}
+
+function lastOutcome({ trace, invariants }: Run, { words }: Look): Facts {
+  // Beside a violation, what a consumer has returned may be the very mistake.
+  if (invariants.some(({ verdict }) => verdict === 'violated')) return new Map();
+  const last = eventsOf(trace, 'concluded').findLast(({ outcome }) => outcome !== 'unknown');
+  return new Map(last ? [['outcome', `${last.process}: ${words.outcome[last.outcome]}`]] : []);
+}

@@ -1,0 +1,41 @@
+import type { Run } from '../../engine/run.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { grid } from '../text/table.js';
+import { visible } from '../text/visible.js';
+import { differingEnds } from './branch-ends.js';
+import type { Look } from './look.js';
+
+/** A blank at which no cell wraps. */
+const unbroken = '\u00a0';
+
+/** From 1. */
+export function branchNumber({ branches }: Scenario, { name }: BranchSpec): number {
+  return branches.findIndex((branch) => branch.name === name) + 1;
+}
+
+export function branchTitle({ title, name }: BranchSpec, { language }: Look): string {
+  return title?.[language] ?? name ?? '';
+}
+
+/** A row for each branch: its title, what differs at the end, and the invariants that it violates. */
+export function branchTable(scenario: Scenario, runs: readonly Run[], look: Look): string[] {
+  const { words, paint, columns } = look;
+  const ends = differingEnds(scenario, runs, look);
+  const rows = runs.map((run, index) => {
+    const facts = (ends[index] ?? []).map((fact) => visible(fact).replace(/ (?!=)/g, unbroken)).join('\n');
+    const cells = [String(index + 1), visible(branchTitle(run.branch, look)), facts, verdictCell(run, look)];
+    return run.verdict === 'as-announced' ? { cells } : { cells, paint: paint.bad };
+  });
+  const all = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];
+  const shown = ends.flat().length > 0 ? all : all.map((row) => ({ ...row, cells: row.cells.toSpliced(2, 1) }));
+  return grid(shown, 1, columns).map((line) => line.replaceAll(unbroken, ' '));
+}
+
+function verdictCell({ invariants, verdict }: Run, { words }: Look): string {
+  const violated = invariants
+    .filter((invariant) => invariant.verdict === 'violated')
+    .map(({ name }) => `✗${unbroken}${visible(name)}`);
+  const holds = invariants.some((invariant) => invariant.verdict === 'holds') ? `✓${unbroken}${words.hold}` : '';
+  const lines = [violated.join('\n') || holds, verdict === 'as-announced' ? '' : words.branchVerdict[verdict]];
+  return lines.filter(Boolean).join('\n') || '-';
+}

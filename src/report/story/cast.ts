@@ -1,0 +1,106 @@
+import { variantOf } from '../../engine/variant.js';
+import { programOf } from '../../programs/registry.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { packed } from '../text/layout.js';
+import type { Look } from './look.js';
+import { summarize } from './sql.js';
+
+/** The actors, databases and topics that data flows to from each of them. */
+type Flows = Map<string, Set<string>>;
+
+const mostChains = 8;
+const mostNames = 4;
+
+/** Who takes part in some branches, as chains along which data flows. */
+export function castLines(
+  scenario: Scenario,
+  branches: readonly BranchSpec[],
+  world: WorldState,
+  look: Look,
+): string[] {
+  const label = (node: string) => {
+    const [kind, name = ''] = node.split(' ');
+    if (kind !== 'database') return kind === 'topic' ? look.words.topic(name) : name;
+    const tables = [...(world.databases.get(name)?.keys() ?? [])];
+    if (world.replicas.has(name)) return look.words.replica(name);
+    return world.databases.size === 1 && tables.length > 0 && tables.length <= mostNames
+      ? tables.join(', ')
+      : look.words.database(name);
+  };
+  const chains = chainsOf(flowsOf(scenario, branches));
+  const names = (nodes: readonly string[]) =>
+    nodes.slice(0, mostNames).map(label).sort().join(', ') + (nodes.length > mostNames ? ', …' : '');
+  return [
+    ...chains.slice(0, mostChains).flatMap((chain) => packed(chain.map(names), ' ──▶', 0, look.columns)),
+    ...(chains.length > mostChains ? [look.wording.furtherRows(chains.length - mostChains)] : []),
+  ];
+}
+
+function flowsOf({ processes, actors, databases }: Scenario, branches: readonly BranchSpec[]): Flows {
+  const flows: Flows = new Map();
+  const add = (from: string, to: string) => flows.set(from, (flows.get(from) ?? new Set()).add(to));
+  const steps = branches.flatMap((branch) => branch.steps);
+  const topicOf = new Map(branches.flatMap(({ groups }) => groups.map(({ name, topic }) => [name, topic])));
+  const byName = new Map(actors.map((actor) => [actor.name, actor]));
+  const programs = new Map(processes.map((process) => [process.name, process]));
+  /** An actor that reads a database before it writes there takes its data from it, as a relay does. */
+  const connect = (actor: string, database: string, reads: boolean) => {
+    const [one, other] = [`actor ${actor}`, `database ${database}`];
+    if (flows.get(one)?.has(other) || flows.get(other)?.has(one)) return;
+    if (reads) add(other, one);
+    else add(one, other);
+  };
+  for (const step of steps) {
+    if (!('actor' in step)) continue;
+    const [node, actor, process] = [`actor ${step.actor}`, byName.get(step.actor), programs.get(step.actor)];
+    const reader = (process ?? actor)?.reader;
+    if (reader) add(`topic ${topicOf.get(reader.group)}`, node);
+    if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
+    if (process?.topic && variantOf(process, undefined).variant.sends?.produce !== 0)
+      add(node, `topic ${process.topic}`);
+    if (step.action === 'produce' || step.action === 'enqueue') add(node, `topic ${step.record.topic}`);
+    if (step.action === 'sql' && step.operation === 'sql') {
+      // An actor with several databases asks them; it does not carry data from one to another.
+      const isFed = !reader && new Set(Object.values(actor?.sessions ?? {})).size === 1;
+      const { verb } = summarize(step.statement.text);
+      connect(step.actor, actor?.sessions[step.session] ?? '', isFed && (verb === 'select' || verb === 'lock'));
+    }
+  }
+  for (const { name, replica } of databases) if (replica) add(`database ${replica.of}`, `database ${name}`);
+  return flows;
+}
+
+/** Covers all flows with few chains. Actors with the same sources and targets are one link. */
+function chainsOf(flows: Flows): string[][][] {
+  const sources: Flows = new Map();
+  for (const [from, targets] of flows)
+    for (const to of targets) sources.set(to, (sources.get(to) ?? new Set()).add(from));
+  const links = new Map<string, string[]>();
+  const linkOf = new Map<string, string[]>();
+  for (const node of new Set([...flows.keys(), ...sources.keys()])) {
+    const key = node.startsWith('actor')
+      ? JSON.stringify([sources, flows].map((each) => [...(each.get(node) ?? [])].sort()))
+      : node;
+    const link = links.get(key) ?? [];
+    link.push(node);
+    links.set(key, link);
+    linkOf.set(node, link);
+  }
+  const next = new Map(
+    [...links.values()].map((link) => [
+      link,
+      [...new Set([...(flows.get(link[0] ?? '') ?? [])].map((to) => linkOf.get(to) ?? []))],
+    ]),
+  );
+  const isFed = ([node = '']: readonly string[]) => Number(sources.has(node));
+  const chains: string[][][] = [];
+  for (const start of [...links.values()].sort((one, other) => isFed(one) - isFed(other))) {
+    while (next.get(start)?.length) {
+      const chain = [start];
+      for (let link = next.get(start)?.shift(); link; link = next.get(link)?.shift()) chain.push(link);
+      chains.push(chain);
+    }
+  }
+  return chains;
+}

@@ -1,0 +1,94 @@
+import type { ColorSupportLevel } from 'chalk';
+import { limits } from '../../base/limits.js';
+import type { Language } from '../../model/text.js';
+import { excerpt } from '../text/excerpt.js';
+import { hanging, packed, paragraph } from '../text/layout.js';
+import { type Paint, paintFor } from '../text/paint.js';
+import { type GridRow, grid } from '../text/table.js';
+import { visible } from '../text/visible.js';
+import type { StoryWording } from '../wording/story-en.js';
+import type { Wording } from '../wording/wording.js';
+import { wordings } from '../wording/wordings.js';
+
+/** Which tables the report shows after each step. */
+export type TableChoice = 'all' | 'changed' | 'none';
+
+export interface TextOptions {
+  readonly columns: number;
+  readonly color: ColorSupportLevel;
+  readonly tables: TableChoice;
+  /** Shows the statements behind the operations of programs. */
+  readonly sql?: boolean | undefined;
+  /** Shows the value of each record that is sent. */
+  readonly payloads?: boolean | undefined;
+  /** The branch that is shown in full, from 1. By default the first, and all of them with `tables: 'all'`. */
+  readonly branch?: number | 'all' | undefined;
+  /** Whether suggested commands need `--lang`. */
+  readonly namesLanguage?: boolean;
+}
+
+/** Everything below a heading begins in this column. */
+export const indent = 3;
+
+const beforeClause = / (?=(?:SELECT|INSERT|FROM|WHERE|VALUES|SET|ON CONFLICT|ORDER BY|FOR|RETURNING) )/i;
+
+/** The width, colours and words of one report. */
+export class Look {
+  readonly wording: Wording;
+  readonly words: StoryWording;
+  readonly paint: Paint;
+  readonly columns: number;
+
+  constructor(
+    readonly language: Language,
+    readonly options: TextOptions,
+  ) {
+    this.wording = wordings[language];
+    this.words = this.wording.story;
+    this.paint = paintFor(options.color);
+    this.columns = Math.max(limits.minimumColumns, options.columns);
+  }
+
+  /** An author's text, in full. */
+  prose(text: string, depth = indent): string[] {
+    return paragraph(text.trim().replaceAll('\n', ' '), depth, this.columns);
+  }
+
+  /** One fact; its further lines stand deeper, and a very long one is shortened. */
+  fact(text: string, depth = indent): string[] {
+    return hanging(this.short(text), depth, this.columns);
+  }
+
+  /** A statement, broken before its clauses where it can be. */
+  sql(text: string, depth = indent): string[] {
+    return packed(this.short(text).split(beforeClause), '', depth, this.columns).map(this.paint.code);
+  }
+
+  /** A table of the scenario's data, with as many columns as `limits.tableChars` leaves room for. */
+  table(rows: readonly GridRow[]): string[] {
+    const all = rows[0]?.cells.length ?? 0;
+    let count = 0;
+    for (let chars = 0; count < all && chars < limits.tableChars; count++) {
+      for (const { cells } of rows) chars += (cells[count]?.length ?? 0) + 1;
+    }
+    if (count === all) return grid(rows, indent, this.columns);
+    const cut = rows.map((row) => ({ ...row, cells: row.cells.slice(0, count) }));
+    return [
+      ...grid(cut, indent, this.columns),
+      ...this.fact(this.words.furtherColumns(all - count), indent + 2).map(this.paint.quiet),
+    ];
+  }
+
+  short(text: string): string {
+    return excerpt(text, limits.report.passageChars, this.wording);
+  }
+
+  value(value: string | null): string {
+    return value === null ? 'NULL' : visible(excerpt(value, limits.report.valueChars, this.wording));
+  }
+}
+
+/** Lines as a text that a blank line sets apart; nothing where there are none. */
+export function block(lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `\n${lines.join('\n')}\n`;
+}

@@ -1,0 +1,203 @@
+import { limits } from '../../base/limits.js';
+import { KAFKA_OPERATIONS } from '../../model/names.js';
+import { type Row, rowCountOf } from '../../model/sql.js';
+import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { isSql } from '../reply.js';
+import { statementFrame } from '../statement-frame.js';
+import { wrap } from '../text/layout.js';
+import { visible } from '../text/visible.js';
+import { indent, type Look } from './look.js';
+import { conditionNames, summarize } from './sql.js';
+
+type SqlResult = OperationResult & { readonly kind: 'sql' };
+
+/** Whether the client got its answer at once, and that answer is a success. */
+export function wentWell({ client, error, arrived, name, result }: OperationDone): boolean {
+  const isRolledBack = name === 'commit' && result?.kind === 'sql' && result.tag === 'ROLLBACK';
+  return client === 'ok' && error === null && !arrived && !isRolledBack;
+}
+
+/** A plain statement is called by its verb and its table, a sent record by its event. */
+export function operationName({ name, sql, subject }: OperationDone): string {
+  if ((name === 'produce' || name === 'effect') && subject !== null) return `${name} ${subject}`;
+  if (name !== 'sql' || !sql) return name;
+  const { verb, table } = summarize(sql.text);
+  if (verb === 'other') return 'SQL';
+  const word = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
+  if (table === null) return word;
+  return `${word} ${verb === 'update' ? '' : verb === 'insert' ? 'INTO ' : 'FROM '}${table}`;
+}
+
+/** An operation by itself, before its step is over. */
+export function operationLines(operation: OperationDone, world: WorldState, look: Look): string[] {
+  return wentWell(operation)
+    ? look.fact(successText(operation, world, look))
+    : troubleLines(operation, operationName(operation), world, look);
+}
+
+/** A successful operation with its answer, as one of several in a line. */
+export function successText(operation: OperationDone, world: WorldState, look: Look): string {
+  const { name, result } = operation;
+  if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, look)}`;
+  const answer = name === 'effect' ? '' : answerText(operation, world, look);
+  return answer === ''
+    ? operationName(operation)
+    : `${operationName(operation)}${name === 'tryInbox' ? '' : ':'} ${answer}`;
+}
+
+/** What the server answered, in a few words; empty where there is nothing to tell. */
+export function answerText(operation: OperationDone, world: WorldState, look: Look): string {
+  const { name, result } = operation;
+  const { reply } = look.wording;
+  const place = (record: RecordRef) => reply.offset(record.offset) + partitionNote(record, world, look);
+  if (name === 'fetch') {
+    return (
+      listed(fetchedRecords(operation), (record) => look.words.recordAt(record.event, place(record)), look) ||
+      reply.nothingNew
+    );
+  }
+  switch (result?.kind) {
+    case 'record':
+      return result.record ? placeOfSent(result.record, world, look) : '';
+    case 'offset':
+      return partitionNote(result, world, look).trim();
+    case 'changes':
+      return result.transactions === 0 ? reply.nothingNew : reply.changes(result.transactions);
+    case 'effect':
+      return operation.values?.[0] ?? '';
+    case 'position':
+      return reply.confirmed(result.position);
+    case 'sql':
+      return sqlAnswer(operation, result, look);
+    default:
+      return '';
+  }
+}
+
+function placeOfSent(record: RecordRef, world: WorldState, look: Look): string {
+  const isPartitioned = (world.partitions.get(record.topic)?.length ?? 0) > 1;
+  const note =
+    partitionNote(record, world, look) || (isPartitioned ? ` ${look.words.inPartition(record.partition)}` : '');
+  return look.wording.reply.offset(record.offset) + note;
+}
+
+/** Names a partition once another one has records too. */
+export function partitionNote(
+  { topic, partition }: Pick<RecordRef, 'topic' | 'partition'>,
+  world: WorldState,
+  { words }: Look,
+): string {
+  const others = [...world.partitions.values()]
+    .flat()
+    .filter((log) => log.end > 0 && (log.topic !== topic || log.partition !== partition));
+  if (others.length === 0) return '';
+  return ` ${others.some((log) => log.topic !== topic) ? words.inLog(`${topic}-${partition}`) : words.inPartition(partition)}`;
+}
+
+function sqlAnswer({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, look: Look): string {
+  const { words } = look;
+  if (name === 'tryInbox') return rows.length > 0 ? words.markerNew : words.markerKnown;
+  const count = rowCountOf(tag);
+  if (count === null) return '';
+  if (count === 0 && !tag.startsWith('SELECT')) return words.nothingChanged;
+  if (subject !== null || count === 0 || columns.join() === '?column?') return words.rows(count);
+  if (columns.length === 0) return count === 1 ? '' : words.rows(count);
+  // The rows of a program's read are told by their ids, where they have any.
+  const id = columns.indexOf(columns.includes('event_id') ? 'event_id' : 'id');
+  const tuple = (row: Row) => `(${row.map((value) => look.value(value)).join(', ')})`;
+  if (id < 0) return `${words.rows(count)} ${listed(rows, tuple, look)}`;
+  return listed(rows, (row) => look.value(row[id] ?? null), look);
+}
+
+function listed<T>(items: readonly T[], textOf: (item: T) => string, { wording }: Look): string {
+  const left = items.length - limits.report.records;
+  return (
+    items.slice(0, limits.report.records).map(textOf).join(', ') + (left > 0 ? ` ${wording.furtherRows(left)}` : '')
+  );
+}
+
+/** The rows that an actor's statement has answered. */
+export function answeredRows({ result, subject, client }: OperationDone, look: Look): string[] {
+  if (subject === null || client !== 'ok' || result?.kind !== 'sql' || result.rows.length === 0) return [];
+  const { paint, wording } = look;
+  const rows = result.rows
+    .slice(0, limits.report.rows)
+    .map((row) => ({ cells: row.map((value) => look.value(value)) }));
+  const left = result.rows.length - rows.length;
+  return [
+    ...look.table([{ sign: '→', cells: result.columns.map(visible), paint: paint.quiet }, ...rows]),
+    ...(left > 0 ? look.fact(wording.furtherRows(left), indent + 2).map(paint.quiet) : []),
+  ];
+}
+
+/** An operation that failed, waits or ends late: what happened to it, then what the client knows and what the server has. */
+export function troubleLines(operation: OperationDone, name: string, world: WorldState, look: Look): string[] {
+  const { words, paint } = look;
+  const { client, arrived, blockedBy, error, resumed } = operation;
+  if (client === 'waiting' && blockedBy)
+    return look.fact(`… ${words.waitsFor(name, blockedBy.join(', '))}`).map(paint.doubtful);
+  if (client === 'not-sent') {
+    const why = isSql(operation.name) ? words.connectionGone : errorText(operation);
+    return look.fact(`✗ ${words.notSent(name, why)}`).map(paint.doubtful);
+  }
+  const lateness = resumed === undefined ? words.endsLate(name) : words.resumes(name);
+  if (arrived && wentWell({ ...operation, arrived: false })) {
+    return look.fact([lateness, answerText(operation, world, look)].filter(Boolean).join(' → '));
+  }
+  const cause = causeOf(operation, look);
+  const first = `${client === 'waiting' ? '…' : '✗'} ${arrived ? lateness : name}${cause === '' ? '' : `: ${cause}`}`;
+  const frame =
+    operation.subject !== null && error?.position != null
+      ? statementFrame(operation.subject, error.position, look.columns - indent - 2)
+      : [];
+  // The client throws these by itself, so there is no other side.
+  if (error?.code.endsWith('Exception')) return look.fact(first).map(paint.bad);
+  const sides = `${clientSide(operation, look)}; ${serverSide(operation, look)}`;
+  const margin = ' '.repeat(indent);
+  return [
+    ...look.fact(first).map(paint.bad),
+    ...frame.map((line) => `${margin}  ${paint.quiet(line)}`),
+    ...wrap(visible(sides), look.columns - indent - 2).map(
+      (line, index) => margin + paint.alarm(`${index === 0 ? '▶' : ' '} ${line}`),
+    ),
+  ];
+}
+
+/** An error by its code, with the name and the constraint that explain it. */
+export function errorText({ error }: OperationDone): string {
+  if (!error) return '';
+  const { code, constraint } = error;
+  const name = Object.hasOwn(conditionNames, code) ? conditionNames[code] : null;
+  return [code, name, constraint && `(${constraint})`].filter(Boolean).join(' ');
+}
+
+function causeOf(operation: OperationDone, { words, wording }: Look): string {
+  const { fault, server, client, arrived } = operation;
+  if (fault && 'connection' in fault) return words.timedOut;
+  if (fault && fault.kind !== 'error' && !arrived) return words.fault[fault.kind];
+  if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.givenUp;
+  if (server === 'refused' || (client === 'error' && server !== 'done'))
+    return wording.reply.error(errorText(operation));
+  if (client === 'error' || (client === 'ok' && server === 'done')) return wording.note.rolledBackInstead;
+  if (server === 'nothing') return wording.news.brokerAway;
+  return arrived ? '' : words.notReplicated;
+}
+
+function clientSide({ actor, client, error, name, server }: OperationDone, { words }: Look): string {
+  if (client === 'ok' || (client === 'no-reply' && name === 'fetch')) return words.client.noError;
+  if (server === 'refused' && client === 'error' && error?.exception === 'TimeoutException')
+    return words.client.timesOut;
+  if (client === 'error') return words.client.gets(error?.exception ?? null);
+  if (client === 'crashed') return words.client.dead(actor);
+  return client === 'waiting' ? words.client.waits : words.client.knowsNothing;
+}
+
+function serverSide({ name, server, result }: OperationDone, { words }: Look): string {
+  const who = KAFKA_OPERATIONS.some((each) => each === name) ? words.broker : words.server.name;
+  if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
+    return words.server.done(who, 'rollback');
+  if (server !== 'done') return words.server[server](who);
+  return result?.kind === 'offset' ? words.server.offset(who, result.offset) : words.server.done(who, name);
+}

@@ -1,0 +1,43 @@
+/** Parts of the report for runs that are over. */
+import type { Language } from '../../model/text.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { WorldState } from '../../trace/world-state.js';
+import type { Report } from '../report.js';
+import { eventsOf } from '../steps.js';
+import { block, Look, type TextOptions } from './look.js';
+import { allStoreLines } from './stores.js';
+import { Story } from './story.js';
+
+export function renderText({ scenario, runs, options }: Report, textOptions: TextOptions): string {
+  const story = new Story(scenario, options, textOptions);
+  let text = '';
+  for (const run of runs.filter(({ branch }) => story.shows(branch))) {
+    text = (text || story.head(run.world)) + story.branch(run.branch);
+    const world = new WorldState();
+    for (const event of run.trace) {
+      world.apply(event);
+      text += story.see(event, world).join('');
+    }
+    text += story.branchEnd(run);
+  }
+  return text + story.comparison(runs) + story.closing(runs);
+}
+
+/** What the report of a single run says of one of its steps. */
+export function textOfStep({ scenario, runs, options }: Report, textOptions: TextOptions, number: number): string {
+  const story = new Story(scenario, options, textOptions);
+  const world = new WorldState();
+  for (const event of runs[0]?.trace ?? []) {
+    world.apply(event);
+    const text = world.step === number ? story.see(event, world).join('') : '';
+    if (text !== '') return text;
+  }
+  return '';
+}
+
+/** All that the stores hold once `trace` has happened, every record included. */
+export function holdingsText(trace: readonly TraceEvent[], lang: Language, textOptions: TextOptions): string {
+  const world = new WorldState();
+  for (const event of trace) world.apply(event);
+  return block(allStoreLines(eventsOf(trace, 'record-appended'), world, new Look(lang, textOptions)));
+}

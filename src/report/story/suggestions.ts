@@ -1,0 +1,79 @@
+import type { Run } from '../../engine/run.js';
+import { programOf } from '../../programs/registry.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { course, twins } from '../course.js';
+import type { Report } from '../report.js';
+import { runningVariants } from '../running-variants.js';
+import { shellWord } from '../text/visible.js';
+import { branchNumber, branchTitle } from './branches.js';
+import type { Look } from './look.js';
+
+export interface Suggestion {
+  /** Without the name of the program. */
+  readonly command: string;
+  readonly why: string;
+}
+
+/** What to try after a report that has shown the runs `shown` in full. */
+export function suggestionsFor({ scenario, runs, options }: Report, shown: readonly Run[], look: Look): Suggestion[] {
+  const { tryIt } = look.words;
+  const target = shellWord(options.target);
+  const again = `run ${target}${options.variant === null ? '' : ` --variant ${options.variant}`}`;
+  const branch = (run: Run) => ({
+    command: `${again} --branch ${branchNumber(scenario, run.branch)}`,
+    why: branchTitle(run.branch, look),
+  });
+  const stepping = { command: `${again} --step`, why: tryIt.step };
+  const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
+  if (failed) return [shown.includes(failed) ? stepping : branch(failed)];
+  const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
+  const all = [
+    ...(later ? [branch(later)] : comparison(scenario, target, options.variant, look)),
+    ...(options.target === scenario.id ? lessonsAfter(scenario.id, look) : []),
+  ];
+  return all.length > 0 ? all : [stepping];
+}
+
+/** A wrong variant beside a right one: the one that runs, else the first that the scenario announces to break something. */
+function comparison(
+  scenario: Scenario,
+  target: string,
+  override: string | null,
+  { words, language }: Look,
+): Suggestion[] {
+  const breaking = scenario.branches.flatMap(({ end }) =>
+    Object.entries(end.violates?.byVariant ?? {}).flatMap(([name, violated]) => (violated.length > 0 ? [name] : [])),
+  );
+  const running = runningVariants(scenario, override).sort(
+    (one, other) => Number(one.variant.correct) - Number(other.variant.correct),
+  );
+  // Branches may be built round the operations of their own variants, and make no sense with another.
+  const isWholeLesson = override !== null || scenario.branches.length === 1;
+  for (const { program, variant } of running) {
+    const { variants, defaultVariant } = programOf({ program });
+    const wanted = variant.correct ? breaking : isWholeLesson ? [defaultVariant] : [];
+    const [other] = wanted.flatMap((name) =>
+      variants.filter((each) => each.name === name && each.correct !== variant.correct),
+    );
+    if (!other || !variants.some(({ name }) => name === variant.name)) continue;
+    return [
+      {
+        command: `compare ${target} ${variant.name} ${other.name}`,
+        why: words.tryIt.compare(other.name, other.correct, other.summary[language]),
+      },
+    ];
+  }
+  return [];
+}
+
+function lessonsAfter(id: string, { words: { tryIt } }: Look): Suggestion[] {
+  const lessons = course.flatMap(({ scenarios }) => scenarios);
+  if (!lessons.includes(id)) return [];
+  const twin = twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
+  const next = lessons[lessons.indexOf(id) + 1];
+  return [
+    ...(twin ? [{ command: `run ${twin}`, why: tryIt.twin(twin === next) }] : []),
+    ...(next === undefined ? [{ command: 'new my-scenario', why: tryIt.own }] : []),
+    ...(next && next !== twin ? [{ command: `run ${next}`, why: tryIt.next }] : []),
+  ];
+}

@@ -1,0 +1,30 @@
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { TableRows } from '../../trace/table-rows.js';
+import type { WorldState } from '../../trace/world-state.js';
+
+export interface NamedTable {
+  readonly database: string;
+  readonly table: TableRows;
+  /** With its database only where another of the tables has the same name. */
+  readonly name: string;
+}
+
+/** The databases of those that act in a branch. */
+export function databasesOf({ processes, actors }: Scenario, { steps }: BranchSpec): ReadonlySet<string> {
+  const acting = new Set(steps.flatMap((step) => ('actor' in step ? [step.actor] : [])));
+  return new Set([
+    ...processes.flatMap(({ name, database }) => (acting.has(name) && database !== null ? [database] : [])),
+    ...actors.flatMap(({ name, sessions }) => (acting.has(name) ? Object.values(sessions) : [])),
+  ]);
+}
+
+/** The tables of some databases; null stands for all. */
+export function namedTables(world: WorldState, databases: ReadonlySet<string> | null): NamedTable[] {
+  const chosen = [...world.databases].filter(([database]) => databases?.has(database) ?? true);
+  return chosen.flatMap(([database, tables]) =>
+    [...tables].map(([name, table]) => {
+      const isUnique = chosen.every(([, others]) => others === tables || !others.has(name));
+      return { database, table, name: isUnique ? name : `${database}.${name}` };
+    }),
+  );
+}

@@ -1,0 +1,108 @@
+import Table from 'cli-table3';
+import { widthOf, wrapValue } from './layout.js';
+
+export interface GridRow {
+  /** One character before the row: what has changed about it. */
+  readonly sign?: string;
+  readonly cells: readonly string[];
+  /** Colours a whole row; lines of cells are laid out before. */
+  readonly paint?: (text: string) => string;
+}
+
+const gap = 2;
+const signWidth = 2;
+
+/** No borders: five columns fit into 80 where boxes would not. */
+const borders = [
+  ...['top', 'top-mid', 'top-left', 'top-right', 'bottom', 'bottom-mid', 'bottom-left', 'bottom-right'],
+  ...['left', 'left-mid', 'mid', 'mid-mid', 'right', 'right-mid'],
+];
+const chars = { ...Object.fromEntries(borders.map((name) => [name, ''])), middle: ' '.repeat(gap) };
+
+/** Without the empty lists cli-table3 colours heads and borders, even into a pipe. */
+const style = { head: [], border: [], 'padding-left': 0, 'padding-right': 0, compact: true };
+
+/**
+ * A table whose first row is its header. Cells wrap at blanks; where a word would break, each row becomes a list of its
+ * cells with their headers. Nothing is cut off.
+ */
+export function grid(rows: readonly GridRow[], indent: number, columns: number): string[] {
+  const natural = columnWidths(rows, longestLine);
+  if (natural.length === 0) return [];
+  const room = roomFor(natural.length, indent, columns);
+  const widths = natural.length === 1 ? [room] : narrowed(natural, columnWidths(rows, longestWord), room);
+  return widths ? draw(rows, widths, indent) : asList(rows, indent, columns);
+}
+
+/** Whether a table needs no cell wrapped. */
+export function fits(rows: readonly GridRow[], indent: number, columns: number): boolean {
+  const natural = columnWidths(rows, longestLine);
+  return sum(natural) <= roomFor(natural.length, indent, columns);
+}
+
+/** The cells are wrapped here, because cli-table3 cuts a word that is longer than its column. */
+function draw(rows: readonly GridRow[], widths: readonly number[], indent: number): string[] {
+  const wrapped = rows.map(({ cells }) => widths.map((width, column) => wrapValue(cells[column] ?? '', width)));
+  const table = new Table({ chars, style });
+  for (const cells of wrapped) table.push(cells.map((lines) => lines.join('\n') || ' '));
+  const lines = table.toString().split('\n');
+  return rows.flatMap(({ sign = '', paint = (text) => text }, index) => {
+    const height = Math.max(...(wrapped[index] ?? []).map(({ length }) => length));
+    return lines.splice(0, height).map((line, number) => {
+      const text = ((number === 0 ? sign : '').padEnd(signWidth) + line).trimEnd();
+      return text === '' ? '' : ' '.repeat(indent) + paint(text);
+    });
+  });
+}
+
+function asList([header, ...rows]: readonly GridRow[], indent: number, columns: number): string[] {
+  const names = header?.cells ?? [];
+  const room = roomFor(2, indent, columns);
+  const width = Math.min(Math.max(1, ...names.map(widthOf)), Math.floor(room / 2));
+  return rows.flatMap((row) => {
+    // Each row begins with a sign, so that the reader sees where the next one begins.
+    const sign = row.sign || (rows.length > 1 ? '·' : '');
+    const pairs = row.cells.map((cell, column) => ({
+      ...row,
+      sign: column === 0 ? sign : '',
+      cells: [names[column] ?? '', cell],
+    }));
+    return draw(pairs, [width, room - width], indent);
+  });
+}
+
+function columnWidths(rows: readonly GridRow[], measure: (cell: string) => number): number[] {
+  const count = Math.max(0, ...rows.map(({ cells }) => cells.length));
+  return Array.from({ length: count }, (_, column) =>
+    Math.max(1, ...rows.map(({ cells }) => measure(cells[column] ?? ''))),
+  );
+}
+
+function longestLine(cell: string): number {
+  return Math.max(...cell.split('\n').map(widthOf));
+}
+
+/** JSON has no blanks, and wraps behind its commas. */
+function longestWord(cell: string): number {
+  return cell.split(/[ \n]|(?<=,)/).reduce((longest, word) => Math.max(longest, widthOf(word)), 0);
+}
+
+function roomFor(cells: number, indent: number, columns: number): number {
+  return columns - indent - signWidth - gap * (cells - 1);
+}
+
+/** Takes width from the widest columns until all fit; null where a column would be narrower than its `least`. */
+function narrowed(natural: readonly number[], least: readonly number[], room: number): number[] | null {
+  if (sum(least) > room) return null;
+  const widths = natural.map((width) => Math.min(width, room));
+  while (sum(widths) > room) {
+    const shrinkable = widths.map((width, column) => (width > (least[column] ?? 0) ? width : 0));
+    const widest = Math.max(...shrinkable);
+    widths[shrinkable.indexOf(widest)] = widest - 1;
+  }
+  return widths;
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0);
+}
