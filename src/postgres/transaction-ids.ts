@@ -27,7 +27,7 @@ export function idColumnsIn(definition: readonly Token[]): string[] {
   });
 }
 
-/** Where a statement casts one of `columns` to a type by which nobody knows it for an id. */
+/** Where a statement casts one of `columns` to a type that hides that it is an id. */
 export function plainIdsIn(statement: readonly Token[], columns: ReadonlySet<string>): Span[] {
   const tokens = statement.filter(({ kind }) => kind !== 'comment');
   return tokens.filter(

@@ -68,7 +68,7 @@ function reportWrong({ value, span }: Located<string>, setting: Setting, reader:
   }
 }
 
-/** Some settings fit only together. What contradicts idempotence that nobody has written down, the producer refuses itself. */
+/** Some settings fit only together. The producer itself refuses what contradicts idempotence that is on by default. */
 function conflictIn(owner: ConfigOwner, values: ConfigValues): SettingConflict | null {
   if (owner === 'consumer') return consumerConflict(configure(consumerSettings, values));
   return owner === 'producer' && values['enable.idempotence'] === true ? idempotenceConflict(values) : null;

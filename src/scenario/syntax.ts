@@ -60,7 +60,7 @@ export function parseYaml(text: string): ParsedYaml {
 }
 
 /**
- * Reads a step by itself. An alias in it has no anchor, and could not be written down again; and nobody types a comment, so that
+ * Reads a step by itself. An alias in it has no anchor, and could not be written down again; and a typed line has no comment, so
  * words are not lost to one.
  */
 export function parseStep(text: string): ParsedYaml {

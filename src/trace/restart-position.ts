@@ -10,7 +10,7 @@ export function restartPosition(world: WorldState, group: GroupInfo, partition: 
   if (group.reset === 'none') return null;
   if (group.reset === 'earliest') return log.start;
   if (group.reset === 'latest') return log.highWatermark;
-  // Counted from now: whoever restarts later begins later.
+  // Counted from now: a consumer that restarts later begins later.
   const since = world.clock - (parseIsoDuration(group.reset.slice('by_duration:'.length)) ?? 0);
   return log.records.find(({ record }) => record.timestamp >= since)?.record.offset ?? log.end;
 }

@@ -232,7 +232,7 @@ export const parts: DiagnosticParts = {
     } (${codePoint(character)})`,
   insteadOfOdd: {
     blank: 'type an ordinary space',
-    unseen: 'delete it, though nobody sees it',
+    unseen: 'delete it, although it is invisible',
     colon: 'type an ordinary colon',
     dash: 'type "-"',
   },
