@@ -80,15 +80,11 @@ branches:
             en: C1 waits for C2. Now C2 inserts the marker order-1, which C1 holds. What happens?
             ru: C1 ждёт C2. Теперь C2 вставляет маркер order-1, который занял C1. Что произойдёт?
           answers:
-            - {
-                en: "DO NOTHING skips the marker, and C2 continues",
-                ru: "DO NOTHING пропустит маркер, и C2 пойдёт дальше",
-              }
+            - en: "DO NOTHING skips the marker, and C2 continues"
+              ru: "DO NOTHING пропустит маркер, и C2 пойдёт дальше"
             - { en: "One transaction fails, and the other continues", ru: "Одна транзакция упадёт, другая продолжится" }
-            - {
-                en: Both wait until one of the clients disconnects,
-                ru: "Оба будут ждать, пока один из них не отключится",
-              }
+            - en: Both wait until one of the clients disconnects
+              ru: "Оба будут ждать, пока один из них не отключится"
           right: 2
           because:
             en: >-

@@ -53,10 +53,8 @@ steps:
       answers:
         - { en: "That the event is stored, since COMMIT was sent", ru: "Что событие сохранено, раз COMMIT отправлен" }
         - { en: "That the event is not stored, since COMMIT failed", ru: "Что событие не сохранено, раз пришла ошибка" }
-        - {
-            en: Only that the event may or may not be stored,
-            ru: "Только то, что событие могло сохраниться, а могло и нет",
-          }
+        - en: Only that the event may or may not be stored
+          ru: "Только то, что событие могло сохраниться, а могло и нет"
       right: 3
       because:
         en: A COMMIT that never reached the server would give the same error.

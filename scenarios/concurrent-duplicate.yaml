@@ -70,10 +70,8 @@ branches:
             en: history-2 inserts the same marker with ON CONFLICT DO NOTHING. What will its tryInbox do?
             ru: history-2 вставляет тот же маркер с ON CONFLICT DO NOTHING. Что сделает его tryInbox?
           answers:
-            - {
-                en: "Return true at once: it cannot see the other marker",
-                ru: "Сразу вернёт true: чужого маркера не видно",
-              }
+            - en: "Return true at once: it cannot see the other marker"
+              ru: "Сразу вернёт true: чужого маркера не видно"
             - { en: "Return false at once: the key is taken", ru: "Сразу вернёт false: ключ занят" }
             - { en: Wait until history-1 ends its transaction, ru: Будет ждать конца транзакции history-1 }
           right: 3
@@ -92,10 +90,8 @@ branches:
               COMMITTED?
           answers:
             - { en: "False: history-1 has stored the event", ru: "False: событие сохранил history-1" }
-            - {
-                en: "True: only the partition's owner can commit",
-                ru: "True: commit пройдёт только у владельца партиции",
-              }
+            - en: "True: only the partition's owner can commit"
+              ru: "True: commit пройдёт только у владельца партиции"
             - { en: "An error: the primary key is violated", ru: "Ошибку: нарушен первичный ключ" }
           right: 1
           because:
@@ -128,10 +124,8 @@ branches:
           answers:
             - { en: "False: history-1 inserted the marker first", ru: "False: history-1 вставил маркер первым" }
             - { en: "True: history-2 inserts its own marker", ru: "True: history-2 вставит свой маркер" }
-            - {
-                en: "An error: the transaction it waited for has failed",
-                ru: "Ошибку: транзакция, которую он ждал, прервана",
-              }
+            - en: "An error: the transaction it waited for has failed"
+              ru: "Ошибку: транзакция, которую он ждал, прервана"
           right: 2
           because:
             en: The error aborts the whole transaction of history-1, marker included.
@@ -156,10 +150,8 @@ branches:
             en: An administrator kills the database session of history-1, which never sent ROLLBACK. What will history-2 do?
             ru: Администратор обрывает сессию history-1 в базе. ROLLBACK тот не отправлял. Что сделает history-2?
           answers:
-            - {
-                en: Keep waiting until history-1 sends ROLLBACK,
-                ru: "Будет ждать, пока history-1 не отправит ROLLBACK",
-              }
+            - en: Keep waiting until history-1 sends ROLLBACK
+              ru: "Будет ждать, пока history-1 не отправит ROLLBACK"
             - { en: Find the abandoned marker and skip the event, ru: Найдёт брошенный маркер и пропустит событие }
             - { en: Insert its own marker and store the event, ru: Вставит свой маркер и сохранит событие }
           right: 3

@@ -57,14 +57,10 @@ branches:
             ru: History перезапускается с auto.offset.reset=earliest. Откуда он начнёт читать?
           answers:
             - { en: "At offset 0: the log starts there", ru: "С offset 0: там начинается лог" }
-            - {
-                en: "At offset 1: Kafka has already delivered offset 0",
-                ru: "С offset 1: запись 0 Kafka ему уже отдала",
-              }
-            - {
-                en: "Nowhere: it fails without a committed offset",
-                ru: "Ниоткуда: без закоммиченного offset будет ошибка",
-              }
+            - en: "At offset 1: Kafka has already delivered offset 0"
+              ru: "С offset 1: запись 0 Kafka ему уже отдала"
+            - en: "Nowhere: it fails without a committed offset"
+              ru: "Ниоткуда: без закоммиченного offset будет ошибка"
           right: 1
           because:
             en: Kafka does not track what it has delivered. Without a committed offset the consumer follows auto.offset.reset.
@@ -94,10 +90,8 @@ branches:
               ru: "С offset 0: запись приходит снова, пока нет коммита"
             - en: "At offset 0: latest applies only to the very first start"
               ru: "С offset 0: latest действует только при первом запуске"
-            - {
-                en: "At offset 1: it skips the record it did not finish",
-                ru: "С offset 1: необработанную запись он пропустит",
-              }
+            - en: "At offset 1: it skips the record it did not finish"
+              ru: "С offset 1: необработанную запись он пропустит"
           right: 3
           because:
             en: Its position was only in memory. Until the first offset commit, every restart jumps to the end of the log.

@@ -42,10 +42,8 @@ branches:
               COMMIT cover?
             ru: db-first сохраняет заказ в транзакции и отправляет событие в Kafka. Сбоев нет. На что распространяется его COMMIT?
           answers:
-            - {
-                en: "The order and the event: they appear together",
-                ru: "На заказ и событие: они появятся одновременно",
-              }
+            - en: "The order and the event: they appear together"
+              ru: "На заказ и событие: они появятся одновременно"
             - { en: "Only the order: the event is a separate write", ru: "Только на заказ: событие пишется отдельно" }
             - { en: The order and a note to send the event later, ru: "На заказ и отметку, что событие надо отправить" }
           right: 2
@@ -80,10 +78,8 @@ branches:
             en: The order is stored, and the service is running again. What will billing find in Kafka?
             ru: Заказ сохранён, сервис снова работает. Что биллинг найдёт в Kafka?
           answers:
-            - {
-                en: "The event: the producer retries after the restart",
-                ru: "Событие: после рестарта продюсер сделает retry",
-              }
+            - en: "The event: the producer retries after the restart"
+              ru: "Событие: после рестарта продюсер сделает retry"
             - { en: "The event: it was committed with the order", ru: "Событие: оно закоммичено вместе с заказом" }
             - { en: "Nothing: the service never sends this event", ru: "Ничего: это событие сервис уже не отправит" }
           right: 3

@@ -180,14 +180,10 @@ branches:
             en: The key is (consumer, event_id), and each instance writes its own name. What will the INSERT of billing-2 return?
             ru: Ключ — (consumer, event_id), и каждый инстанс пишет в consumer своё имя. Что вернёт INSERT у billing-2?
           answers:
-            - {
-                en: "No rows: its group has already handled the event",
-                ru: "Ноль строк: его группа уже обработала событие",
-              }
-            - {
-                en: "Nothing yet: it waits for the crashed billing-1",
-                ru: "Пока ничего: он будет ждать упавший billing-1",
-              }
+            - en: "No rows: its group has already handled the event"
+              ru: "Ноль строк: его группа уже обработала событие"
+            - en: "Nothing yet: it waits for the crashed billing-1"
+              ru: "Пока ничего: он будет ждать упавший billing-1"
             - { en: "One row: the event looks new to billing-2", ru: "Одну строку: для billing-2 событие новое" }
           right: 3
           because:

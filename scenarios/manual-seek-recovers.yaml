@@ -67,14 +67,10 @@ branches:
             en: The seek was to offset 0, but the committed offset is 1. What will the next fetch return?
             ru: History сделал seek на offset 0, а закоммичен offset 1. Что вернёт следующий fetch?
           answers:
-            - {
-                en: "The record at offset 0, and History stores the event",
-                ru: "Запись с offset 0, и History сохранит событие",
-              }
-            - {
-                en: "Nothing: a fetch starts at the committed offset",
-                ru: "Ничего: fetch читает с закоммиченного offset",
-              }
+            - en: "The record at offset 0, and History stores the event"
+              ru: "Запись с offset 0, и History сохранит событие"
+            - en: "Nothing: a fetch starts at the committed offset"
+              ru: "Ничего: fetch читает с закоммиченного offset"
             - en: "An error: a consumer cannot go below the committed offset"
               ru: "Ошибку: читать раньше закоммиченного offset нельзя"
           right: 1
@@ -114,14 +110,10 @@ branches:
             en: History now fetches from offset 0, with auto.offset.reset=earliest. What will it get?
             ru: History делает fetch с offset 0, в настройках auto.offset.reset=earliest. Что он получит?
           answers:
-            - {
-                en: "The skipped event: earliest means offset 0",
-                ru: "Пропущенное событие: earliest означает offset 0",
-              }
-            - {
-                en: "No record and no error: it moves on to offset 1",
-                ru: "Ни записи, ни ошибки: он перейдёт на offset 1",
-              }
+            - en: "The skipped event: earliest means offset 0"
+              ru: "Пропущенное событие: earliest означает offset 0"
+            - en: "No record and no error: it moves on to offset 1"
+              ru: "Ни записи, ни ошибки: он перейдёт на offset 1"
             - { en: "OffsetOutOfRangeException: offset 0 is gone", ru: "OffsetOutOfRangeException: offset 0 уже нет" }
           right: 2
           because:

@@ -47,15 +47,11 @@ steps:
         en: The event is not in the database, and its record is still in Kafka. Where will History continue after a restart?
         ru: В базе события нет, а запись всё ещё лежит в Kafka. Откуда History продолжит после рестарта?
       answers:
-        - {
-            en: "At offset 0: the rollback has undone the offset commit",
-            ru: "С offset 0: rollback отменил и коммит offset",
-          }
+        - en: "At offset 0: the rollback has undone the offset commit"
+          ru: "С offset 0: rollback отменил и коммит offset"
         - { en: "At offset 0: inbox has no marker for this event", ru: "С offset 0: маркера этого события в inbox нет" }
-        - {
-            en: "At offset 1: it skips the event it never stored",
-            ru: "С offset 1: несохранённое событие он пропустит",
-          }
+        - en: "At offset 1: it skips the event it never stored"
+          ru: "С offset 1: несохранённое событие он пропустит"
       right: 3
       because:
         en: Kafka keeps the committed offset, and a rollback in PostgreSQL cannot undo it.

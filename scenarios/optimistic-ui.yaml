@@ -84,10 +84,8 @@ branches:
               наполняется событиями. Что она увидит?
           answers:
             - { en: 'The order as "pending", just as on the phone', ru: "Заказ в статусе pending, как на телефоне" }
-            - {
-                en: 'The order as "sending", until the event arrives',
-                ru: "Заказ в статусе sending, пока не дойдёт событие",
-              }
+            - en: 'The order as "sending", until the event arrives'
+              ru: "Заказ в статусе sending, пока не дойдёт событие"
             - { en: "An empty list, although the order is accepted", ru: "Пустой список, хотя заказ принят" }
           right: 3
           because:
@@ -192,10 +190,8 @@ branches:
           answers:
             - { en: "It has failed, so the UI can remove it", ru: "Заказ не прошёл, его можно убрать с экрана" }
             - { en: "It may or may not exist, so the UI has to ask", ru: "Результат неизвестен, надо спросить сервис" }
-            - {
-                en: "It was not rejected, so the UI can confirm it",
-                ru: "Отказа не было, заказ можно считать принятым",
-              }
+            - en: "It was not rejected, so the UI can confirm it"
+              ru: "Отказа не было, заказ можно считать принятым"
           right: 2
           because:
             en: Here the order is committed, but a lost request would look the same.

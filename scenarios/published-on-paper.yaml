@@ -172,10 +172,8 @@ branches:
               событие в Kafka?
           answers:
             - { en: "No, the queue was lost with the process", ru: "Нет, очередь пропала вместе с процессом" }
-            - {
-                en: "Yes, the producer sent its queue after the restart",
-                ru: "Да, после рестарта продюсер дослал очередь",
-              }
+            - en: "Yes, the producer sent its queue after the restart"
+              ru: "Да, после рестарта продюсер дослал очередь"
             - { en: "Yes, R1's COMMIT flushed the queue", ru: "Да, очередь ушла брокеру при COMMIT" }
           right: 1
           because:

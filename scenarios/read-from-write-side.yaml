@@ -68,10 +68,8 @@ branches:
           answers:
             - en: Only the old order, until the relay sends the event
               ru: Только старый заказ, пока relay не отправит событие
-            - {
-                en: "Both orders, although the event is not sent yet",
-                ru: "Оба заказа, хотя событие ещё не отправлено",
-              }
+            - en: "Both orders, although the event is not sent yet"
+              ru: "Оба заказа, хотя событие ещё не отправлено"
             - en: Only the old order, until the projection catches up
               ru: Только старый заказ, пока не обновится проекция
           right: 2
@@ -147,10 +145,8 @@ branches:
             - { en: A normal-looking list without the new order, ru: Обычный с виду список без нового заказа }
             - en: "A full list: the order was committed before the failure"
               ru: "Полный список: заказ закоммичен ещё до сбоя"
-            - {
-                en: "An error: the projection needs the order service",
-                ru: "Ошибку: без сервиса заказов проекция не отвечает",
-              }
+            - en: "An error: the projection needs the order service"
+              ru: "Ошибку: без сервиса заказов проекция не отвечает"
           right: 1
           because:
             en: Without the owner, the page has to choose between an error and data that may be stale.

@@ -68,14 +68,10 @@ steps:
       answers:
         - en: The relay finds the event in Kafka and only marks the row
           ru: Relay найдёт событие в Kafka и только отметит строку
-        - {
-            en: "The relay resends the event, and Kafka drops the copy",
-            ru: "Relay повторит отправку, а Kafka отбросит дубль",
-          }
-        - {
-            en: "The relay resends the event, and Kafka stores the copy",
-            ru: "Relay повторит отправку, и Kafka сохранит дубль",
-          }
+        - en: "The relay resends the event, and Kafka drops the copy"
+          ru: "Relay повторит отправку, а Kafka отбросит дубль"
+        - en: "The relay resends the event, and Kafka stores the copy"
+          ru: "Relay повторит отправку, и Kafka сохранит дубль"
       right: 3
       because:
         en: The row still had no published_at, and Kafka does not compare event_ids.

@@ -91,10 +91,8 @@ branches:
             ru: Заказ на 2 штуки приходит снова. Перед резервом сервис проверяет processed_events. Каким станет резерв?
           answers:
             - { en: "Two: the service skips the duplicate", ru: "Две штуки: сервис пропустит дубль" }
-            - {
-                en: "Four: the service reserves the order again",
-                ru: "Четыре штуки: сервис зарезервирует заказ ещё раз",
-              }
+            - en: "Four: the service reserves the order again"
+              ru: "Четыре штуки: сервис зарезервирует заказ ещё раз"
             - { en: "Two: the service only adds the missing marker", ru: "Две штуки: сервис только допишет маркер" }
           right: 2
           because:
@@ -216,10 +214,8 @@ branches:
           answers:
             - en: "Two: the second UPDATE fails on the changed row"
               ru: "Две штуки: второй UPDATE упадёт на изменённой строке"
-            - {
-                en: "Two: the second UPDATE adds to the old value",
-                ru: "Две штуки: второй UPDATE прибавит к старому значению",
-              }
+            - en: "Two: the second UPDATE adds to the old value"
+              ru: "Две штуки: второй UPDATE прибавит к старому значению"
             - en: "Four: the second UPDATE adds to the new value"
               ru: "Четыре штуки: второй UPDATE прибавит к новому значению"
           right: 3
@@ -290,15 +286,11 @@ branches:
             en: The first consumer commits. The second waits in a plain INSERT, without ON CONFLICT. How does that INSERT end?
             ru: Первый консьюмер делает commit. Второй ждёт на обычном INSERT, без ON CONFLICT. Чем закончится этот INSERT?
           answers:
-            - {
-                en: "It inserts a row, because the SELECT found none",
-                ru: "Вставит строку: SELECT ведь ничего не нашёл",
-              }
+            - en: "It inserts a row, because the SELECT found none"
+              ru: "Вставит строку: SELECT ведь ничего не нашёл"
             - { en: "It fails, and the second consumer rolls back", ru: "Упадёт, и второй консьюмер сделает rollback" }
-            - {
-                en: "It inserts nothing, and the transaction continues",
-                ru: "Ничего не вставит, и транзакция продолжится",
-              }
+            - en: "It inserts nothing, and the transaction continues"
+              ru: "Ничего не вставит, и транзакция продолжится"
           right: 2
           because:
             en: >-

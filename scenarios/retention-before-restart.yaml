@@ -64,15 +64,11 @@ branches:
             en: The topic keeps records for two days, and History was down for one. Which events will it store?
             ru: Топик хранит записи два дня, History пролежал один. Какие события он сохранит?
           answers:
-            - {
-                en: "Only 901: Kafka deleted 900 after delivering it",
-                ru: "Только 901: запись 900 Kafka удалила после доставки",
-              }
+            - en: "Only 901: Kafka deleted 900 after delivering it"
+              ru: "Только 901: запись 900 Kafka удалила после доставки"
             - { en: "Both: 900 comes again and counts as new", ru: "Оба: 900 придёт снова и окажется новым" }
-            - {
-                en: "Only 901: 900 comes again and counts as a duplicate",
-                ru: "Только 901: 900 придёт снова и окажется дублем",
-              }
+            - en: "Only 901: 900 comes again and counts as a duplicate"
+              ru: "Только 901: 900 придёт снова и окажется дублем"
           right: 2
           because:
             en: Reading deletes nothing, and retention has not run out. The marker of 900 was rolled back in the crash.
@@ -104,10 +100,8 @@ branches:
             en: The topic keeps records for two days, and History stays down for three. What happens to the unhandled record?
             ru: Топик хранит записи два дня, а History пролежит три. Что будет с необработанной записью?
           answers:
-            - {
-                en: Kafka keeps it until the group commits past it,
-                ru: "Kafka сохранит её, пока группа не сдвинет offset",
-              }
+            - en: Kafka keeps it until the group commits past it
+              ru: "Kafka сохранит её, пока группа не сдвинет offset"
             - { en: Kafka moves it to a dead-letter topic, ru: Kafka переложит её в DLQ }
             - { en: Kafka deletes it like any other old record, ru: "Kafka удалит её, как любую старую запись" }
           right: 3

@@ -134,10 +134,8 @@ branches:
           answers:
             - { en: "One phantom: the new record replaces the old one", ru: "Один фантом: новая запись заменит старую" }
             - { en: "Two phantoms: one from each attempt", ru: "Два фантома: по одному на попытку" }
-            - {
-                en: "One phantom: the rollback cancels the new record",
-                ru: "Один фантом: новую запись отменит rollback",
-              }
+            - en: "One phantom: the rollback cancels the new record"
+              ru: "Один фантом: новую запись отменит rollback"
           right: 2
           because:
             en: Each attempt sends the event before the INSERT fails, and a rollback does not reach Kafka.

@@ -208,10 +208,8 @@ branches:
           answers:
             - { en: "Nothing: both tables are empty", ru: "Ничего: обе таблицы пусты" }
             - { en: An event for an order that does not exist, ru: "Событие о заказе, которого нет" }
-            - {
-                en: "The event of a stored order: both INSERTs ran",
-                ru: "Событие о сохранённом заказе: оба INSERT уже выполнены",
-              }
+            - en: "The event of a stored order: both INSERTs ran"
+              ru: "Событие о сохранённом заказе: оба INSERT уже выполнены"
           right: 1
           because:
             en: The event is rolled back with the order, so there is no phantom event.

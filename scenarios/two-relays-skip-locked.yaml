@@ -256,10 +256,8 @@ branches:
           answers:
             - { en: "Rows 1 and 2, which R1 has already sent", ru: "Строки 1 и 2, которые R1 уже отправил" }
             - { en: "Rows 3 and 4, which are not sent yet", ru: "Строки 3 и 4, которые ещё не отправлены" }
-            - {
-                en: Nothing until R1 restarts and frees its locks,
-                ru: "Ничего, пока R1 не поднимется и не снимет блокировки",
-              }
+            - en: Nothing until R1 restarts and frees its locks
+              ru: "Ничего, пока R1 не поднимется и не снимет блокировки"
           right: 1
           because:
             en: PostgreSQL rolls R1 back and releases its locks, and the rows are still unmarked.
