@@ -10,7 +10,7 @@ import { compactJson } from '../support/compact-json.js';
 import { openSharedServer } from '../support/embedded-server.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
-import { casesIn } from '../support/suite.js';
+import { casesIn, realFailures } from '../support/suite.js';
 
 const embedded = openServer();
 let server: DatabaseServer;
@@ -36,10 +36,8 @@ function asksForNews({ databases, processes }: Scenario): boolean {
   return isNew || databases.some(({ replica }) => replica !== null);
 }
 
-const cases = ['../../scenarios/', '../cases/'].flatMap((folder) =>
-  casesIn(new URL(folder, import.meta.url)).filter(
-    ({ scenario, variant }) => variant === null && scenario.databases.length > 0 && asksForNews(scenario),
-  ),
+const cases = [...casesIn(new URL('../../scenarios/', import.meta.url)), ...realFailures()].filter(
+  ({ scenario, variant }) => variant === null && scenario.databases.length > 0 && asksForNews(scenario),
 );
 
 test.each(cases)('$name has the snapshot of PGlite on a server', async (suiteCase) => {

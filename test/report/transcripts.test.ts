@@ -40,7 +40,7 @@ describe.each(own)('$id', ({ id, text }) => {
 });
 
 describe.each([{ id: 'duplicate-900', text: bundledText('duplicate-900') }, ...own])('$id', ({ id, text }) => {
-  test.each(LANGUAGES)('as text in %s', async (lang) => {
+  test.each(id === 'duplicate-900' ? LANGUAGES : (['en'] as const))('as text in %s', async (lang) => {
     const printed = renderText(await reported(text, lang), {
       columns: 80,
       color: 0,

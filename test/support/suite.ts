@@ -5,8 +5,8 @@ import { loadScenario } from '../../src/scenario/load.js';
 import { announcedCases, type SuiteCase } from '../../src/suite/cases.js';
 
 /** The cases of all scenarios in `folder`, as `inbox-sim test` plays them. @throws where a scenario has so much as a warning. */
-export function casesIn(folder: URL): SuiteCase[] {
-  const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'));
+export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
+  const files = readdirSync(folder).filter((file) => file.startsWith(prefix) && file.endsWith('.yaml'));
   return files.sort().flatMap((file) => {
     const path = fileURLToPath(new URL(file, folder));
     const loaded = loadScenario(readFileSync(path, 'utf8'), filesBeside(path));
@@ -18,4 +18,11 @@ export function casesIn(folder: URL): SuiteCase[] {
     if (`${loaded.scenario.id}.yaml` !== file) throw new Error(`${file} has the scenario ${loaded.scenario.id}`);
     return announcedCases(loaded.scenario);
   });
+}
+
+/** Failures that people really had: those of `test/cases`, and those that only the stored files of a release hold. */
+export function realFailures(): SuiteCase[] {
+  const own = casesIn(new URL('../cases/', import.meta.url));
+  const stored = casesIn(new URL('../releases/229c51d/scenarios/', import.meta.url), 'case-');
+  return [...own, ...stored.filter(({ name }) => !own.some((each) => `case-${each.name}` === name))];
 }
