@@ -6,5 +6,5 @@ import type { CatalogueEntry } from './catalogue.js';
 export function catalogueEntry({ id, title, teaches, processes }: Scenario): CatalogueEntry {
   const own = processes.map(({ variant }) => variant);
   const all = processes.flatMap(({ program }) => programs.find(({ name }) => name === program)?.variants ?? []);
-  return { id, title, teaches, variants: [...new Set([...own, ...all.map(({ name }) => name)])] };
+  return { id, title, teaches: teaches ?? title, variants: [...new Set([...own, ...all.map(({ name }) => name)])] };
 }

@@ -17,7 +17,7 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
   const variants = [...variantLines(scenario, language, columns), ...knobLines(scenario, language, columns)];
   const lines = [
     ...paragraph(`${scenario.id} · ${scenario.title[language]}`, 0, columns),
-    ...paragraph(scenario.teaches[language], 0, columns),
+    ...(scenario.teaches ? paragraph(scenario.teaches[language], 0, columns) : []),
     ...(variants.length > 0 ? ['', ...variants] : []),
   ];
   lines.push(...setupLines(scenario, wording, language, columns));

@@ -109,7 +109,7 @@ export const branch = mapping({
 export const scenario = mapping({
   id: required(matching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id'), noName),
   title: required(localText, noText),
-  teaches: required(localText, noText),
+  teaches: optional(localText),
   databases: optional(entries(databaseName, database)),
   topics: optional(
     entries(topicName, mapping({ partitions: required(whole(1, limits.partitions)), config: optional(config) })),

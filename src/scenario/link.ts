@@ -55,7 +55,7 @@ export class Linker {
       id: read.id.value,
       hash: hashOf(files),
       title: plainText(read.title),
-      teaches: plainText(read.teaches),
+      teaches: read.teaches ? plainText(read.teaches) : null,
       databases,
       topics: known.topics,
       events: known.events,

@@ -37,7 +37,7 @@ export interface FreeWorld {
 export interface Story extends Schedule {
   readonly id: string;
   readonly title: LocalText;
-  readonly teaches: LocalText;
+  readonly teaches: LocalText | null;
   /** Drops the author's comments, which may describe other steps, branches or variants. */
   readonly withoutComments?: boolean;
   /** What must be so at the end, as a scenario writes it. */
@@ -61,7 +61,7 @@ export function scenarioText(world: FreeWorld, story: Story): string {
   const put = (key: string, value: unknown) => result.set(text.createNode(key), value);
   put('id', story.id);
   put('title', text.createNode(story.title));
-  put('teaches', text.createNode(story.teaches));
+  if (story.teaches) put('teaches', text.createNode(story.teaches));
   if (world.guest !== undefined || world.guestGroup !== undefined) {
     const actors = mapOf(root.get('actors'));
     actors.set(guestName, text.createNode({ database: world.guest, group: world.guestGroup }));

@@ -16,7 +16,7 @@ export interface Scenario {
   /** SHA-256 of the text with line ends as LF, and of the SQL files that it names. */
   readonly hash: string;
   readonly title: LocalText;
-  readonly teaches: LocalText;
+  readonly teaches: LocalText | null;
   readonly databases: readonly DatabaseSpec[];
   readonly topics: readonly TopicSpec[];
   readonly events: readonly EventSpec[];

@@ -80,7 +80,7 @@ function textsOf(read: ReadScenario): NamedText[] {
   const branches = (read.branches ?? []).map(({ value }) => value);
   const texts: NamedText[] = [
     { what: 'title', text: read.title },
-    { what: 'teaches', text: read.teaches },
+    ...(read.teaches ? [{ what: 'teaches', text: read.teaches } as const] : []),
   ];
   for (const item of [read, ...branches].flatMap(({ invariants }) => invariants ?? [])) {
     if ('message' in item) texts.push({ what: 'message', text: item.message });

@@ -59,6 +59,11 @@ describe('the report for people', () => {
     ]);
   });
 
+  test('needs no teaches', async () => {
+    const [whole, bare] = [await run([]), await run([], branched.replace('teaches: small\n', ''))];
+    expect(bare).toEqual({ ...whole, out: whole.out.replace('What you saw\n   small\n', 'What you saw\n') });
+  });
+
   test('names the branches where the wanted one is missing', async () => {
     const err = 'inbox-sim: there is no branch "3"; choose 1 (twice), 2 (timeout) or all\n';
     expect(await run(['--branch', '3'])).toMatchObject({ code: 2, out: '', err });

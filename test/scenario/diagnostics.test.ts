@@ -60,7 +60,7 @@ const cases: Case[] = [
     'teaches:\u00a0',
     '3:9 error odd-character: here stands a no-break space (U+00A0); type an ordinary space',
   ],
-  ['missing-key', 'teaches: something\n', '', '1:1 error missing-key: "teaches" is missing here; add it'],
+  ['missing-key', 'title: {en: A title, ru: Название}\n', '', '1:1 error missing-key: "title" is missing here; add it'],
   [
     'wrong-type',
     'topics: {t: {partitions: 2}}',
@@ -579,7 +579,7 @@ describe('each mistake is said where it stands', () => {
 
   test.each(['', '# nothing\n', '---\n', '\ufeff'])('empty: %j', (text) => {
     expect(diagnose(text)).toEqual([
-      'x.yaml:1:1 error empty: the file holds no scenario; it needs at least id, title and teaches',
+      'x.yaml:1:1 error empty: the file holds no scenario; it needs at least id and title',
     ]);
   });
 

@@ -49,7 +49,9 @@ function headLines({ scenario, variant: override }: SuiteCase): string[] {
     const wrong = variant.correct ? '' : ` (${wording.wrongOnPurpose})`;
     return `${wording.variant} ${variant.name}${who}${wrong}: ${storedSummary(program, variant)}`;
   });
-  return [`${scenario.id} · ${scenario.title.en}`, scenario.teaches.en, ...variants].map((text) => line(0, text));
+  return [`${scenario.id} · ${scenario.title.en}`, ...(scenario.teaches ? [scenario.teaches.en] : []), ...variants].map(
+    (text) => line(0, text),
+  );
 }
 
 function branchLines({ branches }: Scenario, branch: BranchSpec): string[] {

@@ -163,7 +163,7 @@ export class Story {
     const verdict = wholeVerdict(runs);
     const isGood = verdict === 'as-announced';
     const seen = [
-      ...(isGood && this.#changed.size === 0 ? look.prose(scenario.teaches[options.lang]) : []),
+      ...(isGood && scenario.teaches && this.#changed.size === 0 ? look.prose(scenario.teaches[options.lang]) : []),
       ...(scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, look))),
       ...(isGood ? look.prose(wording.run[verdict]).map(paint.quiet) : []),
     ];

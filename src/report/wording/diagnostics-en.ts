@@ -18,7 +18,7 @@ export const en: DiagnosticWording = {
   sentences: {
     'yaml-syntax': ({ problem, message }) => `this is not YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
     'too-deep': ({ limit }) => `the nesting goes deeper than ${limit} levels; write it flatter`,
-    empty: () => 'the file holds no scenario; it needs at least id, title and teaches',
+    empty: () => 'the file holds no scenario; it needs at least id and title',
     'unknown-key': ({ key, step, nearest, known }) => {
       if (!step) return `"${key}" is not known here${meant(nearest, known)}`;
       const hint = nearest.length > 0 ? meant(nearest, []) : `; define it in "actors", or use one of ${listed(known)}`;

@@ -17,7 +17,7 @@ export const ru: DiagnosticWording = {
   sentences: {
     'yaml-syntax': ({ problem, message }) => `это не YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
     'too-deep': ({ limit }) => `вложенность больше ${limit} уровней; упростите запись`,
-    empty: () => 'в файле нет сценария; нужны хотя бы id, title и teaches',
+    empty: () => 'в файле нет сценария; нужны хотя бы id и title',
     'unknown-key': ({ key, step, nearest, known }) => {
       if (!step) return `ключ «${key}» здесь неизвестен${meant(nearest, known)}`;
       const hint =

@@ -11,7 +11,7 @@ export const diagnostics: ExplainWording['diagnostics'] = {
   },
   empty: {
     means: 'The file contains only whitespace and comments.',
-    why: 'A scenario needs at least "id", "title" and "teaches". For an example, run "inbox-sim show duplicate-900".',
+    why: 'A scenario needs at least "id" and "title". For an example, run "inbox-sim show duplicate-900".',
   },
   'unknown-key': {
     means:

@@ -11,7 +11,7 @@ export const diagnostics: ExplainWording['diagnostics'] = {
   },
   empty: {
     means: 'В файле только пробелы и комментарии.',
-    why: 'В сценарии должны быть хотя бы "id", "title" и "teaches". Пример: "inbox-sim show duplicate-900".',
+    why: 'В сценарии должны быть хотя бы "id" и "title". Пример: "inbox-sim show duplicate-900".',
   },
   'unknown-key': {
     means:
