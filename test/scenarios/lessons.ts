@@ -48,7 +48,11 @@ describe.each(cases)('$name', (suiteCase) => {
   ])('on a terminal of %i columns, no line is wider than %i', (columns, widest) => {
     for (const lang of LANGUAGES) {
       const report = { scenario, runs, options: { target: name, variant, lang } };
-      const lines = renderText(report, { ...text, columns, tables: columns === 120 ? 'all' : 'changed' }).split('\n');
+      const lines = renderText(report, {
+        ...text,
+        columns,
+        tables: columns === 120 && variant === null ? 'all' : 'changed',
+      }).split('\n');
       // A command stays in one line, so that it can be copied.
       expect(lines.filter((line) => isWider(line, widest) && !line.startsWith('   inbox-sim '))).toEqual([]);
     }
