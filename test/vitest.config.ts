@@ -37,6 +37,7 @@ export default defineConfig({
     execArgv: ['--enable-source-maps'],
     // To load everything anew for each file would take longer than most tests. The files of a worker share its process.
     isolate: false,
+    setupFiles: ['test/support/own-memory.ts'],
     // PostgreSQL takes most of the time, in threads and processes of its own; vitest would leave one core to itself.
     maxWorkers: availableParallelism(),
     // Whoever runs alone on a slow machine waits long for PostgreSQL to start.

@@ -78,9 +78,9 @@ describe('a run that PostgreSQL cannot go on with', () => {
       'the SQL of this scenario took longer than 1s (--scenario-timeout raises the limit)',
     ],
     [
-      ['--memory-limit', '1400'],
+      ['--memory-limit', '700'],
       "SELECT array_agg(repeat(repeat('x', 1000), 1000) || g) FROM generate_series(1, 100000) g",
-      'more than 1400 MiB of memory (--memory-limit raises the limit)',
+      'more than 700 MiB of memory (--memory-limit raises the limit)',
     ],
   ])('%j', async (flags, statement, words) => {
     const { code, out } = await run(scenario(`  - A: ${JSON.stringify(statement)}`), ...flags);
