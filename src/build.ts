@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { Bug } from './base/assert.js';
-import { buildArchive } from './postgres/archive.js';
+import { buildArchive } from './postgres/pglite/archive.js';
 import type { CatalogueEntry } from './report/catalogue.js';
 import { catalogueEntry } from './report/catalogue-entry.js';
 import { renderDiagnostics } from './report/diagnostics.js';

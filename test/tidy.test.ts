@@ -38,10 +38,10 @@ function found(rule: Rule, files: Readonly<Record<string, string>>): string[] {
 describe('the sources', () => {
   it('are all read', () => {
     const paths = sources.map(({ path }) => path);
-    expect(paths.filter((path) => ['base/assert.ts', 'build.ts', 'postgres/worker.ts'].includes(path))).toEqual([
+    expect(paths.filter((path) => ['base/assert.ts', 'build.ts', 'postgres/pglite/worker.ts'].includes(path))).toEqual([
       'base/assert.ts',
       'build.ts',
-      'postgres/worker.ts',
+      'postgres/pglite/worker.ts',
     ]);
   });
 
@@ -187,8 +187,8 @@ describe('the effect rule', () => {
 
   it('allows a listed file its own module and nothing else', () => {
     const text = "import 'node:worker_threads'; import 'node:fs';";
-    expect(found(effectRule, { 'postgres/worker.ts': text })).toEqual([
-      'src/postgres/worker.ts:1: node:fs; do it in src/cli and hand the result in, ' +
+    expect(found(effectRule, { 'postgres/pglite/worker.ts': text })).toEqual([
+      'src/postgres/pglite/worker.ts:1: node:fs; do it in src/cli and hand the result in, ' +
         'or list the file in test/tidy/rules.ts with the reason in its commit',
     ]);
   });

@@ -1,13 +1,13 @@
-import { PgliteServer } from '../postgres/pglite-server.js';
+import { PgliteServer } from '../postgres/pglite/pglite-server.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import type { PostgresServer } from '../postgres/server/postgres-server.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { changedLimits, type LimitFlags } from './commands/run-flags.js';
 import { postponeOptimisation } from './compilation.js';
-import { complain } from './complain.js';
 import { UsageError } from './exit.js';
 import { machine } from './host.js';
 import { onInterrupt } from './interrupt.js';
+import { complain } from './stderr.js';
 import { serverProblem, words } from './words.js';
 
 export interface EngineFlags extends LimitFlags {

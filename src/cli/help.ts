@@ -1,6 +1,6 @@
 import { type Command, Help } from 'commander';
 import { LANGUAGES, type Language } from '../model/text.js';
-import type { HelpWording } from '../report/wording/help-en.js';
+import type { HelpWording } from '../report/wording/en/help.js';
 import type { Translation } from '../report/wording/usage.js';
 import { UsageError } from './exit.js';
 import { languageOf } from './terminal.js';

@@ -2,9 +2,9 @@ import { emitKeypressEvents, type Key } from 'node:readline';
 import type { Language } from '../model/text.js';
 import { paintFor } from '../report/text/paint.js';
 import { wordings } from '../report/wording/wordings.js';
-import { Dismissed } from './dismissed.js';
 import { exitCodes } from './exit.js';
 import type { Output } from './output.js';
+import { Dismissed } from './prompt-cancelled.js';
 import { isInCi, surfaceOf } from './terminal.js';
 
 type Move = 'next' | 'back' | 'all' | 'quit';

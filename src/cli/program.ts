@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { SUITE_REPORTERS } from '../report/suite/reporter.js';
+import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
 import type { CompareFlags } from './commands/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
 import type { ListFlags } from './commands/list.js';
@@ -8,10 +8,10 @@ import type { RunFlags } from './commands/run-flags.js';
 import type { ShowFlags } from './commands/show.js';
 import { filterFlag, repeatFlag, reporterFlag, type TestFlags, workersFlag } from './commands/test-flags.js';
 import type { ValidateFlags } from './commands/validate.js';
-import { complain } from './complain.js';
 import { addExplore, addMenu, addPlay } from './hands-on.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
 import { lang, withLimits } from './shared-options.js';
+import { complain } from './stderr.js';
 import { TEMPLATES } from './templates/template.js';
 import { languageOf } from './terminal.js';
 import { version } from './version.js';

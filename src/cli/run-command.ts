@@ -1,10 +1,10 @@
 import { CommanderError } from 'commander';
 import { LANGUAGES } from '../model/text.js';
-import { complain } from './complain.js';
 import { exitCodes, UsageError } from './exit.js';
 import { helpLanguage } from './help.js';
 import { forgetInterrupts } from './interrupt.js';
 import { commandLine } from './program.js';
+import { complain } from './stderr.js';
 import { bugText, speak } from './words.js';
 
 /**

@@ -4,7 +4,7 @@ import { isWarning } from '../model/diagnostic.js';
 import type { Language } from '../model/text.js';
 import { diagnosticSentence, spanFrame } from '../report/diagnostics.js';
 import { Places } from '../report/places.js';
-import type { CaseResult, Finding } from '../report/suite/result.js';
+import type { CaseResult, Finding } from '../report/reporters/result.js';
 import { blanked, visible } from '../report/text/visible.js';
 import { wordings } from '../report/wording/wordings.js';
 import { loadScenario } from '../scenario/load.js';

@@ -1,10 +1,10 @@
 import type { Language } from '../model/text.js';
-import { defaultReporter } from '../report/suite/default.js';
-import { githubReporter } from '../report/suite/github.js';
-import { jsonReporter } from '../report/suite/json.js';
-import { junitReporter } from '../report/suite/junit.js';
-import type { SuiteReporter } from '../report/suite/reporter.js';
-import { tapReporter } from '../report/suite/tap.js';
+import { defaultReporter } from '../report/reporters/default.js';
+import { githubReporter } from '../report/reporters/github.js';
+import { jsonReporter } from '../report/reporters/json.js';
+import { junitReporter } from '../report/reporters/junit.js';
+import type { SuiteReporter } from '../report/reporters/reporter.js';
+import { tapReporter } from '../report/reporters/tap.js';
 import { withoutCommands } from '../report/text/visible.js';
 import { wordings } from '../report/wording/wordings.js';
 import type { ReporterTarget } from './commands/test-flags.js';

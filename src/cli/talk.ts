@@ -1,7 +1,7 @@
 import { input, select } from '@inquirer/prompts';
-import { Dismissed } from './dismissed.js';
 import { exitCodes } from './exit.js';
 import { Lines } from './lines.js';
+import { Dismissed } from './prompt-cancelled.js';
 import { words } from './words.js';
 
 export interface Choice<T> {

@@ -2,8 +2,8 @@ import type { Language } from '../model/text.js';
 import type { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { visible } from '../report/text/visible.js';
 import type { CliWording } from '../report/wording/cli.js';
-import { en } from '../report/wording/cli-en.js';
-import { ru } from '../report/wording/cli-ru.js';
+import { en } from '../report/wording/en/cli.js';
+import { ru } from '../report/wording/ru/cli.js';
 import { version } from './version.js';
 
 const wordings: Readonly<Record<Language, CliWording>> = { en, ru };

@@ -1,12 +1,12 @@
 import type { LogRecord } from '../model/record.js';
 import type { ActorAction, Step } from '../scenario/scenario.js';
 import type { Connection } from './connection.js';
+import type { Reading } from './consumer-session.js';
 import type { FaultPlan } from './fault-plan.js';
 import type { ItemAccess } from './item-access.js';
 import { type ActorMemory, type Remembered, rememberedAs } from './memory.js';
 import type { Settled } from './operate.js';
-import type { Reading } from './reading.js';
-import type { Sending } from './sending.js';
+import type { Sending } from './producer-session.js';
 import type { Standstill } from './standstill.js';
 
 /** Everything that a crash wipes. */

@@ -1,9 +1,9 @@
 import { present } from '../base/assert.js';
 import { type RoleBinding, textOffset } from '../model/sql.js';
-import { adaptedDefinition } from '../postgres/adapted-sql.js';
 import { DefinitionFailed } from '../postgres/definition-failed.js';
 import { type Database, type DatabaseServer, EngineBroken, LimitExceeded, type TableRows } from '../postgres/ports.js';
-import { identifier, literal } from '../postgres/quote.js';
+import { adaptedDefinition } from '../postgres/sql/adapted-sql.js';
+import { identifier, literal } from '../postgres/sql/quote.js';
 import { builtInSchemas, type SchemaDefinition } from '../programs/schemas.js';
 import type { DatabaseSpec, ProcessSpec, ReplicaSpec, Scenario, SeedRows } from '../scenario/scenario.js';
 import type { DatabaseInfo } from '../trace/event.js';

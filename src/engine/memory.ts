@@ -3,8 +3,8 @@ import { lastHeader } from '../kafka/headers.js';
 import type { Enqueued } from '../kafka/producer.js';
 import { eventIdOf, type LogRecord } from '../model/record.js';
 import type { Row, SqlResult } from '../model/sql.js';
+import { isJson, type Payload } from '../scenario/grammar/values.js';
 import { eachName, type Reference, referenceText, type Template, type ValueTemplate } from '../scenario/template.js';
-import { isJson, type Payload } from '../scenario/values.js';
 import type { Holds, StepSkipped } from '../trace/skip-event.js';
 
 /** Something that an actor remembers under a name. */

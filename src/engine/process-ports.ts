@@ -17,13 +17,13 @@ import {
   type SqlClient,
 } from '../programs/ports.js';
 import type { Connection } from './connection.js';
+import type { Reading } from './consumer-session.js';
 import { EffectCall } from './effect-call.js';
 import { ProduceCall } from './kafka-call.js';
 import type { KafkaWorld } from './kafka-world.js';
 import type { OperationWorld } from './operate.js';
-import type { Reading } from './reading.js';
+import type { Sending } from './producer-session.js';
 import { commitOne, fetchOne } from './reading-calls.js';
-import type { Sending } from './sending.js';
 import type { ServerCall } from './server-call.js';
 import { ConfirmCall, ReadChangesCall, type Slots, type Stream } from './slots.js';
 import { SqlCall, type SqlRequest, type SqlWorld, transactionRequest } from './sql-call.js';

@@ -6,9 +6,9 @@ import { eventIdOf, type LogRecord } from '../model/record.js';
 import { type ConsumedRecord, KafkaError } from '../programs/ports.js';
 import type { ActorAction } from '../scenario/scenario.js';
 import type { RecordRef } from '../trace/event.js';
+import type { Reading } from './consumer-session.js';
 import { done, failureOf, KafkaCall, refusedWith } from './kafka-call.js';
 import { evaluateNumber, type Meanings } from './memory.js';
-import type { Reading } from './reading.js';
 import type { Effect, NoReply, ServerCall } from './server-call.js';
 
 /** A step that a consumer takes by asking the broker. */

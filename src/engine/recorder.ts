@@ -1,4 +1,4 @@
-import { Watch } from '../checks/registry.js';
+import { Watch } from '../invariants/registry.js';
 import type { SqlValue } from '../model/sql.js';
 import type { BranchSpec } from '../scenario/scenario.js';
 import type { Concluded, TraceEvent } from '../trace/event.js';

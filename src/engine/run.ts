@@ -1,5 +1,5 @@
-import type { Evidence } from '../checks/check.js';
-import type { NamedVerdict } from '../checks/registry.js';
+import type { Evidence } from '../invariants/check.js';
+import type { NamedVerdict } from '../invariants/registry.js';
 import type { InvariantName, InvariantVerdict } from '../model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';

@@ -1,7 +1,7 @@
 import type { Instant } from '../base/time.js';
 import type { SqlValue } from '../model/sql.js';
 import type { Executed, Session } from '../postgres/ports.js';
-import { describeStatement } from '../postgres/statement.js';
+import { describeStatement } from '../postgres/sql/statement.js';
 import type { Failure } from './server-call.js';
 
 /** What PostgreSQL does when one of its time limits is over: it cancels the statement that waits, or ends the session. */

@@ -9,6 +9,7 @@ import type { Bound } from './bound.js';
 import { type Counterexample, shortened } from './counterexample.js';
 import { Explorer, violatedIn } from './explorer.js';
 import { RememberedServer } from './remembered-server.js';
+import { Turns } from './schedule-recorder.js';
 import { begin, beyondReach, branchOf, judge, runsWrongVariant, type Stage, stageOf } from './stage.js';
 import {
   backwards,
@@ -20,7 +21,6 @@ import {
   type State,
   violatedWithoutFaults,
 } from './state-graph.js';
-import { Turns } from './turns.js';
 import { waysTo } from './ways.js';
 
 /** How far an exploration has come. */

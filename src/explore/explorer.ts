@@ -1,7 +1,7 @@
 import { assert } from '../base/assert.js';
 import { limits } from '../base/limits.js';
-import type { NamedVerdict } from '../checks/registry.js';
 import type { Chooser } from '../choices/chooser.js';
+import type { NamedVerdict } from '../invariants/registry.js';
 import { type DatabaseServer, EngineRefusal } from '../postgres/ports.js';
 import { type Bound, nothingSpent } from './bound.js';
 import { type FreeRun, NotYet, type Taken } from './free-run.js';

@@ -1,12 +1,12 @@
 import { present } from '../base/assert.js';
 import { limits } from '../base/limits.js';
 import { Actor } from '../engine/actor.js';
-import { Acts } from '../engine/acts.js';
 import type { Judge } from '../engine/expectations.js';
 import { FaultPlan } from '../engine/fault-plan.js';
 import { NoValue } from '../engine/memory.js';
 import type { Process, RunEnd } from '../engine/process.js';
 import { sessionName } from '../engine/session-name.js';
+import { Acts } from '../engine/step-executor.js';
 import type { World } from '../engine/world.js';
 import { KafkaRefusal } from '../kafka/errors.js';
 import type { FaultKind } from '../model/fault.js';
@@ -16,8 +16,8 @@ import { rowCountOf } from '../model/sql.js';
 import type { Request } from '../programs/ports.js';
 import type { ActorAction, Step } from '../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../trace/event.js';
-import { Heard } from './heard.js';
 import { faultOf, type Move } from './move.js';
+import { Heard } from './replies-seen.js';
 import {
   type Acting,
   mayBeginElsewhere,

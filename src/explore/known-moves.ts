@@ -1,5 +1,5 @@
 import { assert, present } from '../base/assert.js';
-import type { Interest } from '../checks/check.js';
+import type { Interest } from '../invariants/check.js';
 import type { EngineRefusal } from '../postgres/ports.js';
 import { KnownReactions, type Reaction } from './known-reactions.js';
 import { type Move, moveText } from './move.js';

@@ -1,5 +1,5 @@
 import { present } from '../base/assert.js';
-import type { Interest } from '../checks/check.js';
+import type { Interest } from '../invariants/check.js';
 import type { EngineRefusal } from '../postgres/ports.js';
 import type { KnownAnswer, Question } from './server-state.js';
 import { nameIn, numberIn, sessionKey } from './session-key.js';

@@ -12,7 +12,7 @@ import {
   type SavedState,
   type TableRows,
 } from '../postgres/ports.js';
-import { refusedBeside } from '../postgres/refused-beside.js';
+import { refusedBeside } from '../postgres/sessions/refused-beside.js';
 import { AskedServer } from './asked-server.js';
 import { RememberedSession, type Remembering } from './remembered-session.js';
 import { firstState, ServerAnswers } from './server-answers.js';

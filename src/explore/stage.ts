@@ -1,9 +1,9 @@
 import { assert, present } from '../base/assert.js';
-import type { NamedVerdict } from '../checks/registry.js';
 import { Judge } from '../engine/expectations.js';
 import { Recorder } from '../engine/recorder.js';
 import { variantOf } from '../engine/variant.js';
 import { World } from '../engine/world.js';
+import type { NamedVerdict } from '../invariants/registry.js';
 import type { InvariantName } from '../model/names.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import { loadScenario } from '../scenario/load.js';

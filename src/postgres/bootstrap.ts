@@ -1,7 +1,7 @@
 import { limits } from '../base/limits.js';
 import { isoInstant, scenarioStart } from '../base/time.js';
-import { captureSql } from './capture.js';
-import { rawPageSql } from './row-locks.js';
+import { captureSql } from './changes/capture.js';
+import { rawPageSql } from './sessions/row-locks.js';
 
 export interface DatabaseRoles {
   /** Runs the definition and owns what it creates. */

@@ -1,11 +1,11 @@
 import { present } from '../base/assert.js';
 import type { Row } from '../model/sql.js';
-import type { Backend } from './backend.js';
 import type { DatabaseRoles } from './bootstrap.js';
-import { lockingRead } from './open-transaction.js';
-import { identifier, literal } from './quote.js';
+import type { Backend } from './pglite/backend.js';
 import { aboutIds, type TypedResult } from './server-ids.js';
-import { mayChangeSettings } from './setting-words.js';
+import { lockingRead } from './sessions/open-transaction.js';
+import { identifier, literal } from './sql/quote.js';
+import { mayChangeSettings } from './sql/setting-words.js';
 
 /** A table of a database; a partition belongs to its root and is none of its own. */
 export interface Table {

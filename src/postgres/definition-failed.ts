@@ -1,8 +1,8 @@
 import { type SqlFailure, textOffset } from '../model/sql.js';
-import type { Span } from './lexer.js';
-import type { Refusal } from './refusal.js';
-import { splitStatements } from './split.js';
-import { describeDefinition, statementAt } from './statement.js';
+import type { Span } from './sql/lexer.js';
+import type { Refusal } from './sql/refusal.js';
+import { splitStatements } from './sql/split.js';
+import { describeDefinition, statementAt } from './sql/statement.js';
 
 /** Why a definition was not taken: PostgreSQL's own error, or something that a definition may not hold. */
 export type DefinitionProblem =

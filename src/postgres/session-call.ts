@@ -1,6 +1,6 @@
 import type { SqlValue } from '../model/sql.js';
-import { literal } from './quote.js';
 import type { AnswerBounds } from './reply-reader.js';
+import { literal } from './sql/quote.js';
 
 /** What a session can be asked. `raise` carries the SQLSTATE in `text`, and may have the message as its parameter. */
 export interface SessionCall {

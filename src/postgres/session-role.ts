@@ -1,6 +1,6 @@
 import { present } from '../base/assert.js';
 import type { Row, SqlResult } from '../model/sql.js';
-import { identifier, literal } from './quote.js';
+import { identifier, literal } from './sql/quote.js';
 
 /** Whose connection the backend's is. Only this role can give it another one, and take it back. */
 export const serverRole = 'postgres';

@@ -5,8 +5,8 @@ import { Places } from './places.js';
 import { hanging } from './text/layout.js';
 import { blanked, visible } from './text/visible.js';
 import type { DiagnosticWording } from './wording/diagnostics.js';
-import { en } from './wording/diagnostics-en.js';
-import { ru } from './wording/diagnostics-ru.js';
+import { en } from './wording/en/diagnostics.js';
+import { ru } from './wording/ru/diagnostics.js';
 
 /** What is said about scenarios, in each language. */
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };

@@ -1,7 +1,7 @@
 import { isoInstant } from '../base/time.js';
+import { isJson, type Payload } from '../scenario/grammar/values.js';
 import type { EventSpec, RecordTemplate } from '../scenario/scenario.js';
 import { templateText, type ValueTemplate } from '../scenario/template.js';
-import { isJson, type Payload } from '../scenario/values.js';
 
 /** A record as a step writes it: an event by its name, with what differs from it; else all of its parts. */
 export function recordParts(record: RecordTemplate, events: readonly EventSpec[]): string {

@@ -1,6 +1,6 @@
 import { formatDuration } from '../base/time.js';
 import { brokerText, requestText } from '../engine/step-subject.js';
-import { tokensOf } from '../postgres/lexer.js';
+import { tokensOf } from '../postgres/sql/lexer.js';
 import type { Conclusion, EventSpec, ReadsItem, Step, WritesItem } from '../scenario/scenario.js';
 import { templateText, type ValueTemplate } from '../scenario/template.js';
 import { faultText } from './fault-text.js';

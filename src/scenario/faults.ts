@@ -6,10 +6,10 @@ import type { ImpossibleFault } from '../model/diagnostic.js';
 import { type Arrival, FAULT_KINDS, type Fault } from '../model/fault.js';
 import { KAFKA_OPERATIONS, type KafkaOperation, OPERATIONS, type Operation, SLOT_OPERATIONS } from '../model/names.js';
 import { closesSession } from '../model/sql.js';
-import { mapping, optional } from './collections.js';
-import { type Located, pairsOf, type Reader, spanOf, valueNode } from './reader.js';
-import { type JsonSchema, oneOf, text, whole } from './rules.js';
 import type { PlannedFault } from './scenario.js';
+import { mapping, optional } from './yaml/collections.js';
+import { type Located, pairsOf, type Reader, spanOf, valueNode } from './yaml/reader.js';
+import { type JsonSchema, oneOf, text, whole } from './yaml/rules.js';
 
 const plainKinds = ['crash-before', 'crash-after', 'lost-request', 'lost-reply'] as const;
 

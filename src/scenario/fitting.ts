@@ -1,6 +1,6 @@
-import type { ReadStepExpectation } from './link-state.js';
-import type { Reader } from './reader.js';
+import type { ReadStepExpectation } from './link/expectation.js';
 import type { StepAction } from './scenario.js';
+import type { Reader } from './yaml/reader.js';
 
 /** What an expectation may say of a step itself, besides the state after it. */
 const OF_STEPS = [

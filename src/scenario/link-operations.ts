@@ -1,18 +1,18 @@
 import { brokerErrors } from '../kafka/errors.js';
 import type { Span } from '../model/diagnostic.js';
 import { ACTOR_STEPS, type Operation, WORLD_STEPS } from '../model/names.js';
-import { positionFunctions } from '../postgres/wall-clock.js';
-import { type Known, named } from './known.js';
+import { positionFunctions } from '../postgres/sql/wall-clock.js';
+import type { ReadAction } from './grammar/step.js';
+import { isJson, type Payload } from './grammar/values.js';
+import { reportComment, reportOperation } from './link/not-sql.js';
+import type { Remembered } from './link/remembered.js';
+import { asSent, linkStatement } from './link/statement.js';
+import { type Known, named } from './link/symbol-table.js';
 import { type LinkedAction, REFUSABLE } from './linked-action.js';
-import { reportComment, reportOperation } from './not-sql.js';
-import { type Located, listed } from './reader.js';
-import type { Remembered } from './remembered.js';
-import { anyWholeNumber, wholeNumber } from './rules.js';
 import type { ActorAction, ReaderSpec, RecordTemplate } from './scenario.js';
-import { asSent, linkStatement } from './statement.js';
-import type { ReadAction } from './step-grammar.js';
 import { type Template, templateText, type ValueTemplate } from './template.js';
-import { isJson, type Payload } from './values.js';
+import { type Located, listed } from './yaml/reader.js';
+import { anyWholeNumber, wholeNumber } from './yaml/rules.js';
 
 export interface OperationContext {
   readonly known: Known;

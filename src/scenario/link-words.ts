@@ -2,13 +2,13 @@ import { brokerErrors } from '../kafka/errors.js';
 import { OPERATIONS, type Operation } from '../model/names.js';
 import { eventIdOf } from '../model/record.js';
 import { programOf } from '../programs/registry.js';
-import type { Entry } from './collections.js';
-import { type Known, named } from './known.js';
-import { linkState } from './link-state.js';
+import type { ReadAction } from './grammar/step.js';
+import { linkState } from './link/expectation.js';
+import { type Known, named } from './link/symbol-table.js';
 import { type LinkedAction, REFUSABLE } from './linked-action.js';
-import type { Located } from './reader.js';
 import type { BrokerChange, StepAction, Until } from './scenario.js';
-import type { ReadAction } from './step-grammar.js';
+import type { Entry } from './yaml/collections.js';
+import type { Located } from './yaml/reader.js';
 
 type ReadWord = ReadAction & { readonly kind: 'word' };
 

@@ -1,15 +1,15 @@
 import type { Node } from 'yaml';
 import { sha256 } from '../base/hash.js';
 import { type Diagnostic, isWarning } from '../model/diagnostic.js';
-import { scenario as scenarioRule } from './grammar.js';
-import { Linker } from './link.js';
-import type { ReadFile } from './link-databases.js';
-import { oddCharacters } from './odd-characters.js';
+import { scenario as scenarioRule } from './grammar/scenario.js';
+import type { ReadFile } from './link/databases.js';
+import { Linker } from './link/scenario.js';
 import { readableText } from './readable-text.js';
-import { Reader } from './reader.js';
 import type { Scenario } from './scenario.js';
-import { parseYaml } from './syntax.js';
 import { addWarnings } from './warnings.js';
+import { oddCharacters } from './yaml/odd-characters.js';
+import { Reader } from './yaml/reader.js';
+import { parseYaml } from './yaml/syntax.js';
 
 export type Loaded =
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly warnings: readonly Diagnostic[] }

@@ -7,8 +7,8 @@ import type { LocalText, Quiz } from '../model/text.js';
 import type { KnobValues } from '../programs/knob.js';
 import type { Request } from '../programs/ports.js';
 import type { StateExpectation, StepExpectation } from './expectation.js';
+import type { Payload } from './grammar/values.js';
 import type { Template, ValueTemplate } from './template.js';
-import type { Payload } from './values.js';
 
 /** A scenario that has been read and holds together: every name in it is known. Lines count from 1. */
 export interface Scenario {

@@ -1,10 +1,10 @@
-import { localText } from './collections.js';
-import { config } from './config.js';
-import { record, row, stateExpectation, stepExpectation, violates } from './expectation-grammar.js';
 import { faultSchema, longForm, ofOneOperation } from './faults.js';
-import { binding, branch, scenario } from './grammar.js';
-import { type JsonSchema, sqlValue, text } from './rules.js';
-import { operationRules, step, steps, wordRules } from './step-grammar.js';
+import { config } from './grammar/config.js';
+import { record, row, stateExpectation, stepExpectation, violates } from './grammar/expectation.js';
+import { binding, branch, scenario } from './grammar/scenario.js';
+import { operationRules, step, steps, wordRules } from './grammar/step.js';
+import { localText } from './yaml/collections.js';
+import { type JsonSchema, sqlValue, text } from './yaml/rules.js';
 
 /**
  * The parts of the grammar that have a name of their own in the schema. They are found by their identity: wherever the

@@ -1,11 +1,11 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import type { DiagnosticArgs, Span } from '../model/diagnostic.js';
 import { FAULT_KINDS } from '../model/fault.js';
-import { named } from './known.js';
-import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from './reader.js';
+import type { ReadStep } from './grammar/step.js';
+import { named } from './link/symbol-table.js';
 import type { PlannedFault, ProcessSpec, Step } from './scenario.js';
-import type { ReadStep } from './step-grammar.js';
 import { mostInUnit } from './unit-operations.js';
+import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from './yaml/reader.js';
 
 /** A step as it was written and as it was understood. */
 export interface StepPair {

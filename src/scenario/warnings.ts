@@ -1,10 +1,10 @@
-import type { ReadText } from './collections.js';
-import type { ReadScenario } from './grammar.js';
-import type { Reader } from './reader.js';
+import type { ReadScenario } from './grammar/scenario.js';
+import type { ReadStep } from './grammar/step.js';
+import { eventOf } from './grammar/values.js';
 import type { BranchSpec, Scenario, Step } from './scenario.js';
-import type { ReadStep } from './step-grammar.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
-import { eventOf } from './values.js';
+import type { ReadText } from './yaml/collections.js';
+import type { Reader } from './yaml/reader.js';
 
 /** Reports what is legal and surely not meant, in a scenario without errors. */
 export function addWarnings(scenario: Scenario, read: ReadScenario, reader: Reader): void {

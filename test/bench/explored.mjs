@@ -4,7 +4,7 @@ import { Explorer } from '../../dist/explore/explorer.js';
 import { RememberedServer } from '../../dist/explore/remembered-server.js';
 import { stageOf } from '../../dist/explore/stage.js';
 import { endsOf } from '../../dist/explore/state-graph.js';
-import { PgliteServer } from '../../dist/postgres/pglite-server.js';
+import { PgliteServer } from '../../dist/postgres/pglite/pglite-server.js';
 import { loadScenario } from '../../dist/scenario/load.js';
 
 const [consumers, events, crashes, seconds] = process.argv.slice(2, 6).map(Number);

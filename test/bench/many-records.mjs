@@ -1,7 +1,7 @@
 // Plays a scenario that publishes and handles many records, in this process.
 // `node many-records.mjs RECORDS PARTITIONS` tells the milliseconds of playing and rendering on standard output.
 import { runBranch } from '../../dist/engine/run.js';
-import { PgliteServer } from '../../dist/postgres/pglite-server.js';
+import { PgliteServer } from '../../dist/postgres/pglite/pglite-server.js';
 import { renderText } from '../../dist/report/story/render.js';
 import { loadScenario } from '../../dist/scenario/load.js';
 

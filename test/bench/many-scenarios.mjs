@@ -1,7 +1,7 @@
 // Plays the scenarios of the bundle in turn, in this process. `node many-scenarios.mjs SCENARIOS` tells on standard output,
 // as JSON, the milliseconds of all, of the second hundred (the first warms up) and of the last, and the resident MiB when
 // the first three hundred have warmed everything up, and at the end.
-import { PgliteServer } from '../../dist/postgres/pglite-server.js';
+import { PgliteServer } from '../../dist/postgres/pglite/pglite-server.js';
 import { bundled, playScenario } from './bundled.mjs';
 
 const scenarios = Number(process.argv[2]);

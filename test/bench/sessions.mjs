@@ -1,4 +1,4 @@
-import { PgliteServer } from '../../dist/postgres/pglite-server.js';
+import { PgliteServer } from '../../dist/postgres/pglite/pglite-server.js';
 import { median } from './process.mjs';
 
 const schema = `

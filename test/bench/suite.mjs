@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { PGlite } from '@electric-sql/pglite';
-import { PgliteServer } from '../../dist/postgres/pglite-server.js';
+import { PgliteServer } from '../../dist/postgres/pglite/pglite-server.js';
 import { bareWork } from './bare-work.mjs';
 import { playScenario } from './bundled.mjs';
 import { measure, median } from './process.mjs';

@@ -3,8 +3,8 @@ import { Bug } from '../../src/base/assert.js';
 import type { TestFlags } from '../../src/cli/commands/test-flags.js';
 import { runEntries, suiteCodes } from '../../src/cli/commands/test-suite.js';
 import { suiteEntries } from '../../src/cli/suite-files.js';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
-import { worstStatus } from '../../src/report/suite/reporter.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
+import { worstStatus } from '../../src/report/reporters/reporter.js';
 
 const quiet = { begin: () => '', see: () => '', end: () => '', finish: async () => {}, abandon: () => {} };
 

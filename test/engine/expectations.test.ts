@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { printRecords, printRows } from '../../src/engine/printed.js';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import type { ExpectedRow } from '../../src/scenario/expectation.js';
 import { play } from '../support/play.js';
 import { openServer } from '../support/server.js';

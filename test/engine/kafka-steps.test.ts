@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { play } from '../support/play.js';
 import { openServer } from '../support/server.js';
 import { actorWorld, deeds, holdings, unmet } from '../support/story.js';

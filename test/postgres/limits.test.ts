@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { limits } from '../../src/base/limits.js';
 import { machine } from '../../src/cli/host.js';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { type Database, EngineBroken, LimitExceeded, type Session } from '../../src/postgres/ports.js';
 import type { EngineLimits } from '../../src/postgres/watchdog.js';
 import { done, failed } from '../support/answers.js';

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { Bug } from '../../src/base/assert.js';
 import { limits } from '../../src/base/limits.js';
-import { PgliteServer } from '../../src/postgres/pglite-server.js';
+import { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { done } from '../support/answers.js';
 import { script } from '../support/cli.js';
 import { openNewServer, openServer } from '../support/server.js';
@@ -148,7 +148,7 @@ describe('close', () => {
 
   it('leaves no rejection that nobody handles, which would end the process', async () => {
     const ended = await script(`
-      const { PgliteServer } = await import(${built('postgres/pglite-server.js')});
+      const { PgliteServer } = await import(${built('postgres/pglite/pglite-server.js')});
       const server = new PgliteServer();
       const database = await server.createDatabase('d', ${JSON.stringify(schema)});
       // Answers that still come while the thread ends must not let the process go before that.
@@ -164,7 +164,7 @@ describe('close', () => {
 describe('the process', () => {
   it('lives on while an answer is waited for or a thread is replaced, and ends when the server is idle', async () => {
     const ended = await script(`
-      const { PgliteServer } = await import(${built('postgres/pglite-server.js')});
+      const { PgliteServer } = await import(${built('postgres/pglite/pglite-server.js')});
       const { machine } = await import(${built('cli/host.js')});
       const server = new PgliteServer({ host: machine, limits: { statementMilliseconds: 1000 } });
       const session = (await server.createDatabase('d', '')).session('S');

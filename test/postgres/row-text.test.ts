@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { parseRowText } from '../../src/postgres/row-text.js';
+import { parseRowText } from '../../src/postgres/changes/row-text.js';
 
 describe('parseRowText', () => {
   it.each([
@@ -54,7 +54,7 @@ describe('parseRowText', () => {
   // In a process of its own, because a loop without end cannot be stopped from within.
   it('takes an open quote, or more than a row, for no row either', () => {
     const texts = ['("a)', '("a\\)', '(a)b)', '(a),(b)'];
-    const module = JSON.stringify(new URL('../../dist/postgres/row-text.js', import.meta.url));
+    const module = JSON.stringify(new URL('../../dist/postgres/changes/row-text.js', import.meta.url));
     const script = `
       const { parseRowText } = await import(${module});
       for (const text of ${JSON.stringify(texts)}) {

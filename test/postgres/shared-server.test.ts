@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
-import { SharedServer } from '../../src/postgres/shared-server.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
+import { SharedServer } from '../../src/postgres/pglite/shared-server.js';
 import { openServer } from '../support/server.js';
 
 const opened: PgliteServer[] = [];

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { progressFile } from '../../src/cli/progress.js';
 import { filesBeside } from '../../src/cli/scenario-files.js';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { renderJson } from '../../src/report/json.js';
 import { scenarioResult } from '../../src/report/scenario-result.js';
 import { loadScenario } from '../../src/scenario/load.js';

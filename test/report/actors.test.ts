@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { renderText } from '../../src/report/story/render.js';
 import { play, scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { differenceLines } from '../../src/report/difference.js';
 import { renderJson, traceDocument } from '../../src/report/json.js';
 import { statementFrame } from '../../src/report/statement-frame.js';

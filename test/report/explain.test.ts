@@ -5,7 +5,7 @@ import { FAULT_KINDS } from '../../src/model/fault.js';
 import { INVARIANTS, OUTCOMES } from '../../src/model/names.js';
 import { REFUSAL_CODES } from '../../src/model/refusal.js';
 import { LANGUAGES } from '../../src/model/text.js';
-import { describeStatement } from '../../src/postgres/statement.js';
+import { describeStatement } from '../../src/postgres/sql/statement.js';
 import { diagnosticExamples } from '../../src/report/explain/diagnostic-examples.js';
 import { renderTermList, renderTerms } from '../../src/report/explain/explain.js';
 import { faultExamples } from '../../src/report/explain/fault-examples.js';
@@ -15,7 +15,7 @@ import { explainWordings, findTerms, knownNames, termsIn } from '../../src/repor
 import { widthOf } from '../../src/report/text/layout.js';
 import { WORDS } from '../../src/report/wording/explain.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { nearest } from '../../src/scenario/nearest.js';
+import { nearest } from '../../src/scenario/yaml/nearest.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { scenarioAround } from '../support/example.js';
 

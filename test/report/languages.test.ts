@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { en as cliEn } from '../../src/report/wording/cli-en.js';
-import { ru as cliRu } from '../../src/report/wording/cli-ru.js';
+import { en as cliEn } from '../../src/report/wording/en/cli.js';
+import { ru as cliRu } from '../../src/report/wording/ru/cli.js';
 import { wordings } from '../../src/report/wording/wordings.js';
 
 /** Every text of a wording by its place; of what is made from values one that is made from none of meaning. */

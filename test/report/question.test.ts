@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Run } from '../../src/engine/run.js';
 import { LANGUAGES } from '../../src/model/text.js';
-import type { PgliteServer } from '../../src/postgres/pglite-server.js';
+import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { traceDocument } from '../../src/report/json.js';
 import { renderScript } from '../../src/report/script.js';
 import { renderText } from '../../src/report/story/render.js';

@@ -1,13 +1,13 @@
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { Parser } from 'tap-parser';
 import { describe, expect, test } from 'vitest';
-import { defaultReporter } from '../../src/report/suite/default.js';
-import { githubReporter } from '../../src/report/suite/github.js';
-import { jsonReporter } from '../../src/report/suite/json.js';
-import { junitReporter } from '../../src/report/suite/junit.js';
-import { type SuiteReporter, type SuiteSummary, worstStatus } from '../../src/report/suite/reporter.js';
-import type { CaseResult } from '../../src/report/suite/result.js';
-import { tapReporter } from '../../src/report/suite/tap.js';
+import { defaultReporter } from '../../src/report/reporters/default.js';
+import { githubReporter } from '../../src/report/reporters/github.js';
+import { jsonReporter } from '../../src/report/reporters/json.js';
+import { junitReporter } from '../../src/report/reporters/junit.js';
+import { type SuiteReporter, type SuiteSummary, worstStatus } from '../../src/report/reporters/reporter.js';
+import type { CaseResult } from '../../src/report/reporters/result.js';
+import { tapReporter } from '../../src/report/reporters/tap.js';
 import { wordings } from '../../src/report/wording/wordings.js';
 
 /** A text that no format may let through as it is. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadScenario } from '../../src/scenario/load.js';
-import { parseStep } from '../../src/scenario/syntax.js';
+import { parseStep } from '../../src/scenario/yaml/syntax.js';
 
 /** What is said of a scenario with these lines, and where: `line:column code detail`. */
 function said(...lines: readonly string[]): string[] {

@@ -1,6 +1,6 @@
 import { scenarioStart } from '../../src/base/time.js';
-import type { Evidence, Verdict } from '../../src/checks/check.js';
-import { Watch } from '../../src/checks/registry.js';
+import type { Evidence, Verdict } from '../../src/invariants/check.js';
+import { Watch } from '../../src/invariants/registry.js';
 import type { InvariantName, Operation, Outcome, ResetPolicy } from '../../src/model/names.js';
 import type { LogRecord } from '../../src/model/record.js';
 import type { Row, RowChange, TableInfo, TableRole } from '../../src/model/sql.js';

@@ -13,7 +13,7 @@ const ranks: Readonly<Record<string, number>> = {
   kafka: 2,
   postgres: 2,
   programs: 3,
-  checks: 3,
+  invariants: 3,
   scenario: 4,
   engine: 5,
   explore: 6,
@@ -119,9 +119,9 @@ const pureModules = [
 
 /** Modules with effects outside `src/cli` and `src/build.ts`: a file is listed with exactly what it needs. */
 const effectfulFiles: Readonly<Record<string, readonly string[]>> = {
-  'postgres/archive.ts': ['node:fs'],
-  'postgres/pglite-server.ts': ['node:worker_threads'],
-  'postgres/worker.ts': ['node:worker_threads'],
+  'postgres/pglite/archive.ts': ['node:fs'],
+  'postgres/pglite/pglite-server.ts': ['node:worker_threads'],
+  'postgres/pglite/worker.ts': ['node:worker_threads'],
 };
 
 function mayHaveEffects(source: Source): boolean {

@@ -4,9 +4,9 @@ import { type DiagnosticPlace, diagnosticWordings, renderDiagnostics } from '../
 import { loadScenario } from '../../scenario/load.js';
 import { readableText } from '../../scenario/readable-text.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { complain } from '../complain.js';
 import { UsageError } from '../exit.js';
 import { filesBeside, type ScenarioFile } from '../scenario-files.js';
+import { complain } from '../stderr.js';
 import { diagnosticPlace } from '../terminal.js';
 
 /**

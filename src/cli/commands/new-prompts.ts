@@ -1,4 +1,4 @@
-import { Dismissed } from '../dismissed.js';
+import { Dismissed } from '../prompt-cancelled.js';
 import { talk } from '../talk.js';
 import { TEMPLATES, type TemplateName } from '../templates/template.js';
 import { words } from '../words.js';

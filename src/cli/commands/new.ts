@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { visible } from '../../report/text/visible.js';
-import { complain } from '../complain.js';
 import { exitCodes, UsageError } from '../exit.js';
 import { fileOutput, standardOutput } from '../output.js';
 import { schemaFile, schemaPlace } from '../schema-place.js';
+import { complain } from '../stderr.js';
 import { operations } from '../templates/operations.js';
 import { program } from '../templates/program.js';
 import { TEMPLATES, type Template, type TemplateName } from '../templates/template.js';

@@ -6,11 +6,11 @@ import { visible } from '../../report/text/visible.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { WorldState } from '../../trace/world-state.js';
 import { type Answers, answersFrom } from '../answers.js';
-import { complain } from '../complain.js';
-import { Dismissed } from '../dismissed.js';
 import { exitCodes } from '../exit.js';
 import type { Output } from '../output.js';
 import { Pager } from '../pager.js';
+import { Dismissed } from '../prompt-cancelled.js';
+import { complain } from '../stderr.js';
 
 /** What was asked and answered, for the instructor. */
 interface Answered {

@@ -11,7 +11,7 @@ import { paragraph } from '../../report/text/layout.js';
 import { visible } from '../../report/text/visible.js';
 import { type FreeWorld, guestName } from '../../scenario/scenario-text.js';
 import type { ScheduledStep } from '../../scenario/schedule.js';
-import { parseStep } from '../../scenario/syntax.js';
+import { parseStep } from '../../scenario/yaml/syntax.js';
 import type { Output } from '../output.js';
 import { SavedScenarios } from '../saved-scenarios.js';
 import { words } from '../words.js';

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from 'commander';
-import { type ReporterName, SUITE_REPORTERS } from '../../report/suite/reporter.js';
+import { type ReporterName, SUITE_REPORTERS } from '../../report/reporters/reporter.js';
 import { wholeFlag } from '../flag-values.js';
 import { words } from '../words.js';
 import type { LimitFlags } from './run-flags.js';

@@ -1,9 +1,9 @@
 import type { Language } from '../../model/text.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
+import { type SuiteSummary, worstStatus } from '../../report/reporters/reporter.js';
+import { type CaseResult, type Finding, playedResult } from '../../report/reporters/result.js';
+import type { CaseStatus } from '../../report/reporters/status.js';
 import { renderSnapshotInTurns } from '../../report/snapshot.js';
-import { type SuiteSummary, worstStatus } from '../../report/suite/reporter.js';
-import { type CaseResult, type Finding, playedResult } from '../../report/suite/result.js';
-import type { CaseStatus } from '../../report/suite/status.js';
 import { wordings } from '../../report/wording/wordings.js';
 import { inOrder } from '../../suite/in-order.js';
 import { playCase } from '../../suite/play-case.js';

@@ -1,6 +1,6 @@
 import { visible } from '../../report/text/visible.js';
-import { nearest } from '../../scenario/nearest.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { nearest } from '../../scenario/yaml/nearest.js';
 import { variantsOf } from '../../suite/cases.js';
 import { UsageError } from '../exit.js';
 import { words } from '../words.js';

@@ -1,6 +1,6 @@
 import { type SqlFailure, textOffset } from '../../model/sql.js';
-import { type Token, tokensOf } from '../lexer.js';
-import { isOperator } from '../split.js';
+import { type Token, tokensOf } from '../sql/lexer.js';
+import { isOperator } from '../sql/split.js';
 
 /** What PostgreSQL says of a name that it does not know: a table, a schema, a function, a type. */
 const unknownName = ['42P01', '3F000', '42883', '42704'];

@@ -1,10 +1,10 @@
 import { assert, present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
+import { rowChanges } from '../changes/row-changes.js';
+import { parseRowText } from '../changes/row-text.js';
 import { EngineBroken, EngineRefusal, type Executed, LimitExceeded, type Resumed } from '../ports.js';
-import { identifier, literal } from '../quote.js';
-import { rowChanges } from '../row-changes.js';
-import { parseRowText } from '../row-text.js';
 import { perform, type SessionCall } from '../session-call.js';
+import { identifier, literal } from '../sql/quote.js';
 import { atBorder } from './border.js';
 import { ServerConnection } from './connection.js';
 import { captureColumns, type EndedCall, inOrder } from './end-order.js';

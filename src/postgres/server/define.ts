@@ -2,7 +2,7 @@ import type { SqlFailure } from '../../model/sql.js';
 import { roleSql } from '../bootstrap.js';
 import type { TypedTable } from '../catalogue.js';
 import { type DefinitionFailed, failureOfDefinition, refusalOfDefinition } from '../definition-failed.js';
-import { identifier } from '../quote.js';
+import { identifier } from '../sql/quote.js';
 import { atBorder } from './border.js';
 import { ServerConnection } from './connection.js';
 import type { RunContext } from './run-context.js';

@@ -1,6 +1,6 @@
 import pg from 'pg';
 import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
-import type { TransactionStatus } from '../backend.js';
+import type { TransactionStatus } from '../pglite/backend.js';
 import type { TypedResult } from '../server-ids.js';
 
 /** What the library hands to whoever has asked; of the messages only what is read here. */

@@ -1,8 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
 import type { TypedTable } from '../catalogue.js';
-import { CommitLog, firstPosition } from '../commit-log.js';
-import { identifier } from '../quote.js';
+import { CommitLog, firstPosition } from '../changes/commit-log.js';
 import {
   fill,
   primarySql,
@@ -14,9 +13,10 @@ import {
   rowsQuery,
   setPosition,
   standbySql,
-} from '../replica-sql.js';
-import { rowChanges } from '../row-changes.js';
-import { parseRowText } from '../row-text.js';
+} from '../changes/replica-sql.js';
+import { rowChanges } from '../changes/row-changes.js';
+import { parseRowText } from '../changes/row-text.js';
+import { identifier } from '../sql/quote.js';
 import { define, makeSchema, readDefined } from './define.js';
 import type { RunContext } from './run-context.js';
 import type { DatabaseState } from './server-session.js';

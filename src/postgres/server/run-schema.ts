@@ -1,6 +1,6 @@
 import { clockSql } from '../bootstrap.js';
-import { captureSql } from '../capture.js';
-import { literal } from '../quote.js';
+import { captureSql } from '../changes/capture.js';
+import { literal } from '../sql/quote.js';
 import { schemaComment } from './run-names.js';
 
 /** Functions that would leave something behind outside of all schemas. */

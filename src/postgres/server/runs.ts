@@ -1,5 +1,5 @@
 import { present } from '../../base/assert.js';
-import { identifier, literal } from '../quote.js';
+import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, ServerProcess } from './connection.js';
 import { rolePattern, schemaComment, schemaPattern, sharedSchema } from './run-names.js';
 

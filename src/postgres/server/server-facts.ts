@@ -1,5 +1,5 @@
 import { present } from '../../base/assert.js';
-import { literal } from '../quote.js';
+import { literal } from '../sql/quote.js';
 import type { ServerConnection } from './connection.js';
 import { guardedSettings, watchfulSettings } from './settings.js';
 import { oldestVersion, ServerUnavailable } from './unavailable.js';

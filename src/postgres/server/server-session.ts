@@ -1,8 +1,8 @@
 import type { Instant } from '../../base/time.js';
 import type { Row, RowChange, SqlValue } from '../../model/sql.js';
-import type { BackendReply } from '../backend.js';
 import type { DatabaseRoles } from '../bootstrap.js';
-import { onStandby } from '../hot-standby.js';
+import { onStandby } from '../changes/hot-standby.js';
+import type { BackendReply } from '../pglite/backend.js';
 import type { Executed, Resumed, Session } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
 import type { ServerConnection } from './connection.js';

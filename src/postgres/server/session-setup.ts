@@ -1,8 +1,8 @@
 import { type Instant, isoInstant } from '../../base/time.js';
 import type { Row } from '../../model/sql.js';
 import { EngineRefusal } from '../ports.js';
-import { identifier, literal } from '../quote.js';
 import { settingChanged } from '../session-role.js';
+import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, Settings } from './connection.js';
 import type { ServerFacts } from './server-facts.js';
 import type { DatabaseState, ServerSession } from './server-session.js';

@@ -1,8 +1,8 @@
 import { present } from '../../base/assert.js';
 import type { DatabaseRoles } from '../bootstrap.js';
 import { captureStatements, listedQuery, type Table, type TypedTable, tablesQuery, tellsListed } from '../catalogue.js';
-import { identifier, literal } from '../quote.js';
 import type { TypedResult } from '../server-ids.js';
+import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection } from './connection.js';
 
 /** A table of a database, and how its rows are sorted. */

@@ -6,7 +6,7 @@ import { hanging, packed, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { type GridRow, grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
-import type { StoryWording } from '../wording/story-en.js';
+import type { StoryWording } from '../wording/en/story.js';
 import type { Wording } from '../wording/wording.js';
 import { wordings } from '../wording/wordings.js';
 

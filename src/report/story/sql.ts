@@ -1,7 +1,7 @@
 import type { SentSql, SqlValue } from '../../model/sql.js';
-import { type Token, tokensOf } from '../../postgres/lexer.js';
-import { literal } from '../../postgres/quote.js';
-import { isOperator, isWord } from '../../postgres/split.js';
+import { type Token, tokensOf } from '../../postgres/sql/lexer.js';
+import { literal } from '../../postgres/sql/quote.js';
+import { isOperator, isWord } from '../../postgres/sql/split.js';
 
 /** What a statement does, as far as a heading tells. */
 export type SqlVerb = 'begin' | 'commit' | 'rollback' | 'select' | 'lock' | 'insert' | 'update' | 'delete' | 'other';

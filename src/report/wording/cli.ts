@@ -1,4 +1,4 @@
-import type { HelpWording } from './help-en.js';
+import type { HelpWording } from './en/help.js';
 import type { MenuWording } from './menu.js';
 import type { SandboxWording } from './sandbox.js';
 import type { ServerWording } from './server.js';

@@ -1,4 +1,4 @@
-import type { CaseStatus } from '../suite/status.js';
+import type { CaseStatus } from '../reporters/status.js';
 
 /** The number of cases with each status. */
 export type StatusCounts = Readonly<Record<CaseStatus, number>>;

@@ -1,5 +1,5 @@
-import type { EvidenceCode } from '../../checks/check.js';
 import type { RunVerdict } from '../../engine/run.js';
+import type { EvidenceCode } from '../../invariants/check.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { InvariantVerdict, Operation } from '../../model/names.js';
 import type { WaitObstacle } from '../../model/refusal.js';
@@ -9,10 +9,10 @@ import type { MemberRemoved } from '../../trace/group-event.js';
 import type { StepSkipped } from '../../trace/skip-event.js';
 import type { LogStartMoved } from '../../trace/store-event.js';
 import type { ComparisonWording } from './comparison.js';
+import type { StoryWording } from './en/story.js';
 import type { EndWording, SubjectWording } from './end.js';
 import type { ExplorationWording } from './exploration.js';
 import type { PredictionWording } from './prediction.js';
-import type { StoryWording } from './story-en.js';
 import type { SuiteWording } from './suite.js';
 
 type Args = Readonly<Record<string, string>>;

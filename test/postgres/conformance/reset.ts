@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { needsOwnSession } from '../../../src/postgres/refused-beside.js';
+import { needsOwnSession } from '../../../src/postgres/sessions/refused-beside.js';
 import { done, failed, inserted } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';

@@ -1,7 +1,7 @@
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Language } from '../../../src/model/text.js';
-import type { PgliteServer } from '../../../src/postgres/pglite-server.js';
+import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
 import { programs } from '../../../src/programs/registry.js';
 import { type Comparison, compare } from '../../../src/report/compare/comparison.js';
 import { comparisonDocument } from '../../../src/report/compare/json.js';

@@ -1,0 +1,88 @@
+import type { BasicWord, ExplainWording } from '../explain.js';
+
+export const basics: Pick<ExplainWording['words'], BasicWord> = {
+  broker: {
+    name: 'broker',
+    text: 'A Kafka server. It stores records from producers, serves them to consumers and keeps the committed offsets. It does not know whether a consumer has processed a record.',
+  },
+  topic: {
+    name: 'topic',
+    text: 'A named log of records in Kafka, such as tickets.status.v1, split into partitions. Reading does not remove a record, so each consumer group reads the topic independently.',
+  },
+  partition: {
+    name: 'partition',
+    text: 'One part of a topic, with its own offsets. Kafka keeps records in order only within a partition. Many keys share one partition.',
+  },
+  'record key': {
+    name: 'record key',
+    text: 'The value from which a producer chooses the partition, such as a ticket_id. Records with the same key go to the same partition as long as the number of partitions stays the same. Different events can share a key, so it cannot identify duplicates.',
+  },
+  payload: {
+    name: 'payload',
+    text: 'The body of an event, usually JSON. The service stores it in the outbox row, and the relay sends it as the value of a record. A correct relay sends the same payload on every retry.',
+  },
+  producer: {
+    name: 'producer',
+    text: 'A Kafka client that sends records; the operation is called produce. The producer first puts a record into a buffer in memory. Only an ack shows that the broker has it.',
+  },
+  consumer: {
+    name: 'consumer',
+    text: 'A Kafka client that reads records (fetch), processes them and commits the offset. It can crash between these steps. Services that consume the events of another service are called downstream services.',
+  },
+  ack: {
+    name: 'ack',
+    text: "The broker's confirmation that it has stored a record. An ack says nothing about consumers. Without an ack the result is unknown: the record may be in Kafka anyway.",
+  },
+  seek: {
+    name: 'seek',
+    text: 'A consumer call that moves its position to a given offset. It does not change the committed offset. A seek back rereads skipped records, unless retention has deleted them.',
+  },
+  retry: {
+    name: 'retry',
+    text: 'The client repeats a request after an error or a timeout. If only the reply was lost, the server receives the request twice. A retry is safe only if the receiver recognizes duplicates.',
+  },
+  crash: {
+    name: 'crash',
+    text: 'A process dies without running any error handler. It loses its memory, and PostgreSQL rolls back its open transaction. Committed rows and offsets survive, and the process continues from them after a restart.',
+  },
+  transaction: {
+    name: 'transaction',
+    text: 'The SQL statements between BEGIN and COMMIT (sql.Tx in Go). A transaction is atomic: the database stores all its changes or none. It covers one database, and neither Kafka records nor offsets.',
+  },
+  commit: {
+    name: 'commit',
+    text: 'In PostgreSQL, COMMIT makes the changes of a transaction permanent and visible to other sessions. If the connection breaks before the reply, the client does not know whether it succeeded. A Kafka offset commit is a separate operation: see "committed offset".',
+  },
+  rollback: {
+    name: 'rollback',
+    text: 'ROLLBACK ends a transaction, discards its changes and releases its locks. A handler calls it to clean up after a duplicate or an error. It cannot undo a COMMIT that the server has executed, even if the client saw an error.',
+  },
+  'unique constraint': {
+    name: 'unique constraint',
+    text: 'A PRIMARY KEY or UNIQUE constraint rejects a second row with the same value (error 23505). It also works between concurrent transactions: the second INSERT waits until the first transaction ends. That is why the inbox has a primary key on event_id.',
+  },
+  'foreign key': {
+    name: 'foreign key',
+    text: 'A REFERENCES constraint requires a matching row in another table (error 23503). In the history schema it rejects a history row that has no marker. It does not prevent a marker without a history row.',
+  },
+  'race condition': {
+    name: 'race condition',
+    text: "The result depends on the order of concurrent operations. For example, SELECT does not see another consumer's uncommitted marker, so both consumers treat the event as new. A unique constraint stops the second one.",
+  },
+  'source of truth': {
+    name: 'source of truth',
+    text: 'The database of the service that owns the data and accepts the writes, also called the write side. Projections and replicas are copies and can lag. A read from the write side shows a committed change at once.',
+  },
+  polling: {
+    name: 'polling',
+    text: 'A relay queries the outbox on a timer and sends a batch of unpublished rows. A new event waits for the next poll. The alternative is CDC.',
+  },
+  wal: {
+    name: 'WAL',
+    text: 'The write-ahead log: PostgreSQL records each change there before it updates the table files. Crash recovery, replicas and CDC all use it. A position in the WAL is called an LSN.',
+  },
+  debezium: {
+    name: 'Debezium',
+    text: 'An open-source CDC tool that often serves as an outbox relay. It receives committed changes through a replication slot and sends them to Kafka. By default it can repeat events after a crash, so consumers still need an inbox. inbox-sim does not run Debezium; the relay variant cdc models the same approach.',
+  },
+};

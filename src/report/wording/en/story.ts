@@ -1,0 +1,164 @@
+import type { Operation } from '../../../model/names.js';
+
+const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+const done: Readonly<Record<Operation, string>> = {
+  begin: 'has opened a transaction',
+  tryInbox: 'has run the insert, but not committed',
+  saveHistory: 'has inserted, but not committed',
+  reserve: 'has updated, but not committed',
+  saveOrder: 'has inserted, but not committed',
+  saveOutbox: 'has inserted, but not committed',
+  commit: 'has committed',
+  rollback: 'has rolled back',
+  fetch: 'has answered',
+  poll: 'has answered',
+  'read-changes': 'has answered',
+  'commit-offset': 'has stored the offset',
+  produce: 'has stored the record',
+  mark: 'has run the statement',
+  sql: 'has run the statement',
+  confirm: 'has stored the position',
+  join: 'has got the request to join',
+  leave: 'has removed the member',
+  effect: 'has carried it out',
+};
+
+/** The words of the report for people, `src/report/story`. */
+export const story = {
+  topic: (name: string) => `topic ${name}`,
+  database: (name: string) => `database ${name}`,
+  replica: (name: string) => `replica ${name}`,
+  variant: (processes: string, name: string, isCorrect: boolean, summary: string) =>
+    `${processes}: variant ${name}${isCorrect ? '' : ', wrong on purpose'}: ${summary}`,
+
+  sql: {
+    begin: () => 'begins a transaction',
+    commit: () => 'commits',
+    rollback: () => 'rolls back',
+    select: (table: string | null) => (table ? `reads ${table}` : 'runs a query'),
+    lock: (table: string | null) => `reads and locks rows${table ? ` of ${table}` : ''}`,
+    insert: (table: string | null) => `inserts into ${table ?? 'a table'}`,
+    update: (table: string | null) => `updates ${table ?? 'a table'}`,
+    delete: (table: string | null) => `deletes from ${table ?? 'a table'}`,
+    other: () => 'runs a statement',
+  },
+  reads: (offset: number, event: string | null) => `reads ${event === null ? '' : `${event} at `}offset ${offset}`,
+  continues: 'continues',
+  handles: (request: string) => `handles a request (${request})`,
+
+  recordAt: (event: string | null, place: string) => (event === null ? place : `${event} at ${place}`),
+  inPartition: (partition: number) => `in partition ${partition}`,
+  record: (log: string, offset: string) => `record ${offset} of ${log}`,
+  inLog: (log: string) => `in ${log}`,
+  repeats: (offset: number, isSame: boolean) =>
+    `the same event_id as at offset ${offset}, ${isSame ? 'and the same' : 'but another'} payload`,
+  rows: (count: number) => (count === 0 ? 'no rows' : counted(count, 'row')),
+  nothingChanged: 'no rows changed',
+  markerNew: 'true: new event',
+  markerKnown: 'false: already seen',
+  outcome: { applied: 'applied', 'already-applied': 'already applied', unknown: 'unknown' },
+  returnsUnknown: (process: string, error: string | null) =>
+    `${process} returns unknown${error === null ? '' : ` with ${error}`}`,
+  errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,
+  ownError: (message: string) => `an error of its own: "${message}"`,
+  offsetStays: (isUnknown: boolean): string =>
+    isUnknown
+      ? 'no confirmed COMMIT, so the offset stays and the record can come again'
+      : 'the committed offset stays where it was',
+
+  fault: {
+    'crash-before': 'the process crashes before it sends the request',
+    'crash-after': 'the process crashes before the reply arrives',
+    'lost-request': 'the request is lost in the network',
+    'lost-reply': 'the reply is lost in the network',
+    delay: 'the request is delayed in the network',
+    'late-reply': 'the reply is delayed in the network',
+  },
+  timedOut: 'the client times out; the connection stays open',
+  givenUp: 'the delivery timeout runs out',
+  failed: {
+    ok: 'failed',
+    error: 'failed',
+    'no-reply': 'no reply',
+    crashed: 'crashed',
+    'not-sent': 'not sent',
+    waiting: 'waits',
+  },
+  notReplicated: 'no ack, because the record is not replicated',
+  connectionGone: 'the connection is gone',
+  notSent: (operation: string, why: string) => `${operation} is not sent: ${why}`,
+  waitsFor: (operation: string, sessions: string) => `${operation} waits for ${sessions}`,
+  resumes: (operation: string) => `${operation} stops waiting`,
+  endsLate: (operation: string) => `${operation} arrives at last`,
+  client: {
+    knowsNothing: 'the client knows nothing',
+    dead: (actor: string) => `${actor} is dead`,
+    timesOut: 'the client retries, then gets TimeoutException',
+    waits: 'the client has no answer yet',
+    noError: 'the client sees no error',
+    gets: (exception: string | null) => `the client gets ${exception ?? 'the error'}`,
+  },
+  broker: 'the broker',
+  server: {
+    name: 'the server',
+    done: (who: string, operation: Operation) => `${who} ${done[operation]}`,
+    offset: (who: string, offset: number) => `${who} has stored offset ${offset}`,
+    nothing: (who: string) => `${who} never got the request`,
+    refused: (who: string) => `${who} has not carried out the request`,
+    pending: (who: string) => `${who} has not got the request yet`,
+    blocked: (who: string) => `${who} still waits for a lock`,
+  },
+
+  furtherColumns: (count: number) => `... ${counted(count, 'more column')}`,
+  updated: (columns: string) => `updated ${columns}`,
+  unchanged: 'unchanged',
+  tables: 'tables',
+  groups: 'consumer groups',
+  size: (table: string, rows: number) => `${table} ${rows === 0 ? 'empty' : counted(rows, 'row')}`,
+  logSize: (log: string, records: number) => `${log} ${records === 0 ? 'empty' : counted(records, 'record')}`,
+  effects: (count: number) => counted(count, 'effect'),
+  inKafka: (records: number) => `${counted(records, 'record')} in Kafka`,
+  committed: (offset: number | null) => (offset === null ? 'no offset committed' : `group at offset ${offset}`),
+  ledgerColumns: ['effect', 'event', 'done by'],
+  groupAt: (group: string, offset: number | null) =>
+    `group ${group} ${offset === null ? 'has no offset' : `at offset ${offset}`}`,
+  lags: (replica: string, commits: number) => `${replica} is ${counted(commits, 'commit')} behind`,
+  openTransaction: (session: string, tables: string) =>
+    `${session} still has a transaction open${tables === '' ? '' : `; not committed: ${tables}`}`,
+
+  answer: (text: string) => `Answer: ${text}`,
+  sharedSteps: (count: number) =>
+    `${count === 1 ? 'Step 1 is' : `Steps 1 to ${count} are`} the same as in the branch before.`,
+  allBranches: 'All branches',
+  branchColumns: ['branch', 'at the end', 'invariants'],
+  hold: 'hold',
+  branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive' },
+  whatYouSaw: 'What you saw',
+  violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
+  namedHold: (names: string, count: number) =>
+    count === 1 ? `Invariant ${names} holds.` : `Invariants ${names} hold.`,
+  countHold: (count: number, isAll: boolean) =>
+    isAll ? `All ${count} invariants hold.` : `${count} other invariants hold.`,
+  notExercised: (names: string) => `Not exercised: ${names}.`,
+  expectedToHold: (name: string) => `${name}: expected to hold, found violated.`,
+  expectedViolated: (name: string) => `${name}: expected a violation, found none.`,
+  tryNext: 'Try next',
+  tryIt: {
+    compare: (name: string, isCorrect: boolean, summary: string) =>
+      `the ${isCorrect ? 'correct' : 'wrong'} variant ${name} ${summary}`,
+    twin: (isNext: boolean) =>
+      `${isNext ? 'the next lesson, and the twin of this one' : 'the twin lesson'}: compare the two`,
+    next: 'the next lesson',
+    own: 'the course ends here; write a scenario of your own',
+    step: 'go through it operation by operation',
+  },
+  pager: {
+    keys: 'Space next · b back · a all · q quit',
+    playing: (step: number) => `playing step ${step} …`,
+  },
+  unknownBranch: (wanted: string, known: string) =>
+    `there is no branch "${wanted}"; ${known === '' ? 'this scenario has no branches' : `choose ${known} or all`}`,
+};
+
+export type StoryWording = typeof story;

@@ -1,0 +1,15 @@
+import type { ComparisonWording } from '../comparison.js';
+
+export const comparison: ComparisonWording = {
+  firstDifference: 'первое различие',
+  noDifference: 'Оба варианта делают на каждом шаге одно и то же.',
+  sameLeft: 'Итоговое состояние одинаковое.',
+  left: 'итоговое состояние',
+  notTaken: 'не дошёл',
+  furtherRows: (count) => `... ещё ${count}`,
+  notJudged: 'Инварианты здесь не проверяются.',
+  violatesNothing: (variant) => `${variant} не нарушает инварианты.`,
+  violates: (variant, invariants) => `${variant} нарушает ${invariants}.`,
+  inconclusive: (variant) =>
+    `${variant}: пропущен шаг, не сработал сбой или не выполнилась проверка; подробности покажет run.`,
+};

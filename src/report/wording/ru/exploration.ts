@@ -1,0 +1,76 @@
+import type { ExplorationWording } from '../exploration.js';
+
+/** The form of a word that stands behind a number. */
+function counted(count: number, one: string, few: string, many: string): string {
+  const [tens, ones] = [count % 100, count % 10];
+  const form = tens > 10 && tens < 20 ? many : ones === 1 ? one : ones > 1 && ones < 5 ? few : many;
+  return `${count} ${form}`;
+}
+
+const faultsOf = (count: number) => counted(count, 'сбой', 'сбоя', 'сбоев');
+
+export const exploration: ExplorationWording = {
+  bound: (faults, kinds, crashes) =>
+    `Не больше ${faults} ${faults % 10 === 1 && faults !== 11 ? 'сбоя' : 'сбоев'} за прогон (${kinds})${crashes === null ? '' : `, из них падений — не больше ${crashes}`}.`,
+  noFaults: 'Без сбоев: меняется только порядок операций.',
+  complete: (schedules, states, played, queries) =>
+    `Перебор полный. Прогонов учтено: ${schedules}, выполнено: ${played}; состояний: ${states}; запросов: ${queries}.`,
+  incomplete: (schedules, states, played, queries) =>
+    `Перебор неполный. Прогонов учтено: ${schedules}, выполнено: ${played}; состояний: ${states}; запросов: ${queries}.`,
+  full: (states) => `Перебор упёрся в лимит состояний: ${states}. Уменьшите число сбоев, процессов или событий.`,
+  refused: (count, reasons) =>
+    `Встроенный PostgreSQL ${counted(count, 'раз', 'раза', 'раз')} не смог повторить поведение настоящего сервера (${reasons.join(', ')}). Результат этих прогонов неизвестен.`,
+  endless: (count) => `Прервано прогонов, в которых процесс зациклился: ${count}. Их результат неизвестен.`,
+  leftOut: (steps) => `Пропущены шаги, завязанные на время или на порядок: ${steps}.`,
+  neverStruck: (kinds) => `Для этих сбоев не нашлось подходящей операции: ${kinds}.`,
+  nothingExplored: 'Ничего не проверено.',
+
+  statistics: 'Статистика',
+  schedules: 'прогонов',
+  violated: 'нарушено',
+  nothing: 'ничего',
+
+  oneFault: 'К чему приводит один сбой на каждой операции',
+  operation: 'операция',
+  repeated: (operation) => `${operation} 2 — второй ${operation} при обработке одной записи, батча или запроса`,
+  cell: { held: 'ок', masked: 'скрыто', unknown: '?' },
+  cellNotes: {
+    masked: 'скрыто — те же инварианты нарушаются и без этого сбоя',
+    unknown: '? — с этим сбоем проверены не все прогоны',
+  },
+
+  shortest: (faults, steps) =>
+    `Как сломать быстрее всего: ${faults === 0 ? 'без сбоев' : faultsOf(faults)}, ${counted(steps, 'шаг', 'шага', 'шагов')}`,
+  drained: 'Потом все процессы перезапускаются и дорабатывают до конца.',
+  fault: {
+    'crash-before': (process, operation) => `${process} падает, не успев отправить ${operation}`,
+    'crash-after': (process, operation) => `${operation} выполнен, но ${process} падает, не дождавшись ответа`,
+    'lost-request': (process, operation) => `${process} отправляет ${operation}, но запрос теряется`,
+    'lost-reply': (process, operation) => `${operation} выполнен, но ответ до ${process} не доходит`,
+    error: (process, operation) => `${process} получает ошибку на ${operation}`,
+    delay: (process, operation) => `${process} отправляет ${operation}, но запрос задерживается в сети`,
+    'late-reply': (process, operation) => `${operation} выполнен, но ${process} получает ответ с задержкой`,
+  },
+  afterwards: ' (после перезапуска)',
+  noFault: 'Это происходит даже без сбоев.',
+  notFound: 'Короткий пример нарушения найти не удалось. Попробуйте увеличить --budget.',
+
+  outcome: {
+    holds: 'Сломать не удалось: при заданных лимитах все инварианты соблюдаются.',
+    holdsSoFar: 'Пока нарушений нет.',
+    holdsBut: (invariants) => `Нарушается только ${invariants}: действие вне базы транзакцией не откатить.`,
+    breaks: 'Ломается, хотя вариант считается правильным.',
+    breaksAsMeant: 'Ломается, как и ожидалось: в этот вариант специально заложен баг.',
+    holdsThoughWrong:
+      'В вариант заложен баг, но при заданных лимитах он не проявился. Добавьте сбоев (--faults, --max-faults) или процессов (--processes).',
+    notBrokenYet: 'В вариант заложен баг, но пока он не проявился.',
+    actorsHold: 'В каком бы порядке ни шли шаги акторов, нарушений нет.',
+    actorsBreak: 'Ломается как минимум при одном порядке шагов акторов.',
+    violated: (invariants) => `Нарушено: ${invariants}.`,
+    incomplete: 'Перебор неполный, попробуйте увеличить --budget.',
+  },
+  replay: 'Воспроизвести:',
+  saved: (file) => `Сохранено в ${file}. Запуск: "inbox-sim run" или "inbox-sim test".`,
+  progress: (played, states, rate, found) =>
+    `прогонов: ${played}, состояний: ${states}, в секунду: ${rate}${found ? ', есть нарушения' : ''}`,
+};

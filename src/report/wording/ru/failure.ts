@@ -1,0 +1,29 @@
+import type { Wording } from '../wording.js';
+import { engineRefusalsRu, waitObstaclesRu } from './engine-refusals.js';
+
+/** Errors that stop a run. */
+export const failure: Wording['failure'] = {
+  postgresSays: (message) => `PostgreSQL сообщает: ${message}`,
+  refused: (words) => `${words} не допускается`,
+  changesSomething: (message) =>
+    `инвариант должен только читать, а этот запрос меняет данные; PostgreSQL сообщает: ${message}`,
+  noQuery: 'инвариант должен быть выборкой, а эта команда строк не возвращает',
+  postgresRefuses: 'PostgreSQL вернул ошибку; её текст выведен в stderr.',
+  transactionLeftOpen: 'в SQL схемы не закрыта транзакция',
+  noTable: (table, known) => `таблицы "${table}" нет${known === '' ? '' : `; есть ${known}`}`,
+  noColumn: (table, column, known) => `в ${table} нет столбца "${column}"; есть ${known}`,
+  afterTheSteps: 'после шагов',
+  note: (step) => `шаг ${step}`,
+  engine: engineRefusalsRu,
+  obstacles: waitObstaclesRu,
+  stopped: {
+    'statement-time': (limit) => `запрос выполнялся дольше ${limit}`,
+    'scenario-time': (limit) => `запросы сценария в сумме выполнялись дольше ${limit}`,
+    memory: (limit) => `inbox-sim занял больше ${limit} памяти`,
+    'answer-rows': (limit) => `запрос вернул больше ${limit} строк`,
+    'answer-bytes': (limit) => `запрос вернул больше ${limit}; сократите выборку`,
+    broken: () => 'PostgreSQL перестал отвечать: запрос закрыл свою сессию или уронил базу',
+    'server-gone': () => 'соединение с сервером потеряно',
+  },
+  raise: (flag) => ` (лимит можно поднять через ${flag})`,
+};

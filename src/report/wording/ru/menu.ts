@@ -1,0 +1,24 @@
+import type { MenuWording } from '../menu.js';
+
+export const menu: MenuWording = {
+  what: 'Что будем делать?',
+  next: (lesson) => `следующий урок: ${lesson}`,
+  course: 'весь курс ...',
+  search: 'найти сценарий ...',
+  sandbox: 'песочница: вводить шаги самому',
+  explore: 'проверить все порядки и все сбои ...',
+  language: 'in English',
+  quit: 'выйти',
+  back: 'назад',
+  whichLesson: 'Какой урок?',
+  wordToSearch: 'Что ищем',
+  nothingFound: 'Уроков с таким словом нет.',
+  how: (lesson) => `${lesson}. Как будем проходить?`,
+  ways: {
+    run: 'посмотреть',
+    predict: 'пройти квиз',
+    step: 'пройти по одной операции',
+    explore: 'проверить все порядки и все сбои',
+  },
+  done: (done, all) => `пройдено уроков: ${done} из ${all}`,
+};

@@ -1,0 +1,33 @@
+import type { SandboxWording } from '../sandbox.js';
+
+const kinds = {
+  processes: 'процессы',
+  actors: 'акторы',
+  events: 'события',
+  databases: 'базы',
+  faults: 'сбои',
+} as const;
+
+export const sandbox: SandboxWording = {
+  welcome: 'Песочница готова. Введите шаг или "help". Автодополнение — Tab.',
+  commands: {
+    help: 'показать справку',
+    look: 'показать таблицы, топики и offset',
+    judge: 'проверить инварианты, как в конце сценария',
+    undo: 'отменить последний шаг',
+    save: 'сохранить шаги как сценарий: save [файл]',
+    quit: 'выйти (или Ctrl-D)',
+  },
+  steps: 'Вводите SQL или шаги, например:',
+  guest: (database, group) =>
+    `Вы — guest${database ? `, SQL идёт в базу ${database}` : ''}${group ? `, offset коммитится в группу ${group}` : ''}.`,
+  notUnderstood: (line) => `Не понимаю "${line}".`,
+  didYouMean: (line) => `Попробуйте: ${line}`,
+  forExample: (line) => `Например: ${line}`,
+  seeHelp: 'Примеры шагов и список имён — в "help".',
+  here: (kind, names) => `${kinds[kind]}: ${names}`,
+  undone: (step) => `Отменено: ${step}`,
+  nothingToUndo: 'Отменять нечего.',
+  nothingToSave: 'Сохранять пока нечего.',
+  notJudged: 'В этом сценарии нет инвариантов.',
+};

@@ -1,0 +1,29 @@
+import type { StepSkipped } from '../../../trace/skip-event.js';
+import type { Wording } from '../wording.js';
+
+/** Why a step was skipped or not checked. */
+export const skipped: Wording['step']['skipped'] = {
+  dead: (subject) => `шаг пропущен: ${subject} не запущен, сначала нужен restart`,
+  waiting: (subject) => `шаг пропущен: ${subject} ждёт ответа`,
+  frozen: (subject) => `шаг пропущен: ${subject} заморожен, сначала нужен thaw`,
+  'not-frozen': (subject) => `шаг пропущен: ${subject} не заморожен`,
+  endless: (subject) => `остановлено: ${subject} зациклился, работа у него не кончается`,
+  'never-came': (subject) => `единица работы закончилась, а до операции ${subject} дело не дошло`,
+  'no-value': (subject, holds) => `шаг пропущен: у ${subject} здесь нет значения${holds ? held(holds) : ''}`,
+  'nothing-to-replay': (subject) => `шаг пропущен: у ${subject} в очереди меньше коммитов, чем нужно накатить`,
+  'item-in-transaction': (subject) =>
+    `не проверено: у ${subject} открыта транзакция; ставьте writes на шаг с коммитом, а reads — на запрос вне транзакции`,
+  'no-column': (subject, holds) =>
+    `не проверено: в ответе нет столбца ${subject}${holds ? `; столбцы: ${holds.columns.join(', ') || 'нет'}` : ''}`,
+  refused: (subject) => `шаг пропущен: Kafka вернула ошибку ${subject}`,
+  'transaction-open': (subject) =>
+    `SQL-инварианты сценария нельзя проверить, пока у ${subject} открыта транзакция; сначала завершите её`,
+  'no-session': (subject) => `шаг пропущен: у ${subject} нет открытой сессии`,
+};
+
+/** Describes the saved value, so the author can correct the expression. */
+function held({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
+  if (count === 0) return what === 'rows' ? ': строк там нет' : ': записей там нет';
+  const all = what === 'rows' ? `строк там ${count}, столбцы` : `записей там ${count}, поля`;
+  return `: ${all} ${columns.join(', ')}; напишите first, last или номер от 0, а затем одно из этих имён`;
+}

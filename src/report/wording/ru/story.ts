@@ -1,0 +1,164 @@
+import type { Operation } from '../../../model/names.js';
+import type { StoryWording } from '../en/story.js';
+
+const plurals = new Intl.PluralRules('ru');
+
+/** A number with its noun in the form for 1, for 2 and for 5. */
+function counted(count: number, one: string, few: string, many: string): string {
+  const form = plurals.select(count);
+  return `${count} ${form === 'one' ? one : form === 'few' ? few : many}`;
+}
+
+const rows = (count: number) => counted(count, 'строка', 'строки', 'строк');
+const records = (count: number) => counted(count, 'запись', 'записи', 'записей');
+
+const done: Readonly<Record<Operation, string>> = {
+  begin: 'открыл транзакцию',
+  tryInbox: 'выполнил INSERT, но не закоммитил',
+  saveHistory: 'выполнил INSERT, но не закоммитил',
+  reserve: 'выполнил UPDATE, но не закоммитил',
+  saveOrder: 'выполнил INSERT, но не закоммитил',
+  saveOutbox: 'выполнил INSERT, но не закоммитил',
+  commit: 'закоммитил',
+  rollback: 'откатил транзакцию',
+  fetch: 'ответил',
+  poll: 'ответил',
+  'read-changes': 'ответил',
+  'commit-offset': 'сохранил offset',
+  produce: 'сохранил запись',
+  mark: 'выполнил запрос',
+  sql: 'выполнил запрос',
+  confirm: 'сохранил позицию',
+  join: 'получил запрос на вход в группу',
+  leave: 'убрал участника из группы',
+  effect: 'всё выполнил',
+};
+
+export const story: StoryWording = {
+  topic: (name) => `топик ${name}`,
+  database: (name) => `база ${name}`,
+  replica: (name) => `реплика ${name}`,
+  variant: (processes, name, isCorrect, summary) =>
+    `${processes}: вариант ${name}${isCorrect ? '' : ', с намеренной ошибкой'}: ${summary}`,
+
+  sql: {
+    begin: () => 'открывает транзакцию',
+    commit: () => 'коммитит',
+    rollback: () => 'откатывает транзакцию',
+    select: (table) => (table ? `читает ${table}` : 'выполняет запрос'),
+    lock: (table) => `читает и блокирует строки${table ? ` ${table}` : ''}`,
+    insert: (table) => `пишет в ${table ?? 'таблицу'}`,
+    update: (table) => `обновляет ${table ?? 'таблицу'}`,
+    delete: (table) => `удаляет из ${table ?? 'таблицы'}`,
+    other: () => 'выполняет запрос',
+  },
+  reads: (offset, event) => `читает ${event === null ? '' : `${event}, `}offset ${offset}`,
+  continues: 'продолжает',
+  handles: (request) => `принимает запрос (${request})`,
+
+  recordAt: (event, place) => (event === null ? place : `${event} (${place})`),
+  inPartition: (partition) => `в партиции ${partition}`,
+  record: (log, offset) => `offset ${offset} в ${log}`,
+  inLog: (log) => `в ${log}`,
+  repeats: (offset, isSame) =>
+    `event_id тот же, что на offset ${offset}, ${isSame ? 'и payload тот же' : 'но payload другой'}`,
+  rows: (count) => (count === 0 ? 'строк нет' : rows(count)),
+  nothingChanged: '0 строк изменено',
+  markerNew: 'true: событие новое',
+  markerKnown: 'false: уже было',
+  outcome: { applied: 'обработано', 'already-applied': 'уже обработано', unknown: 'unknown' },
+  returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
+  errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
+  ownError: (message) => `свою собственную ошибку: "${message}"`,
+  offsetStays: (isUnknown) =>
+    isUnknown
+      ? 'COMMIT не подтверждён, поэтому offset на месте и запись может прийти снова'
+      : 'закоммиченный offset остаётся на месте',
+
+  fault: {
+    'crash-before': 'процесс падает, не успев отправить запрос',
+    'crash-after': 'процесс падает, не дождавшись ответа',
+    'lost-request': 'запрос потерялся в сети',
+    'lost-reply': 'ответ потерялся в сети',
+    delay: 'запрос застрял в сети',
+    'late-reply': 'ответ застрял в сети',
+  },
+  timedOut: 'у клиента сработал таймаут, соединение живо',
+  givenUp: 'истёк таймаут доставки',
+  failed: {
+    ok: 'не вышло',
+    error: 'ошибка',
+    'no-reply': 'ответа нет',
+    crashed: 'упал',
+    'not-sent': 'не отправлено',
+    waiting: 'ждёт',
+  },
+  notReplicated: 'ack не пришёл, потому что запись не дошла до реплики',
+  connectionGone: 'соединения уже нет',
+  notSent: (operation, why) => `${operation} не отправлен: ${why}`,
+  waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,
+  resumes: (operation) => `${operation} больше не ждёт`,
+  endsLate: (operation) => `${operation} наконец доходит`,
+  client: {
+    knowsNothing: 'клиент ничего не знает',
+    dead: (actor) => `${actor} упал`,
+    timesOut: 'клиент после ретраев получил TimeoutException',
+    waits: 'у клиента пока нет ответа',
+    noError: 'клиент ошибки не видит',
+    gets: (exception) => `клиент получил ${exception ?? 'ошибку'}`,
+  },
+  broker: 'брокер',
+  server: {
+    name: 'сервер',
+    done: (who, operation) => `${who} ${done[operation]}`,
+    offset: (who, offset) => `${who} сохранил offset ${offset}`,
+    nothing: (who) => `${who} запроса не получил`,
+    refused: (who) => `${who} запрос не выполнил`,
+    pending: (who) => `${who} запроса ещё не получил`,
+    blocked: (who) => `${who} всё ещё ждёт блокировку`,
+  },
+
+  furtherColumns: (count) => `... ещё ${counted(count, 'столбец', 'столбца', 'столбцов')}`,
+  updated: (columns) => `изменилось: ${columns}`,
+  unchanged: 'без изменений',
+  tables: 'таблицы',
+  groups: 'группы консьюмеров',
+  size: (table, count) => `${table} ${rows(count)}`,
+  logSize: (log, count) => `${log} ${records(count)}`,
+  effects: (count) => counted(count, 'эффект', 'эффекта', 'эффектов'),
+  inKafka: (count) => `${records(count)} в Kafka`,
+  committed: (offset) => (offset === null ? 'offset не закоммичен' : `группа на offset ${offset}`),
+  ledgerColumns: ['эффект', 'событие', 'кто'],
+  groupAt: (group, offset) => `группа ${group} ${offset === null ? 'без offset' : `на offset ${offset}`}`,
+  lags: (replica, commits) => `${replica} отстаёт на ${counted(commits, 'коммит', 'коммита', 'коммитов')}`,
+  openTransaction: (session, tables) =>
+    `у ${session} всё ещё открыта транзакция${tables === '' ? '' : `; не закоммичено: ${tables}`}`,
+
+  answer: (text) => `Ответ: ${text}`,
+  sharedSteps: (count) => `${count === 1 ? 'Шаг 1 тот же' : `Шаги 1–${count} те же`}, что в предыдущей ветке.`,
+  allBranches: 'Все ветки',
+  branchColumns: ['ветка', 'в конце', 'инварианты'],
+  hold: 'ок',
+  branchVerdict: { 'not-as-announced': 'не по сценарию', inconclusive: 'не проверено' },
+  whatYouSaw: 'Итог',
+  violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
+  namedHold: (names, count) => (count === 1 ? `Инвариант ${names} соблюдён.` : `Инварианты ${names} соблюдены.`),
+  countHold: (count, isAll) => `${isAll ? 'Все' : 'Остальные'} инварианты соблюдены (${count}).`,
+  notExercised: (names) => `Не проверялось: ${names}.`,
+  expectedToHold: (name) => `${name}: должен соблюдаться, но нарушен.`,
+  expectedViolated: (name) => `${name}: ожидалось нарушение, но его нет.`,
+  tryNext: 'Что попробовать дальше',
+  tryIt: {
+    compare: (name, isCorrect, summary) => `${isCorrect ? 'правильный' : 'ошибочный'} вариант ${name} ${summary}`,
+    twin: (isNext) => `${isNext ? 'следующий урок, парный к этому' : 'парный урок'}: сравните их`,
+    next: 'следующий урок',
+    own: 'это последний урок; напишите свой сценарий',
+    step: 'пройти по одной операции',
+  },
+  pager: {
+    keys: 'Пробел дальше · b назад · a всё · q выйти',
+    playing: (step) => `идёт шаг ${step} …`,
+  },
+  unknownBranch: (wanted, known) =>
+    `ветки "${wanted}" нет; ${known === '' ? 'в этом сценарии нет веток' : `выберите ${known} или all`}`,
+};

@@ -1,0 +1,40 @@
+import type { UsageWording } from '../usage.js';
+
+export const usage: UsageWording = {
+  commander: {
+    headings: [
+      [/^Usage:/, 'Использование:'],
+      [/^Arguments:/, 'Аргументы:'],
+      [/^Options:/, 'Опции:'],
+      [/^Commands:/, 'Команды:'],
+    ],
+    optionNotes: [
+      [/\bchoices: /, 'значения: '],
+      [/\bdefault: /, 'по умолчанию: '],
+    ],
+    errors: [
+      [/^error: unknown command/, 'ошибка: неизвестная команда'],
+      [/^error: unknown option/, 'ошибка: неизвестная опция'],
+      [/^error: missing required argument/, 'ошибка: не указан обязательный аргумент'],
+      [/^error: option ('[^']+') argument missing/, 'ошибка: не указано значение опции $1'],
+      [/^error: option ('[^']+') argument ('.*') is invalid\./s, 'ошибка: значение $2 не подходит для опции $1.'],
+      [/^error: option ('[^']+') cannot be used with option/, 'ошибка: опцию $1 нельзя использовать вместе с'],
+      [
+        /^error: too many arguments for ('[^']+')\. Expected (\d+) arguments? but got (\d+)/,
+        'ошибка: лишние аргументы у команды $1: нужно $2, передано $3',
+      ],
+      [/Allowed choices are/, 'Допустимые значения:'],
+      [/^\(Did you mean(?: one of)?/m, '(Может быть,'],
+    ],
+  },
+
+  duration: (max) => `Укажите длительность не больше ${max}, например 500ms, 20s или 5m.`,
+  wholeNumber: (min, max) => `Укажите целое число от ${min} до ${max}.`,
+  regularExpression: (reason) => `Укажите регулярное выражение. ${reason}.`,
+  faults: (kinds) => `Укажите "all", "none" или сбои через запятую: ${kinds}.`,
+  budget: 'Укажите число расписаний, например 5000, или длительность, например 30s.',
+  reporter: (names) => `Укажите один из форматов: ${names}. Можно добавить файл: junit:FILE.`,
+  reportersShareStdout: (reporters, needsFile) =>
+    `${reporters.join(' и ')} не могут вместе писать в stdout; направьте ${needsFile} в файл: ${needsFile}:FILE.`,
+  reportersShareFile: 'Два отчёта нельзя записать в один файл.',
+};

@@ -1,0 +1,42 @@
+import { limits } from '../../base/limits.js';
+import type { Quiz } from '../../model/text.js';
+import { list, localText, located, mapping, plainText, type ReadText, required } from '../yaml/collections.js';
+import { pairsOf } from '../yaml/reader.js';
+import { described, type Rule, whole } from '../yaml/rules.js';
+
+export interface ReadAsk {
+  readonly question: ReadText;
+  readonly quiz: Quiz | null;
+  /** All its texts, for warnings about translations. */
+  readonly texts: readonly ReadText[];
+}
+
+const fields = {
+  question: required(localText),
+  answers: required(described('What the reader chooses from with --predict.', located(list(localText)))),
+  right: required(described('The number of the right answer, from 1.', whole(1, limits.answers))),
+  because: required(described('Why that answer is right.', localText)),
+};
+const withAnswers = mapping(fields);
+
+/** A question to the reader: a text, or a text with its answers. */
+export const ask: Rule<ReadAsk> = {
+  expects: localText.expects,
+  schema: { oneOf: [localText.schema, withAnswers.schema] },
+  read: (node, reader) => {
+    if (!pairsOf(node).some(({ key }) => Object.hasOwn(fields, String(key)))) {
+      const question = localText.read(node, reader);
+      return question && { question, quiz: null, texts: [question] };
+    }
+    const read = withAnswers.read(node, reader);
+    if (!read || reader.hasReportedIn(read.answers.span)) return undefined;
+    const { question, answers, right, because } = read;
+    const count = answers.value.length;
+    if (count < 2 || count > limits.answers)
+      return reader.wrongValue(answers.span, { is: 'answers', most: limits.answers }, String(count));
+    if (right.value > count)
+      return reader.wrongValue(right.span, { is: 'whole', least: 1, most: count }, String(right.value));
+    const quiz = { answers: answers.value.map(plainText), right: right.value, because: plainText(because) };
+    return { question, quiz, texts: [question, ...answers.value, because] };
+  },
+};

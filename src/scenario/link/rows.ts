@@ -1,0 +1,105 @@
+import { tablesOf } from '../../postgres/sql/defined-tables.js';
+import type { Token } from '../../postgres/sql/lexer.js';
+import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import type { SeedRows } from '../scenario.js';
+import { type Located, type Reader, spanFrom } from '../yaml/reader.js';
+
+type ReadRows = NonNullable<NonNullable<ReadScenario['databases']>[number]['value']['rows']>;
+
+/** What a database holds from the start. `definition` is SQL of the scenario's own; null where the schema is built in. */
+export function linkRows(
+  rows: ReadRows,
+  tables: readonly string[] | null,
+  definition: string | null,
+  reader: Reader,
+): SeedRows[] {
+  if (rows.length === 0) return [];
+  // A value that could not be read is missing for another reason.
+  const isRead = reader.diagnostics.every(({ code }) => code !== 'wrong-type');
+  const columnsOf = definition === null ? new Map<string, Column[]>() : definedColumns(definition);
+  return rows.flatMap(({ name, value }) => {
+    if (tables && !tables.includes(name.value)) reader.unknownName('table', name, tables);
+    const table = name.value;
+    const columns = columnsOf.get(table) ?? [];
+    return value.map((row): SeedRows => {
+      // A list of plain values has no names; a list of entries comes from a mapping.
+      const named = row.flatMap((cell) => ('name' in cell ? [cell] : []));
+      const values = row.map((cell) => ('name' in cell ? cell.value : cell));
+      const span = spanFrom(named[0]?.name.span ?? values[0]?.span ?? name.span, values.at(-1)?.span);
+      if (named.length === 0 && isRead) checkMissing(columns.slice(row.length), span, reader);
+      for (const [at, { sql, span: place }] of values.entries()) {
+        const column = named.length === 0 ? columns[at] : columns.find((each) => each.name === named[at]?.name.value);
+        if (sql !== null && column?.isDate) checkDate({ value: sql, span: place }, reader);
+      }
+      return {
+        line: reader.lineOf({ span }),
+        table,
+        columns: named.length === 0 ? null : named.map((cell) => cell.name.value),
+        row: values.map(({ sql }) => sql),
+      };
+    });
+  });
+}
+
+/** PostgreSQL fills what a row leaves out with NULL, and would say so only of values that are too many. */
+function checkMissing(left: readonly Column[], span: Located<string>['span'], reader: Reader): void {
+  const missing = left.filter(({ hasDefault }) => !hasDefault).map(({ name }) => name);
+  if (missing.length > 0) reader.wrongValue(span, { is: 'value-for-columns', columns: missing });
+}
+
+/** `02.01.2026`, where both numbers could be the month. */
+function checkDate({ value, span }: Located<string>, reader: Reader): void {
+  const [, first = '', , second = '', year = ''] = /^(\d\d?)([./-])(\d\d?)\2(\d{4})\b/.exec(value) ?? [];
+  if (first === '' || Number(first) === Number(second) || Number(first) > 12 || Number(second) > 12) return;
+  const iso = (month: string, day: string) => `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
+  reader.report('ambiguous-date', span, { found: value, read: iso(first, second), other: iso(second, first) });
+}
+
+interface Column {
+  readonly name: string;
+  readonly isDate: boolean;
+  readonly hasDefault: boolean;
+}
+
+/** The columns of the tables of which the text says all: what ALTER TABLE may have changed is left to PostgreSQL. */
+function definedColumns(definition: string): Map<string, Column[]> {
+  const found = new Map<string, Column[]>();
+  const statements = splitStatements(definition);
+  if (statements.some(({ tokens }) => tokens.some(({ value }) => value === 'datestyle'))) return found;
+  const altered = new Set(
+    statements.flatMap(({ tokens }) => (isWord(tokens[0], 'alter') ? tokens.map(({ value }) => value) : [])),
+  );
+  for (const { name, start, columns } of tablesOf(definition).tables) {
+    const statement = statements.find((each) => each.start <= start && start < each.end);
+    if (!columns || !statement || altered.has(name)) continue;
+    const parts = partsOf(statement.tokens);
+    found.set(
+      name,
+      columns.map((column) => columnOf(column, parts.find(([first]) => first?.value === column) ?? [])),
+    );
+  }
+  return found;
+}
+
+function columnOf(name: string, part: readonly Token[]): Column {
+  const type = part[1]?.value ?? '';
+  return {
+    name,
+    isDate: ['date', 'timestamp', 'timestamptz'].includes(type),
+    hasDefault: /^(?:big|small)?serial$/.test(type) || part.some((token) => isWord(token, 'default', 'generated')),
+  };
+}
+
+/** What stands between the commas of the outermost parentheses. */
+function partsOf(tokens: readonly Token[]): Token[][] {
+  const parts: Token[][] = [];
+  let depth = 0;
+  for (const token of tokens) {
+    if (isOperator(token, ')')) depth--;
+    if (depth > 0 && !(depth === 1 && isOperator(token, ','))) parts.at(-1)?.push(token);
+    if (isOperator(token, '(')) depth++;
+    if (depth === 1 && (isOperator(token, '(') || isOperator(token, ','))) parts.push([]);
+  }
+  return parts;
+}

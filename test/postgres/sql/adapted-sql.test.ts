@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { adaptedDefinition, withoutPublic } from '../../../src/postgres/sql/adapted-sql.js';
+
+/** What is left of a definition, with one blank for many; nothing may have moved. */
+function left(sql: string): string {
+  const adapted = adaptedDefinition(sql);
+  expect(adapted).toHaveLength(sql.length);
+  expect(adapted.split('\n')).toHaveLength(sql.split('\n').length);
+  return adapted.replace(/\s+/g, ' ').trim();
+}
+
+test.each([
+  ["SELECT pg_catalog.set_config('search_path', '', false);", ';'],
+  ['SET search_path = public, pg_catalog;', ';'],
+  ['SET search_path TO billing', 'SET search_path TO billing'],
+  ['SET client_min_messages = warning', 'SET client_min_messages = warning'],
+  ['\\restrict dMiF3k\nCREATE TABLE t ()\n\\unrestrict dMiF3k', 'CREATE TABLE t ()'],
+  ['ALTER TABLE public.t OWNER TO postgres', ''],
+  ['ALTER FUNCTION public.f(a int) OWNER TO "my app"', ''],
+  ['GRANT SELECT ON TABLE public.t TO app', ''],
+  ['GRANT SELECT ON t TO PUBLIC', 'GRANT SELECT ON t TO PUBLIC'],
+  ['REVOKE USAGE ON SCHEMA public FROM PUBLIC', ''],
+  ['ALTER DEFAULT PRIVILEGES FOR ROLE a GRANT SELECT ON TABLES TO b', ''],
+  ['CREATE SCHEMA public', ''],
+  ['CREATE SCHEMA billing', 'CREATE SCHEMA billing'],
+  ["COMMENT ON SCHEMA public IS 'standard public schema'", ''],
+  ['CREATE EXTENSION IF NOT EXISTS plpgsql WITH SCHEMA pg_catalog', ''],
+  ["COMMENT ON EXTENSION plpgsql IS 'PL/pgSQL procedural language'", ''],
+  [
+    'CREATE EXTENSION IF NOT EXISTS citext WITH SCHEMA public',
+    'CREATE EXTENSION IF NOT EXISTS citext WITH SCHEMA public',
+  ],
+  ['CREATE TABLE "public"."T" (s public.state)', 'CREATE TABLE "T" (s state)'],
+  ['ALTER SEQUENCE public.s OWNED BY public.t.id', 'ALTER SEQUENCE s OWNED BY t.id'],
+  [
+    "ALTER TABLE ONLY t ALTER id SET DEFAULT nextval('public.s'::regclass)",
+    "ALTER TABLE ONLY t ALTER id SET DEFAULT nextval(' s'::regclass)",
+  ],
+  [`SELECT "nextval"('"public"."s"'::"regclass")`, `SELECT "nextval"(' "s"'::"regclass")`],
+  ["SELECT pg_catalog.setval('public.s', 1, false)", "SELECT pg_catalog.setval(' s', 1, false)"],
+  ["INSERT INTO public.t VALUES ('public.s')", "INSERT INTO t VALUES ('public.s')"],
+  [
+    "CREATE FUNCTION public.f() RETURNS int LANGUAGE sql SET search_path TO 'public' AS $$ SELECT a FROM public.t $$",
+    'CREATE FUNCTION f() RETURNS int LANGUAGE sql AS $$ SELECT a FROM t $$',
+  ],
+])('of %s stays what a scenario has', (sql, expected) => {
+  expect(left(sql)).toBe(expected);
+});
+
+test('a statement may name the schema, too', () => {
+  expect(withoutPublic("SELECT public.f(1), 'public.t' FROM public.t")).toBe(
+    "SELECT        f(1), 'public.t' FROM        t",
+  );
+});
