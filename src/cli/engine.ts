@@ -7,7 +7,7 @@ import { postponeOptimisation } from './compilation.js';
 import { UsageError } from './exit.js';
 import { machine } from './host.js';
 import { onInterrupt } from './interrupt.js';
-import { complain } from './stderr.js';
+import { writeStderr } from './stderr.js';
 import { serverProblem, words } from './words.js';
 
 export interface EngineFlags extends LimitFlags {
@@ -44,7 +44,7 @@ async function embedded(flags: EngineFlags, worker: number): Promise<Engine> {
   embeddedServers[worker] ??= new PgliteServer({ host: machine, limits });
   const server = embeddedServers[worker];
   server.setLimits(limits);
-  if (!(await server.startedFromArchive())) complain(`${words().noArchive}\n`);
+  if (!(await server.startedFromArchive())) writeStderr(`${words().noArchive}\n`);
   // The next command of this process uses it again, and the end of the process ends it.
   return { server, about: null, close: async () => {} };
 }

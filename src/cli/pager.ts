@@ -4,7 +4,7 @@ import { paintFor } from '../report/text/paint.js';
 import { wordings } from '../report/wording/wordings.js';
 import { exitCodes } from './exit.js';
 import type { Output } from './output.js';
-import { Dismissed } from './prompt-cancelled.js';
+import { PromptCancelled } from './prompt-cancelled.js';
 import { isInCi, surfaceOf } from './terminal.js';
 
 type Move = 'next' | 'back' | 'all' | 'quit';
@@ -87,7 +87,7 @@ export class Pager {
       const press = (text: string | undefined, key: Key) => {
         const move = moveOf(text, key);
         this.write(clearLine);
-        if (key.ctrl && key.name === 'c') reject(new Dismissed(exitCodes.interrupted));
+        if (key.ctrl && key.name === 'c') reject(new PromptCancelled(exitCodes.interrupted));
         if (move) this.#move(move);
         if (move === 'quit' || this.#isAtEnd) leave();
         else this.write(this.prompt ?? '');

@@ -11,11 +11,11 @@ import type { ValidateFlags } from './commands/validate.js';
 import { addExplore, addMenu, addPlay } from './hands-on.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
 import { lang, withLimits } from './shared-options.js';
-import { complain } from './stderr.js';
+import { writeStderr } from './stderr.js';
 import { TEMPLATES } from './templates/template.js';
 import { languageOf } from './terminal.js';
 import { version } from './version.js';
-import { speak, words } from './words.js';
+import { setLanguage, words } from './words.js';
 
 /** The command line. Each command loads what it needs when it is called, so that help stays instant. */
 export function commandLine(done: (code: number) => void): Command {
@@ -28,11 +28,11 @@ export function commandLine(done: (code: number) => void): Command {
     .addHelpText('after', `\n${help.program.otherLanguage}`)
     .addHelpText('after', exitCodesHelp('run'));
   // Both are inherited only by commands that are made afterwards.
-  program.exitOverride().configureOutput({ writeErr: complain });
+  program.exitOverride().configureOutput({ writeErr: writeStderr });
   setUpHelp(program);
   program.hook('preAction', (_, command) => {
     if (command.options.some(({ long }) => long === '--lang'))
-      speak(languageOf(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
+      setLanguage(languageOf(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
   });
   addMenu(program, done);
   addRun(program, done);

@@ -4,15 +4,15 @@ import { exitCodes, UsageError } from './exit.js';
 import { helpLanguage } from './help.js';
 import { forgetInterrupts } from './interrupt.js';
 import { commandLine } from './program.js';
-import { complain } from './stderr.js';
-import { bugText, speak } from './words.js';
+import { writeStderr } from './stderr.js';
+import { bugText, setLanguage } from './words.js';
 
 /**
  * Runs the command that `args` name and returns its exit code, whatever goes wrong. One process may run several commands
  * one after another, but not at the same time: they share the language and the standard streams.
  */
 export async function runCommand(args: readonly string[]): Promise<number> {
-  speak(helpLanguage(args));
+  setLanguage(helpLanguage(args));
   forgetInterrupts();
   let code: number = exitCodes.asAnnounced;
   const program = commandLine((result) => {
@@ -38,9 +38,9 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
 function explain(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.asAnnounced : exitCodes.usage;
   if (error instanceof UsageError) {
-    complain(`inbox-sim: ${error.message}\n`);
+    writeStderr(`inbox-sim: ${error.message}\n`);
     return exitCodes.usage;
   }
-  complain(`inbox-sim: ${bugText(error)}\n`);
+  writeStderr(`inbox-sim: ${bugText(error)}\n`);
   return exitCodes.bug;
 }

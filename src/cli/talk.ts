@@ -1,7 +1,7 @@
 import { input, select } from '@inquirer/prompts';
 import { exitCodes } from './exit.js';
 import { Lines } from './lines.js';
-import { Dismissed } from './prompt-cancelled.js';
+import { PromptCancelled } from './prompt-cancelled.js';
 import { words } from './words.js';
 
 export interface Choice<T> {
@@ -13,7 +13,7 @@ export interface Choice<T> {
   readonly disabled?: string | false;
 }
 
-/** How somebody at a terminal is asked. Each question may end in {@link Dismissed}. */
+/** How somebody at a terminal is asked. Each question may end in {@link PromptCancelled}. */
 export interface Talk {
   /** `preferred` is the value that is offered first. */
   choose<T>(message: string, choices: readonly Choice<T>[], preferred?: T | null): Promise<T>;
@@ -51,8 +51,8 @@ async function prompted<T>(ask: (context: { readonly signal: AbortSignal }) => P
   try {
     return await ask({ signal: closed.signal });
   } catch (error) {
-    if (error instanceof Error && error.name === 'ExitPromptError') throw new Dismissed(exitCodes.interrupted);
-    if (error instanceof Error && error.name === 'AbortPromptError') throw new Dismissed(exitCodes.asAnnounced);
+    if (error instanceof Error && error.name === 'ExitPromptError') throw new PromptCancelled(exitCodes.interrupted);
+    if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.asAnnounced);
     throw error;
   } finally {
     process.off('beforeExit', close);
@@ -77,7 +77,7 @@ class PlainTalk implements Talk {
       (text) => (isNumber(text) ? null : notNow),
     );
     const chosen = possible[Number(answer) - 1];
-    if (!chosen) throw new Dismissed(exitCodes.asAnnounced);
+    if (!chosen) throw new PromptCancelled(exitCodes.asAnnounced);
     return chosen.value;
   }
 
@@ -90,7 +90,7 @@ class PlainTalk implements Talk {
     for (;;) {
       process.stdout.write(`${message}${proposal === '' ? '' : ` [${proposal}]`}: `);
       const line = await this.#lines.next();
-      if (line === null) throw new Dismissed(exitCodes.asAnnounced);
+      if (line === null) throw new PromptCancelled(exitCodes.asAnnounced);
       const text = line.trim() || proposal;
       const problem = problemOf(text);
       if (problem === null) return text;

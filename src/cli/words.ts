@@ -11,7 +11,7 @@ const wordings: Readonly<Record<Language, CliWording>> = { en, ru };
 /** A process uses one language at a time: English, until a command sets it. */
 let language: Language = 'en';
 
-export function speak(wanted: Language): void {
+export function setLanguage(wanted: Language): void {
   language = wanted;
 }
 

@@ -1,19 +1,19 @@
 import type { LogRecord } from '../model/record.js';
 import type { ActorAction, Step } from '../scenario/scenario.js';
 import type { Connection } from './connection.js';
-import type { Reading } from './consumer-session.js';
+import type { ConsumerSession } from './consumer-session.js';
 import type { FaultPlan } from './fault-plan.js';
 import type { ItemAccess } from './item-access.js';
 import { type ActorMemory, type Remembered, rememberedAs } from './memory.js';
 import type { Settled } from './operate.js';
-import type { Sending } from './producer-session.js';
+import type { ProducerSession } from './producer-session.js';
 import type { Standstill } from './standstill.js';
 
 /** Everything that a crash wipes. */
 export interface Life {
   readonly memory: ActorMemory;
-  readonly sending: Sending;
-  readonly reading: Reading | null;
+  readonly sending: ProducerSession;
+  readonly reading: ConsumerSession | null;
   readonly connections: Map<string, Connection>;
   lastFetched: LogRecord | null;
   /** Sessions whose statement is under way: its answer has not come. */
@@ -23,7 +23,7 @@ export interface Life {
 }
 
 /** A step that an actor is taking. */
-export interface Doing {
+export interface StepInProgress {
   readonly step: Step & ActorAction;
   readonly plan: FaultPlan;
   readonly life: Life;
@@ -38,7 +38,7 @@ export interface Doing {
 }
 
 /** What a request has come to changes what the actor remembers. */
-export function keep(doing: Doing, settled: Settled): void {
+export function keep(doing: StepInProgress, settled: Settled): void {
   if (settled.kind !== 'value') return;
   const { step, life } = doing;
   if (step.action === 'fetch') life.lastFetched = (settled.value as LogRecord[]).at(-1) ?? life.lastFetched;
@@ -47,7 +47,7 @@ export function keep(doing: Doing, settled: Settled): void {
 }
 
 /** Under the name that a step gives it: everything that the step comes to, and nothing that was there before. */
-export function remember(doing: Doing, value: Remembered): void {
+export function remember(doing: StepInProgress, value: Remembered): void {
   const { as } = doing.step;
   if (as === null) return;
   if (doing.remembers) doing.life.memory.add(as, value);

@@ -4,9 +4,9 @@ import { eventIdOf } from '../model/record.js';
 import type { SqlResult } from '../model/sql.js';
 import type { Database } from '../postgres/ports.js';
 import type { ActorAction, ActorSpec, GroupSpec, Step } from '../scenario/scenario.js';
-import { type Doing, keep, type Life, remember } from './actor-life.js';
+import { keep, type Life, remember, type StepInProgress } from './actor-life.js';
 import type { Connection } from './connection.js';
-import { Reading } from './consumer-session.js';
+import { ConsumerSession } from './consumer-session.js';
 import { EffectCall } from './effect-call.js';
 import type { FaultPlan } from './fault-plan.js';
 import { type ItemAccess, itemAccess, missingColumn } from './item-access.js';
@@ -23,7 +23,7 @@ import {
 } from './memory.js';
 import { type OperationWorld, operate, type Settled } from './operate.js';
 import type { LifeState } from './process.js';
-import { Sending } from './producer-session.js';
+import { ProducerSession } from './producer-session.js';
 import { readingCalls } from './reading-calls.js';
 import type { Sender } from './sender.js';
 import type { ServerCall } from './server-call.js';
@@ -74,10 +74,10 @@ export class Actor {
   /** Starts with what it remembers from the start, and with another producer session (rule P7). */
   start(): void {
     const { world, spec, group, name } = this;
-    const reading = spec.reader && group ? new Reading(world, name, spec.reader, group) : null;
+    const reading = spec.reader && group ? new ConsumerSession(world, name, spec.reader, group) : null;
     this.#life = {
       memory: new ActorMemory(spec.memory),
-      sending: new Sending(world, spec.producer),
+      sending: new ProducerSession(world, spec.producer),
       reading,
       connections: new Map(),
       lastFetched: null,
@@ -120,7 +120,7 @@ export class Actor {
     return true;
   }
 
-  get reading(): Reading | null {
+  get reading(): ConsumerSession | null {
     return this.#life?.reading ?? null;
   }
 
@@ -132,11 +132,11 @@ export class Actor {
   async act(step: Step & ActorAction, plan: FaultPlan): Promise<void> {
     const life = this.#living();
     const { step: number } = this.world.recorder.watch.world;
-    const doing: Doing = { step, plan, life, number, failed: false, remembers: false, items: undefined };
+    const doing: StepInProgress = { step, plan, life, number, failed: false, remembers: false, items: undefined };
     await this.#work(doing, this.#requests(doing));
   }
 
-  async #work(doing: Doing, requests: Generator<ServerCall | null, void>): Promise<void> {
+  async #work(doing: StepInProgress, requests: Generator<ServerCall | null, void>): Promise<void> {
     const { step, plan, life } = doing;
     const resume = async (settled: Settled) => {
       if (step.action === 'sql') life.waiting.delete(step.session);
@@ -161,7 +161,7 @@ export class Actor {
   }
 
   /** Says why what a step writes or reads of an item cannot be judged. */
-  #tellUnjudged({ step, life, items, number }: Doing, settled: Settled): void {
+  #tellUnjudged({ step, life, items, number }: StepInProgress, settled: Settled): void {
     if (!items || settled.kind !== 'value' || step.action !== 'sql') return;
     const { recorder } = this.world;
     const of = number === recorder.watch.world.step ? {} : { of: { step: number, line: step.line } };
@@ -177,7 +177,7 @@ export class Actor {
   }
 
   /** A late reply lets it go on within another step, which is not to blame for what is missing then. */
-  async #goOn(doing: Doing, requests: Generator<ServerCall | null, void>): Promise<void> {
+  async #goOn(doing: StepInProgress, requests: Generator<ServerCall | null, void>): Promise<void> {
     try {
       await this.#work(doing, requests);
     } catch (error) {
@@ -188,7 +188,7 @@ export class Actor {
   }
 
   /** Everything that a step asks for, one request after the other, and what the actor concludes in between. */
-  *#requests(doing: Doing): Generator<ServerCall | null, void> {
+  *#requests(doing: StepInProgress): Generator<ServerCall | null, void> {
     const { step, life } = doing;
     const items = step.each === null ? [null] : life.memory.itemsOf(step.each);
     for (const item of items) {
@@ -202,7 +202,7 @@ export class Actor {
   }
 
   /** The requests of a step, ready to be sent. Null stands between many changes of the client's own state. */
-  *#calls(doing: Doing, meanings: Meanings): Generator<ServerCall | null> {
+  *#calls(doing: StepInProgress, meanings: Meanings): Generator<ServerCall | null> {
     const { step, life } = doing;
     switch (step.action) {
       case 'sql': {

@@ -11,7 +11,7 @@ import type { KafkaWorld } from './kafka-world.js';
 type RecordPlace = Pick<LogRecord, 'topic' | 'partition' | 'offset' | 'value'>;
 
 /** The consumer of one life of a process or an actor, and what the trace is told of it. */
-export class Reading {
+export class ConsumerSession {
   /** The partition that answers a fetch first, if it has a record; null lets the partitions take turns. */
   firstPartition: number | null = null;
   #consumer: Consumer;

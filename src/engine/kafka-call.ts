@@ -8,7 +8,7 @@ import type { SqlValue } from '../model/sql.js';
 import { KafkaError } from '../programs/ports.js';
 import type { OperationResult } from '../trace/event.js';
 import type { KafkaWorld } from './kafka-world.js';
-import type { Sending } from './producer-session.js';
+import type { ProducerSession } from './producer-session.js';
 import type { Effect, Failure, NoReply, ServerCall } from './server-call.js';
 
 /** What every request to Kafka has in common: a lost connection costs nothing but the reply. */
@@ -98,7 +98,7 @@ export class ProduceCall extends KafkaCall {
 
   constructor(
     world: KafkaWorld,
-    readonly sending: Sending,
+    readonly sending: ProducerSession,
     override readonly subject: string | null,
     /** Gives the record that the producer has placed. */
     readonly place: () => Enqueued,

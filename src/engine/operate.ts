@@ -1,7 +1,7 @@
 import type { Fault } from '../model/fault.js';
 import type { ClientView, ServerView } from '../trace/event.js';
 import type { FaultPlan } from './fault-plan.js';
-import { type Came, operationEvent } from './operation-event.js';
+import { type EffectTiming, operationEvent } from './operation-event.js';
 import type { Recorder } from './recorder.js';
 import type { Releases } from './releases.js';
 import type { Sender } from './sender.js';
@@ -40,7 +40,7 @@ export async function operate(
     server: ServerView,
     effect?: Effect,
     seen?: Error,
-    came: Came = 'at-once',
+    came: EffectTiming = 'at-once',
   ) => {
     world.recorder.emit(operationEvent({ id, sender, call, fault, client, server, came }, effect, seen));
     if (effect?.failure) world.recorder.serverWords.set(id, effect.failure.message);
@@ -130,7 +130,7 @@ async function reachesNobody(sender: Sender, call: ServerCall, crashes: boolean,
 }
 
 /** Tells what the client knows and what the server has, and how that came about. */
-type Report = (client: ClientView, server: ServerView, effect?: Effect, seen?: Error, came?: Came) => void;
+type Report = (client: ClientView, server: ServerView, effect?: Effect, seen?: Error, came?: EffectTiming) => void;
 
 /** The request waits at its server for other sessions. Its sender goes on when it has the reply. */
 function wait(

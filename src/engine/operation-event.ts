@@ -6,7 +6,7 @@ import type { Sender } from './sender.js';
 import type { Effect, ServerCall } from './server-call.js';
 
 /** When a request took effect: with its step, late, or once another session let it. */
-export type Came = 'at-once' | 'late' | 'after-waiting';
+export type EffectTiming = 'at-once' | 'late' | 'after-waiting';
 
 /** One operation as the trace has it. */
 export function operationEvent(
@@ -17,7 +17,7 @@ export function operationEvent(
     readonly fault: Fault | null;
     readonly client: ClientView;
     readonly server: ServerView;
-    readonly came: Came;
+    readonly came: EffectTiming;
   },
   effect: Effect | undefined,
   seen: Error | undefined,

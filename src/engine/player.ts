@@ -9,7 +9,7 @@ import { errorNotes } from './error-notes.js';
 import type { Judge } from './expectations.js';
 import { FaultPlan } from './fault-plan.js';
 import { NoValue } from './memory.js';
-import { Acts } from './step-executor.js';
+import { StepExecutor } from './step-executor.js';
 import { judgeStep } from './step-expectations.js';
 import { subjectOf } from './step-subject.js';
 import { judgeWaits } from './wait-expectations.js';
@@ -40,7 +40,7 @@ interface OpenStep {
 
 /** Takes a scenario's steps, one after another. */
 export class Player {
-  readonly #acts: Acts;
+  readonly #acts: StepExecutor;
   #step = 0;
   #open: OpenStep[] = [];
   /** The step that has begun and not ended; null between two. */
@@ -50,7 +50,7 @@ export class Player {
     readonly world: World,
     readonly judge: Judge,
   ) {
-    this.#acts = new Acts(world, judge);
+    this.#acts = new StepExecutor(world, judge);
   }
 
   async play(step: Step): Promise<void> {

@@ -17,12 +17,12 @@ import {
   type SqlClient,
 } from '../programs/ports.js';
 import type { Connection } from './connection.js';
-import type { Reading } from './consumer-session.js';
+import type { ConsumerSession } from './consumer-session.js';
 import { EffectCall } from './effect-call.js';
 import { ProduceCall } from './kafka-call.js';
 import type { KafkaWorld } from './kafka-world.js';
 import type { OperationWorld } from './operate.js';
-import type { Sending } from './producer-session.js';
+import type { ProducerSession } from './producer-session.js';
 import { commitOne, fetchOne } from './reading-calls.js';
 import type { ServerCall } from './server-call.js';
 import { ConfirmCall, ReadChangesCall, type Slots, type Stream } from './slots.js';
@@ -40,8 +40,8 @@ export type ProcessWorld = OperationWorld &
 
 /** What one life of a process has of the outside; null for what its program does not need. */
 export interface Clients {
-  readonly reading: Reading | null;
-  readonly sending: Sending | null;
+  readonly reading: ConsumerSession | null;
+  readonly sending: ProducerSession | null;
   /** Null until it has been opened. */
   connection: Connection | null;
   /** What a client has asked for and nobody has taken up. */

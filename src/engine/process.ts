@@ -6,11 +6,11 @@ import type { ConsumedRecord, Ports, Request } from '../programs/ports.js';
 import type { UnitEnd } from '../programs/program.js';
 import type { SetVariant } from '../programs/variant-of.js';
 import type { GroupSpec, ProcessSpec, Until } from '../scenario/scenario.js';
-import { Reading } from './consumer-session.js';
+import { ConsumerSession } from './consumer-session.js';
 import type { FaultPlan } from './fault-plan.js';
 import { operate, type Settled } from './operate.js';
 import { type Clients, type ProcessWorld, portsOf } from './process-ports.js';
-import { Sending } from './producer-session.js';
+import { ProducerSession } from './producer-session.js';
 import type { Sender } from './sender.js';
 import type { ServerCall } from './server-call.js';
 import { Standstill } from './standstill.js';
@@ -73,11 +73,11 @@ export class Process {
   /** Starts with empty memory; the consumer takes up its partitions, or asks its group for some. */
   start(): void {
     const { name, group, spec, world } = this;
-    const reading = spec.reader && group ? new Reading(world, name, spec.reader, group) : null;
+    const reading = spec.reader && group ? new ConsumerSession(world, name, spec.reader, group) : null;
     this.#life = {
       memory: this.program.variant.newMemory(),
       reading,
-      sending: spec.topic === null ? null : new Sending(world, spec.producer),
+      sending: spec.topic === null ? null : new ProducerSession(world, spec.producer),
       request: null,
       stream: { slot: null, position: 0 },
       ids: [],
@@ -129,7 +129,7 @@ export class Process {
     present(this.#living().reading, `consumer of ${this.name}`).seek(partition, offset);
   }
 
-  get reading(): Reading | null {
+  get reading(): ConsumerSession | null {
     return this.#life?.reading ?? null;
   }
 

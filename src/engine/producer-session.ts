@@ -13,7 +13,7 @@ export interface Prepared {
 }
 
 /** The producer of one life of an actor. */
-export class Sending {
+export class ProducerSession {
   #producer: Producer | null = null;
 
   constructor(

@@ -6,7 +6,7 @@ import { eventIdOf, type LogRecord } from '../model/record.js';
 import { type ConsumedRecord, KafkaError } from '../programs/ports.js';
 import type { ActorAction } from '../scenario/scenario.js';
 import type { RecordRef } from '../trace/event.js';
-import type { Reading } from './consumer-session.js';
+import type { ConsumerSession } from './consumer-session.js';
 import { done, failureOf, KafkaCall, refusedWith } from './kafka-call.js';
 import { evaluateNumber, type Meanings } from './memory.js';
 import type { Effect, NoReply, ServerCall } from './server-call.js';
@@ -15,7 +15,11 @@ import type { Effect, NoReply, ServerCall } from './server-call.js';
 export type ReadingAction = ActorAction & { readonly action: 'fetch' | 'commit-offset' | 'join' | 'leave' };
 
 /** The requests of a step. @throws NoValue */
-export function* readingCalls(reading: Reading, step: ReadingAction, meanings: Meanings): Generator<ServerCall> {
+export function* readingCalls(
+  reading: ConsumerSession,
+  step: ReadingAction,
+  meanings: Meanings,
+): Generator<ServerCall> {
   switch (step.action) {
     case 'fetch':
       yield new FetchCall(reading, step.max ?? reading.consumer.config['max.poll.records'], step.partition, 'many');
@@ -36,12 +40,12 @@ export function* readingCalls(reading: Reading, step: ReadingAction, meanings: M
 }
 
 /** What a program asks for: one record. */
-export function fetchOne(reading: Reading): ServerCall {
+export function fetchOne(reading: ConsumerSession): ServerCall {
   return new FetchCall(reading, 1, null, 'one');
 }
 
 /** What a program commits: one offset, waiting for the answer. */
-export function commitOne(reading: Reading, partition: number, offset: number): ServerCall {
+export function commitOne(reading: ConsumerSession, partition: number, offset: number): ServerCall {
   return new CommitOffsetCall(reading, partition, offset, '', false);
 }
 
@@ -50,7 +54,7 @@ class FetchCall extends KafkaCall {
   readonly name = 'fetch';
 
   constructor(
-    readonly reading: Reading,
+    readonly reading: ConsumerSession,
     readonly max: number,
     /** Null: whichever has something. */
     readonly partition: number | null,
@@ -115,7 +119,7 @@ class CommitOffsetCall extends KafkaCall {
   #sent: SentCommit | null = null;
 
   constructor(
-    readonly reading: Reading,
+    readonly reading: ConsumerSession,
     readonly partition: number,
     readonly offset: number,
     readonly metadata: string,
@@ -192,7 +196,7 @@ const pollInVain: NoReply = {
 class JoinCall extends KafkaCall {
   readonly name = 'join';
 
-  constructor(readonly reading: Reading) {
+  constructor(readonly reading: ConsumerSession) {
     super(reading.world);
   }
 
@@ -224,7 +228,7 @@ class LeaveCall extends KafkaCall {
   readonly name = 'leave';
   #arrived = false;
 
-  constructor(readonly reading: Reading) {
+  constructor(readonly reading: ConsumerSession) {
     super(reading.world);
   }
 

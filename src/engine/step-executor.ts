@@ -16,7 +16,7 @@ import type { World } from './world.js';
 const nothingRemembered: Meanings = { memory: new ActorMemory({}), item: null, lastFetched: null };
 
 /** What each kind of step does to the world. */
-export class Acts {
+export class StepExecutor {
   constructor(
     readonly world: World,
     readonly judge: Judge,

@@ -12,7 +12,7 @@ import { Broker } from './broker.js';
 import { clusterNews } from './cluster-news.js';
 import { compareTables } from './compare-tables.js';
 import { Connection } from './connection.js';
-import type { Reading } from './consumer-session.js';
+import type { ConsumerSession } from './consumer-session.js';
 import { createDatabase } from './databases.js';
 import { askInvariant } from './own-invariants.js';
 import { Process } from './process.js';
@@ -214,7 +214,7 @@ export class World {
     }
   }
 
-  #readings(): Reading[] {
+  #readings(): ConsumerSession[] {
     return [...this.processes.values(), ...this.#actors.values()].flatMap(({ reading }) => reading ?? []);
   }
 

@@ -13,7 +13,7 @@ import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
 import type { Place, ScheduledFault, ScheduledStep } from '../scenario/schedule.js';
 import type { TraceEvent } from '../trace/event.js';
-import { type Counterexample, textOf, told } from './counterexample.js';
+import { type Counterexample, textOf, toScenario } from './counterexample.js';
 import { branchOf } from './stage.js';
 import type { Stop } from './stops.js';
 
@@ -140,7 +140,7 @@ export async function scenarioToSave(
     if ('problems' in played) return null;
     const fewer = withoutFirstMiss(steps, played.run);
     if (!fewer || canonical(fewer) === canonical(steps))
-      return told({ ...world, asWritten: true }, { steps, without: {} }, server);
+      return toScenario({ ...world, asWritten: true }, { steps, without: {} }, server);
     steps = fewer;
   }
 }

@@ -90,7 +90,7 @@ export async function shortened(
       break;
     }
   }
-  const found = await told(world, schedule, server);
+  const found = await toScenario(world, schedule, server);
   assert(found, `a counterexample of ${world.scenario.id} does not repeat itself`);
   return found;
 }
@@ -166,7 +166,7 @@ function isStill({ invariant, reason }: Violation, played: Played | 'refused' | 
  * The scenario of a schedule with everything that comes of it filled in. Null where it does not pass as it is: a step was not
  * taken, or a fault never fired.
  */
-export async function told(
+export async function toScenario(
   world: FreeWorld,
   schedule: Schedule,
   server: DatabaseServer,

@@ -9,7 +9,7 @@ import type { Bound } from './bound.js';
 import { type Counterexample, shortened } from './counterexample.js';
 import { Explorer, violatedIn } from './explorer.js';
 import { RememberedServer } from './remembered-server.js';
-import { Turns } from './schedule-recorder.js';
+import { ScheduleRecorder } from './schedule-recorder.js';
 import { begin, beyondReach, branchOf, judge, runsWrongVariant, type Stage, stageOf } from './stage.js';
 import {
   backwards,
@@ -137,7 +137,7 @@ async function broken(
   for (const moves of waysTo(root, isWanted)) {
     if (++tries > limits.explore.waysTried || (tries > 1 && signal?.aborted)) break;
     const run = await begin(stage, remembered);
-    const turns = new Turns(run);
+    const turns = new ScheduleRecorder(run);
     for (const move of moves) await turns.take(move);
     const steps = turns.steps();
     const verdicts = await judge(run);

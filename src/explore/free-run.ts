@@ -6,7 +6,7 @@ import { FaultPlan } from '../engine/fault-plan.js';
 import { NoValue } from '../engine/memory.js';
 import type { Process, RunEnd } from '../engine/process.js';
 import { sessionName } from '../engine/session-name.js';
-import { Acts } from '../engine/step-executor.js';
+import { StepExecutor } from '../engine/step-executor.js';
 import type { World } from '../engine/world.js';
 import { KafkaRefusal } from '../kafka/errors.js';
 import type { FaultKind } from '../model/fault.js';
@@ -17,7 +17,7 @@ import type { Request } from '../programs/ports.js';
 import type { ActorAction, Step } from '../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../trace/event.js';
 import { faultOf, type Move } from './move.js';
-import { Heard } from './replies-seen.js';
+import { RepliesSeen } from './replies-seen.js';
 import {
   type Acting,
   mayBeginElsewhere,
@@ -75,10 +75,10 @@ const fresh = { rests: false, over: false, spoilt: false, memory: '', inVain: { 
  * every actor before each step of its script. `own` says what each of them would do next, and `take` lets one go on.
  */
 export class FreeRun {
-  readonly #acts: Acts;
+  readonly #acts: StepExecutor;
   readonly #courses = new Map<string, Course>();
   readonly #scripts = new Map<string, readonly ScriptedStep[]>();
-  readonly #heard = new Heard();
+  readonly #heard = new RepliesSeen();
   /** The latest unit of work in which each actor has found or written rows. */
   readonly #found = new Map<string, number>();
 
@@ -87,7 +87,7 @@ export class FreeRun {
     judge: Judge,
     { steps, requests }: Script,
   ) {
-    this.#acts = new Acts(world, judge);
+    this.#acts = new StepExecutor(world, judge);
     for (const [actor, script] of steps) this.#scripts.set(actor, script);
     for (const process of world.processes.values()) {
       this.#courses.set(process.name, {
@@ -117,7 +117,7 @@ export class FreeRun {
     const logs = [...world.partitions.values()].flat();
     const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.leftFor(name));
     return {
-      memory: [world.memory(), idsGiven, changes],
+      memory: [world.fingerprint(), idsGiven, changes],
       ends: Object.fromEntries(logs.map(({ topic, partition, end }) => [`${topic}-${partition}`, end])),
       senders: underWay.senders,
       isOwned: underWay.size > 0 || changes.some((left) => left !== null),

@@ -22,7 +22,7 @@ interface Hearer {
  * What everybody has heard since their memory was plain data: a process within its unit of work, an actor in its whole life.
  * A program is where its memory and these answers have brought it.
  */
-export class Heard {
+export class RepliesSeen {
   readonly #hearers = new Map<string, Hearer>();
 
   see(event: TraceEvent): void {

@@ -28,7 +28,7 @@ interface Delayed {
 }
 
 /** Writes down the moves of a free run as the steps of a scenario that come to the same. */
-export class Turns {
+export class ScheduleRecorder {
   readonly #steps: (ScheduledStep | Turn)[] = [];
   /** What has been delayed and is on its way, by its sender. */
   readonly #underWay = new Map<string, Delayed>();

@@ -57,7 +57,7 @@ export class Situations {
         return this.#own.of(canonical([this.#kindOf(run, name), own, open]), own);
       }),
       checks: run.world.recorder.watch
-        .memories()
+        .fingerprints()
         .map((memory) => this.#checks.of(canonical(memory, withoutDetails), null)),
     };
   }

@@ -69,7 +69,7 @@ export interface Check<State = unknown> {
    * What of the state can still make a difference to whether the invariant is violated, where that is not all of it. What
    * `world` knows besides, and what each process has heard in its unit of work, is known to whoever asks.
    */
-  memory?(state: State): unknown;
+  fingerprint?(state: State): unknown;
   /** What of an event goes into that memory; everything where this is left out. */
   interest?(event: TraceEvent): Interest;
 }

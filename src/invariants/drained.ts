@@ -64,7 +64,7 @@ export const drained: Check<State> = {
     return verdictOf(findings);
   },
   // Everything else says why something is left.
-  memory: ({ drained: isDrained, unfinished }) => [isDrained, unfinished],
+  fingerprint: ({ drained: isDrained, unfinished }) => [isDrained, unfinished],
   interest: ({ kind }) => (kind === 'drain-began' || kind === 'run-ended' ? 'event' : 'nothing'),
 };
 

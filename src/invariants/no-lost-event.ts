@@ -110,7 +110,7 @@ export const noLostEvent: Check<State> = {
     return verdictOf(findings);
   },
   // Everything else says how an event was lost.
-  memory: ({ written, carried }) => ({ written, carried }),
+  fingerprint: ({ written, carried }) => ({ written, carried }),
   interest: ({ kind }) => (kind === 'rows-committed' || kind === 'record-appended' ? 'event' : 'nothing'),
 };
 

@@ -58,8 +58,8 @@ export class Watch {
   }
 
   /** What each check has seen, as far as it can still make a difference to its verdict; in the registry's order. */
-  memories(): unknown[] {
-    return this.#folds.map(({ check, state }) => (check.memory ? check.memory(state) : state));
+  fingerprints(): unknown[] {
+    return this.#folds.map(({ check, state }) => (check.fingerprint ? check.fingerprint(state) : state));
   }
 
   /** What each check remembers of some events. */

@@ -68,7 +68,7 @@ export const repositoryContract: Check<State> = {
   },
   verdict: ({ findings }) => verdictOf(findings),
   // Where a unit of work stands follows from what its process has heard in it.
-  memory: ({ findings }) => findings,
+  fingerprint: ({ findings }) => findings,
   interest: ({ kind }) => (kind === 'operation' || kind === 'concluded' ? 'event' : 'nothing'),
 };
 

@@ -61,7 +61,7 @@ export function readTables(backend: Backend, tables: readonly Table[]): TypedTab
   return tables.map(({ name: table }, index) => {
     const query = present(all[index], 'query');
     const ordered = failure ? backend.script(`${query} ORDER BY t`).results : results.slice(index);
-    return { table, result: ordered[0] ?? backend.own(`${query} ORDER BY t::text COLLATE "C"`) };
+    return { table, result: ordered[0] ?? backend.runInternal(`${query} ORDER BY t::text COLLATE "C"`) };
   });
 }
 
@@ -70,10 +70,10 @@ export function readTables(backend: Backend, tables: readonly Table[]): TypedTab
  * in the order in which they were created.
  */
 export function captureChanges(backend: Backend, database: string, roles: DatabaseRoles): Table[] {
-  const { rows } = backend.own(tablesQuery(database));
-  const listed = tellsListed(rows) ? backend.own(listedQuery(database)).rows : [];
+  const { rows } = backend.runInternal(tablesQuery(database));
+  const listed = tellsListed(rows) ? backend.runInternal(listedQuery(database)).rows : [];
   const { tables, statements } = captureStatements(rows, listed, { database, shared: 'inbox_sim', roles });
-  if (statements.length > 0) backend.own(statements.join('; '));
+  if (statements.length > 0) backend.runInternal(statements.join('; '));
   return tables;
 }
 

@@ -7,7 +7,7 @@ import { isJson, type Payload } from './grammar/values.js';
 import { reportComment, reportOperation } from './link/not-sql.js';
 import type { Remembered } from './link/remembered.js';
 import { asSent, linkStatement } from './link/statement.js';
-import { type Known, named } from './link/symbol-table.js';
+import { named, type SymbolTable } from './link/symbol-table.js';
 import { type LinkedAction, REFUSABLE } from './linked-action.js';
 import type { ActorAction, ReaderSpec, RecordTemplate } from './scenario.js';
 import { type Template, templateText, type ValueTemplate } from './template.js';
@@ -15,7 +15,7 @@ import { type Located, listed } from './yaml/reader.js';
 import { anyWholeNumber, wholeNumber } from './yaml/rules.js';
 
 export interface OperationContext {
-  readonly known: Known;
+  readonly known: SymbolTable;
   readonly remembered: Remembered;
   /** Given where the step has `each`. */
   readonly each: Located<string> | null;
@@ -288,7 +288,7 @@ function check(template: ValueTemplate, span: Span, actor: string, { remembered,
 }
 
 /** Whether what is written without expressions is a number from 0. */
-function checkPartition(template: Template, topic: string, span: Span, known: Known): boolean {
+function checkPartition(template: Template, topic: string, span: Span, known: SymbolTable): boolean {
   const [only, ...more] = template;
   if (!isWhole(template)) {
     known.reader.wrongValue(span, 'partition-number', templateText(template));

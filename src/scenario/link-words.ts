@@ -4,7 +4,7 @@ import { eventIdOf } from '../model/record.js';
 import { programOf } from '../programs/registry.js';
 import type { ReadAction } from './grammar/step.js';
 import { linkState } from './link/expectation.js';
-import { type Known, named } from './link/symbol-table.js';
+import { named, type SymbolTable } from './link/symbol-table.js';
 import { type LinkedAction, REFUSABLE } from './linked-action.js';
 import type { BrokerChange, StepAction, Until } from './scenario.js';
 import type { Entry } from './yaml/collections.js';
@@ -13,7 +13,7 @@ import type { Located } from './yaml/reader.js';
 type ReadWord = ReadAction & { readonly kind: 'word' };
 
 /** A step that concerns the world as a whole. */
-export function linkWord(read: ReadWord, known: Known): LinkedAction | undefined {
+export function linkWord(read: ReadWord, known: SymbolTable): LinkedAction | undefined {
   const action = actionOf(read, known);
   if (!action) return undefined;
   const runs = action.action === 'run';
@@ -26,7 +26,7 @@ export function linkWord(read: ReadWord, known: Known): LinkedAction | undefined
 }
 
 /** What the program of a process sends; its consumer also joins the group. */
-function sentBy(name: string, { processes }: Known): readonly Operation[] {
+function sentBy(name: string, { processes }: SymbolTable): readonly Operation[] {
   const process = named(processes, name);
   if (!process) return [];
   const { sends, ports, variants } = programOf(process);
@@ -36,7 +36,7 @@ function sentBy(name: string, { processes }: Known): readonly Operation[] {
   );
 }
 
-function actionOf(read: ReadWord, known: Known): StepAction | undefined {
+function actionOf(read: ReadWord, known: SymbolTable): StepAction | undefined {
   switch (read.word) {
     case 'run': {
       const { process, until, request } = read.read;
@@ -105,7 +105,11 @@ function actionOf(read: ReadWord, known: Known): StepAction | undefined {
 }
 
 /** Whether the program of a process is a service, and whether a request says all that it wants to know. */
-function takesRequests(process: Located<string>, request: readonly Entry<Located<string>>[], known: Known): boolean {
+function takesRequests(
+  process: Located<string>,
+  request: readonly Entry<Located<string>>[],
+  known: SymbolTable,
+): boolean {
   const spec = known.process(process);
   const wanted = spec && programOf(spec).request;
   if (!spec) return false;
@@ -125,7 +129,7 @@ function takesRequests(process: Located<string>, request: readonly Entry<Located
 }
 
 /** Whether it is a process; an actor has no program that could run. */
-function runs(process: Located<string>, known: Known): boolean {
+function runs(process: Located<string>, known: SymbolTable): boolean {
   const actor = known.actor(process.value);
   if (!actor) return known.process(process) !== undefined;
   const acts = Object.hasOwn(actor.sessions, '') ? 'SELECT ...' : '{produce: ...}';
@@ -140,7 +144,7 @@ function untilOf(
     occurrence,
   }: { readonly operation: Located<string>; readonly occurrence: Located<number> | undefined },
   process: string,
-  known: Known,
+  known: SymbolTable,
 ): Until | undefined {
   if (name.value === 'idle') {
     return occurrence ? known.reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
@@ -151,18 +155,21 @@ function untilOf(
   return known.reader.unknownName('end-of-run', name, ['idle', ...sent]);
 }
 
-function killed(name: Located<string>, known: Known): StepAction | undefined {
+function killed(name: Located<string>, known: SymbolTable): StepAction | undefined {
   if (!known.isSession(name.value)) return known.reader.unknownName('session', name, known.sessionNames());
   const [actor = '', ...rest] = name.value.split('.');
   return { action: 'kill-session', actor, session: rest.join('.') };
 }
 
-function brokerStep(read: ReadWord & { readonly word: 'broker' }, known: Known): StepAction | undefined {
+function brokerStep(read: ReadWord & { readonly word: 'broker' }, known: SymbolTable): StepAction | undefined {
   const change = brokerChange(read, known);
   return change && { action: 'broker', change };
 }
 
-function brokerChange({ read, span }: ReadWord & { readonly word: 'broker' }, known: Known): BrokerChange | undefined {
+function brokerChange(
+  { read, span }: ReadWord & { readonly word: 'broker' },
+  known: SymbolTable,
+): BrokerChange | undefined {
   if ('value' in read) return { kind: read.value };
   const given = Object.entries(read).filter(([name, part]) => name !== 'span' && part !== undefined);
   if (given.length !== 1) {
@@ -207,7 +214,7 @@ function targetOf(
     readonly topic?: Located<string> | undefined;
     readonly span: Located<unknown>['span'];
   },
-  known: Known,
+  known: SymbolTable,
 ): { readonly event: string | null; readonly topic: string | null } | undefined {
   if ((event === undefined) === (topic === undefined)) {
     return known.reader.wrongValue(span, 'event-or-topic');

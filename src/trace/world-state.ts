@@ -195,7 +195,7 @@ export class WorldState {
    * What the stores hold and every process can meet, as plain data: nothing of how it came about, and no tables, because
    * PostgreSQL knows these itself.
    */
-  memory(): unknown {
+  fingerprint(): unknown {
     const logs = [...this.partitions.values()].flat().map(({ start, records }) => [start, records.map(plainRecord)]);
     const effects = this.ledger.map(({ effect, event }) => JSON.stringify([effect, event])).sort();
     const maps = [this.#committed, this.memberships, this.positions];

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { speak } from '../../src/cli/words.js';
+import { setLanguage } from '../../src/cli/words.js';
 
 export const bin = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));
 
@@ -76,7 +76,7 @@ async function runNow(
     Object.defineProperties(process, { stdin: own.stdin, stdout: own.stdout, stderr: own.stderr });
     process.env = environment;
     process.chdir(folder);
-    speak('en');
+    setLanguage('en');
   }
 }
 

@@ -12,9 +12,9 @@ import { exitCodes, UsageError } from '../exit.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { fileOutput, standardOutput } from '../output.js';
 import { page, pagerPrompt } from '../pager.js';
-import { Dismissed } from '../prompt-cancelled.js';
+import { PromptCancelled } from '../prompt-cancelled.js';
 import type { ScenarioFile } from '../scenario-files.js';
-import { complain } from '../stderr.js';
+import { writeStderr } from '../stderr.js';
 import { surfaceOf } from '../terminal.js';
 import { words } from '../words.js';
 import type { CompareFlags } from './compare-flags.js';
@@ -52,9 +52,9 @@ export async function compareVariants(
     await output.finish();
     return exitCodes.asAnnounced;
   } catch (error) {
-    if (error instanceof Dismissed) return error.code;
+    if (error instanceof PromptCancelled) return error.code;
     if (!(error instanceof NothingPlayed)) throw error;
-    complain(`inbox-sim: ${error.message}\n`);
+    writeStderr(`inbox-sim: ${error.message}\n`);
     return exitCodes.inconclusive;
   } finally {
     output.abandon();

@@ -20,9 +20,9 @@ import { machine } from '../host.js';
 import { interruptSignal, onInterrupt, unlessAborted, withoutSignalHandlers } from '../interrupt.js';
 import { fileOutput, type Output, standardOutput } from '../output.js';
 import { page, pagerPrompt } from '../pager.js';
-import { Dismissed } from '../prompt-cancelled.js';
+import { PromptCancelled } from '../prompt-cancelled.js';
 import type { ScenarioFile } from '../scenario-files.js';
-import { complain } from '../stderr.js';
+import { writeStderr } from '../stderr.js';
 import { surfaceOf } from '../terminal.js';
 import { words } from '../words.js';
 import type { ExploreFlags } from './explore-flags.js';
@@ -69,10 +69,10 @@ export async function exploreScenario(
     if (saved) await save(broken.exploration, saved, flags.save ?? '', lang);
     return signal.aborted ? (signal.reason as number) : codeOf(all.map(({ exploration }) => verdictOf(exploration)));
   } catch (error) {
-    if (error instanceof Dismissed) return error.code;
+    if (error instanceof PromptCancelled) return error.code;
     const told = explained(error, file.name, lang);
     if (!(told instanceof NothingPlayed)) throw told;
-    complain(`inbox-sim: ${told.message}\n`);
+    writeStderr(`inbox-sim: ${told.message}\n`);
     return exitCodes.inconclusive;
   } finally {
     output.abandon();
@@ -156,12 +156,12 @@ function progressLine(lang: Language, most: number | null) {
 
 async function save({ counterexample }: Exploration, output: Output, name: string, lang: Language): Promise<void> {
   if (!counterexample) {
-    complain(`inbox-sim: ${words().nothingToSave}\n`);
+    writeStderr(`inbox-sim: ${words().nothingToSave}\n`);
     return;
   }
   output.put(counterexample.text);
   await output.finish();
-  complain(`${wordings[lang].exploration.saved(visible(name))}\n`);
+  writeStderr(`${wordings[lang].exploration.saved(visible(name))}\n`);
 }
 
 function codeOf(verdicts: readonly ExplorationVerdict[]): number {

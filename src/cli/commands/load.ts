@@ -6,7 +6,7 @@ import { readableText } from '../../scenario/readable-text.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { UsageError } from '../exit.js';
 import { filesBeside, type ScenarioFile } from '../scenario-files.js';
-import { complain } from '../stderr.js';
+import { writeStderr } from '../stderr.js';
 import { diagnosticPlace } from '../terminal.js';
 
 /**
@@ -15,7 +15,7 @@ import { diagnosticPlace } from '../terminal.js';
  */
 export function loadOrExplain(file: ScenarioFile, language: Language): Scenario {
   const { scenario, warnings } = loadFile(file, language, diagnosticPlace(process.stderr, process.env));
-  complain(warnings);
+  writeStderr(warnings);
   return scenario;
 }
 

@@ -5,11 +5,11 @@ import { course } from '../../report/course.js';
 import { exitCodes } from '../exit.js';
 import { leavingInterrupts } from '../interrupt.js';
 import { noProgress, type ProgressFile, progressFile } from '../progress.js';
-import { Dismissed } from '../prompt-cancelled.js';
+import { PromptCancelled } from '../prompt-cancelled.js';
 import { catalogue } from '../scenario-files.js';
 import { type Choice, type Talk, talk } from '../talk.js';
 import { languageOf } from '../terminal.js';
-import { speak, words } from '../words.js';
+import { setLanguage, words } from '../words.js';
 
 export interface MenuFlags {
   readonly lang?: string;
@@ -22,14 +22,14 @@ export interface MenuFlags {
 export async function menu(flags: MenuFlags): Promise<number> {
   const progress = flags.progress ? progressFile(process.env) : noProgress();
   const lang = languageOf(flags.lang, process.stdout, process.env, progress);
-  speak(lang);
+  setLanguage(lang);
   const plain = flags.plain === true;
   const visit = new Visit(talk(plain), progress, lang, plain);
   try {
     while (await visit.choose());
     return exitCodes.asAnnounced;
   } catch (error) {
-    if (error instanceof Dismissed) return error.code;
+    if (error instanceof PromptCancelled) return error.code;
     throw error;
   }
 }
@@ -72,7 +72,7 @@ class Visit {
 
   #speak(lang: Language): void {
     this.lang = lang;
-    speak(lang);
+    setLanguage(lang);
     this.progress.write({ ...this.progress.read(), lang });
   }
 

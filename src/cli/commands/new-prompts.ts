@@ -1,4 +1,4 @@
-import { Dismissed } from '../prompt-cancelled.js';
+import { PromptCancelled } from '../prompt-cancelled.js';
 import { talk } from '../talk.js';
 import { TEMPLATES, type TemplateName } from '../templates/template.js';
 import { words } from '../words.js';
@@ -15,7 +15,7 @@ export async function askForScenario(
     const template = known.template ?? (await asking.choose(words().askTemplate, choices));
     return { id, template };
   } catch (error) {
-    if (error instanceof Dismissed) return null;
+    if (error instanceof PromptCancelled) return null;
     throw error;
   }
 }

@@ -4,7 +4,7 @@ import { visible } from '../../report/text/visible.js';
 import { exitCodes, UsageError } from '../exit.js';
 import { fileOutput, standardOutput } from '../output.js';
 import { schemaFile, schemaPlace } from '../schema-place.js';
-import { complain } from '../stderr.js';
+import { writeStderr } from '../stderr.js';
 import { operations } from '../templates/operations.js';
 import { program } from '../templates/program.js';
 import { TEMPLATES, type Template, type TemplateName } from '../templates/template.js';
@@ -28,7 +28,7 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
   checkFolder(flags.dir);
   const wanted = await answers(id, flags);
   if (!wanted) {
-    complain(`inbox-sim: ${words().nothingWritten}\n`);
+    writeStderr(`inbox-sim: ${words().nothingWritten}\n`);
     return exitCodes.interrupted;
   }
   const file = `${wanted.id}.yaml`;

@@ -9,8 +9,8 @@ import { type Answers, answersFrom } from '../answers.js';
 import { exitCodes } from '../exit.js';
 import type { Output } from '../output.js';
 import { Pager } from '../pager.js';
-import { Dismissed } from '../prompt-cancelled.js';
-import { complain } from '../stderr.js';
+import { PromptCancelled } from '../prompt-cancelled.js';
+import { writeStderr } from '../stderr.js';
 
 /** What was asked and answered, for the instructor. */
 interface Answered {
@@ -57,7 +57,7 @@ export async function predict(story: Story, runs: readonly Run[], options: Predi
     await quiz.close(runs);
     return null;
   } catch (error) {
-    if (!(error instanceof Dismissed)) throw error;
+    if (!(error instanceof PromptCancelled)) throw error;
     // A quiz that was left early says nothing about the scenario.
     return error.code || exitCodes.inconclusive;
   } finally {
@@ -139,7 +139,7 @@ class QuizSession {
         )
       : [];
     this.#pager.put(block([...look.prose(look.wording.question(text)).map(look.paint.question), ...lead, ...listed]));
-    if (!(await this.#pager.finish())) throw new Dismissed(exitCodes.inconclusive);
+    if (!(await this.#pager.finish())) throw new PromptCancelled(exitCodes.inconclusive);
     const line = await this.answers.choose(
       prediction.yourAnswer,
       options.map(({ code, words }) => ({ code, words: visible(words) })),
@@ -147,7 +147,7 @@ class QuizSession {
     const codes = options.map(({ code }) => code);
     const given = line !== null && codes.includes(line) ? line : null;
     if (line !== null && given === null)
-      complain(`inbox-sim: ${prediction.noAnswer(visible(line), codes.join(', '))}\n`);
+      writeStderr(`inbox-sim: ${prediction.noAnswer(visible(line), codes.join(', '))}\n`);
     this.answered.push({
       branch: branch.name,
       step,

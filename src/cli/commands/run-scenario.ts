@@ -15,10 +15,10 @@ import { exitCodes, UsageError } from '../exit.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { fileOutput, type Output, standardOutput } from '../output.js';
 import { Pager, pagerPrompt } from '../pager.js';
-import { Dismissed } from '../prompt-cancelled.js';
+import { PromptCancelled } from '../prompt-cancelled.js';
 import type { ScenarioFile } from '../scenario-files.js';
 import { StatusLine } from '../status-line.js';
-import { complain } from '../stderr.js';
+import { writeStderr } from '../stderr.js';
 import { surfaceOf } from '../terminal.js';
 import { words } from '../words.js';
 import { loadOrExplain } from './load.js';
@@ -55,13 +55,13 @@ export async function runScenario(
       output.put(await withoutSignalHandlers(() => renderJson({ scenario, runs, options })));
     }
     await output.finish();
-    complain(runs.map(({ notes }) => notesText(notes, file.name, wordings[lang])).join(''));
+    writeStderr(runs.map(({ notes }) => notesText(notes, file.name, wordings[lang])).join(''));
     // The menu counts a lesson as done by its exit code.
     return !isRead && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : codeOf(runs);
   } catch (error) {
-    if (error instanceof Dismissed) return error.code;
+    if (error instanceof PromptCancelled) return error.code;
     if (!(error instanceof NothingPlayed)) throw error;
-    complain(`inbox-sim: ${error.message}\n`);
+    writeStderr(`inbox-sim: ${error.message}\n`);
     return exitCodes.inconclusive;
   } finally {
     output.abandon();
@@ -136,7 +136,7 @@ async function stepThrough(
     return stepping.isChanged ? exitCodes.asAnnounced : codeOf([await written()]);
   } catch (error) {
     // What was left before its end says nothing about the scenario.
-    if (error instanceof Dismissed) return error.code || (stepping?.isOver ? error.code : exitCodes.inconclusive);
+    if (error instanceof PromptCancelled) return error.code || (stepping?.isOver ? error.code : exitCodes.inconclusive);
     throw explained(error, play.file, play.lang);
   }
 }

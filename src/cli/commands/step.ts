@@ -22,7 +22,7 @@ import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 import { type FreeWorld, guestName } from '../../scenario/scenario-text.js';
 import type { ScheduledStep } from '../../scenario/schedule.js';
 import { SavedScenarios } from '../saved-scenarios.js';
-import { complain } from '../stderr.js';
+import { writeStderr } from '../stderr.js';
 import type { Choice, Talk } from '../talk.js';
 import { words } from '../words.js';
 import { whyNotPlayed } from './not-played.js';
@@ -201,7 +201,7 @@ export class Stepping {
     const text = await this.asking.enter(query);
     const step = { yaml: JSON.stringify({ [guestName]: text }) };
     const asked = await playByHand({ ...this.world, guest }, [...upTo, step], this.server);
-    if ('problems' in asked) complain(`${whyNotPlayed(asked, this.screen.lang)}\n`);
+    if ('problems' in asked) writeStderr(`${whyNotPlayed(asked, this.screen.lang)}\n`);
     else this.screen.step(asked, upTo.length + 1);
   }
 
@@ -240,7 +240,7 @@ export class Stepping {
     const silent = withoutNarration(steps, branchOf(this.world), stop.step);
     const played = await playByHand(this.world, silent, this.server);
     if ('problems' in played) {
-      complain(`${words().stepping.impossible}\n${whyNotPlayed(played, this.screen.lang)}\n`);
+      writeStderr(`${words().stepping.impossible}\n${whyNotPlayed(played, this.screen.lang)}\n`);
       return;
     }
     this.#changes.push({ at: stop.at, before: this.#steps });
@@ -284,7 +284,7 @@ export class Stepping {
     const { fileName } = words().stepping;
     const name = await this.asking.enter(fileName, `${this.world.scenario.id}-by-hand.yaml`);
     const made = await scenarioToSave(this.world, this.#steps, this.server);
-    complain(`${await this.#saved.save(name, made)}\n`);
+    writeStderr(`${await this.#saved.save(name, made)}\n`);
   }
 
   #orNothing<T>(choices: readonly Choice<T>[]): Choice<T | null>[] {

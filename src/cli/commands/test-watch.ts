@@ -7,7 +7,7 @@ import type { Engine } from '../engine.js';
 import { UsageError } from '../exit.js';
 import { interruptSignal, withoutSignalHandlers } from '../interrupt.js';
 import { isYaml, patternFolder, scenariosNamed } from '../scenario-paths.js';
-import { complain } from '../stderr.js';
+import { writeStderr } from '../stderr.js';
 import { type SuiteEntry, suiteEntries } from '../suite-files.js';
 import { words } from '../words.js';
 import type { TestFlags } from './test-flags.js';
@@ -55,7 +55,7 @@ export async function watchSuite(
         ]);
         code = suiteCodes[worstStatus(results)];
       }
-      complain(`\n${words().watching}\n`);
+      writeStderr(`\n${words().watching}\n`);
     }
     return signal.aborted ? (signal.reason as number) : code;
   } finally {
@@ -79,7 +79,7 @@ async function chosen(
     return entries.filter(({ uses }) => uses.some((path) => wish.changed.has(resolve(path))));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    complain(`inbox-sim: ${error.message}\n`);
+    writeStderr(`inbox-sim: ${error.message}\n`);
     return [];
   }
 }

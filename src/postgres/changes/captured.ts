@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
 import type { DatabaseState } from '../catalogue.js';
 import type { Backend, BackendReply } from '../pglite/backend.js';
-import type { Seat } from '../pglite/backend-identity.js';
+import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { ServerIds } from '../server-ids.js';
 import { rowChanges } from './row-changes.js';
 import { parseRowText } from './row-text.js';
@@ -17,7 +17,7 @@ export class Captured {
 
   constructor(
     readonly backend: Backend,
-    readonly seat: Seat,
+    readonly identity: BackendIdentity,
     readonly ids: ServerIds,
     /** Told of what is handed on as committed. */
     readonly onCommit: (database: string, captured: readonly Row[]) => void,
@@ -28,13 +28,13 @@ export class Captured {
     // Nothing of ours may spoil the transaction that is open: it may be read-only.
     const take = status === 'I' ? 'DELETE FROM inbox_sim.capture RETURNING' : 'SELECT';
     const from = status === 'I' ? '' : ' FROM inbox_sim.capture';
-    const statement = this.seat.aside(`${take} ${captureColumns}${from}`);
+    const statement = this.identity.aside(`${take} ${captureColumns}${from}`);
     let reply = this.backend.script(statement);
     if (reply.failure?.code === '25006') {
       // The session has made all its transactions read-only, this one of ours too.
       reply = this.backend.script(`SET LOCAL transaction_read_only = off; ${statement}`);
     }
-    this.seat.check(session, reply.results.at(-3), status);
+    this.identity.check(session, reply.results.at(-3), status);
     const { rows } = present(reply.results.at(-2), 'captured rows');
     const fresh = this.fresh(rows);
     if (status === 'I') for (const [seq] of rows) this.#handedOn.delete(present(seq, 'number'));
@@ -45,7 +45,9 @@ export class Captured {
 
   /** What the transaction of the session at the backend has written; null where it is aborted and nothing can be read. */
   uncommitted(): Row[] | null {
-    const reply = this.backend.script(this.seat.aside(`SELECT ${captureColumns} FROM inbox_sim.capture ORDER BY seq`));
+    const reply = this.backend.script(
+      this.identity.aside(`SELECT ${captureColumns} FROM inbox_sim.capture ORDER BY seq`),
+    );
     return reply.failure ? null : this.fresh(present(reply.results[1], 'captured rows').rows);
   }
 

@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
 import type { DatabaseState } from '../catalogue.js';
 import type { Backend } from '../pglite/backend.js';
-import type { Seat } from '../pglite/backend-identity.js';
+import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { Captured } from './captured.js';
 import { type CommitLog, firstPosition } from './commit-log.js';
 import {
@@ -26,7 +26,7 @@ interface Repeating {
 
 interface Shared {
   readonly backend: Backend;
-  readonly seat: Seat;
+  readonly identity: BackendIdentity;
   readonly captured: Captured;
   stateOf(database: string): DatabaseState;
 }
@@ -46,19 +46,19 @@ export class Replicas {
   create(name: string, primary: string, define: () => void): void {
     const { backend, stateOf } = this.shared;
     if (!this.log.keeps(primary)) {
-      backend.own(primarySql(primary).join('; '));
+      backend.runInternal(primarySql(primary).join('; '));
       this.log.keep(primary);
       this.#told.set(primary, firstPosition);
     }
     // Nobody else draws other UUIDs because there is a replica.
-    const [[lastValue, called] = []] = backend.own('SELECT last_value, is_called FROM inbox_sim.uuid').rows;
+    const [[lastValue, called] = []] = backend.runInternal('SELECT last_value, is_called FROM inbox_sim.uuid').rows;
     define();
-    backend.own(`SELECT pg_catalog.setval('inbox_sim.uuid', ${lastValue}, '${called}')`);
-    backend.own([...repeatOnly(name, stateOf(name).roles.session), ...standbySql(name, primary)].join('; '));
-    const tables = repeatedTables(name, backend.own(repeatedTablesQuery(name)).rows);
+    backend.runInternal(`SELECT pg_catalog.setval('inbox_sim.uuid', ${lastValue}, '${called}')`);
+    backend.runInternal([...repeatOnly(name, stateOf(name).roles.session), ...standbySql(name, primary)].join('; '));
+    const tables = repeatedTables(name, backend.runInternal(repeatedTablesQuery(name)).rows);
     for (const table of tables.keys()) {
-      const { rows } = backend.own(rowsQuery(table, tables, primary));
-      backend.own(fill(table, rows, tables).join('; '));
+      const { rows } = backend.runInternal(rowsQuery(table, tables, primary));
+      backend.runInternal(fill(table, rows, tables).join('; '));
     }
     this.#replicas.set(name, { primary, tables, position: firstPosition });
   }
@@ -69,8 +69,8 @@ export class Replicas {
     const replica = present(this.#replicas.get(name), `replica ${name}`);
     const { primary, tables } = replica;
     return this.log.after(primary, replica.position, count).map(({ at, rows }) => {
-      backend.own(repeat(rows, tables));
-      backend.own(setPosition(name, ++replica.position, at));
+      backend.runInternal(repeat(rows, tables));
+      backend.runInternal(setPosition(name, ++replica.position, at));
       return captured.changes(rows as Row[], primary, stateOf(primary));
     });
   }
@@ -78,13 +78,13 @@ export class Replicas {
   /** Tells the sessions of the primaries how far their logs have come; within a transaction only once it is over. */
   tell(isOpen: boolean): void {
     if (isOpen) return;
-    const { backend, seat } = this.shared;
+    const { backend, identity } = this.shared;
     for (const [primary, told] of this.#told) {
       const position = this.log.position(primary);
       if (position === told) continue;
       this.#told.set(primary, position);
       // The session may have made its transactions read-only, this one of ours too.
-      backend.own(`SET LOCAL transaction_read_only = off; ${seat.aside(setPosition(primary, position))}`);
+      backend.runInternal(`SET LOCAL transaction_read_only = off; ${identity.aside(setPosition(primary, position))}`);
     }
   }
 

@@ -62,14 +62,14 @@ export async function buildArchive(): Promise<void> {
   if (existsSync(join(folder, name)) && existsSync(join(folder, facts))) return;
 
   const backend = await Backend.start(null, null);
-  backend.own(bootstrapSql);
+  backend.runInternal(bootstrapSql);
   // Template databases are two thirds of a cluster, and nobody will ever create another database in this one.
-  backend.own('UPDATE pg_database SET datistemplate = false');
-  backend.own('DROP DATABASE template0');
-  backend.own('DROP DATABASE template1');
-  backend.own('VACUUM FULL');
-  backend.own('VACUUM FREEZE');
-  backend.own('CHECKPOINT');
+  backend.runInternal('UPDATE pg_database SET datistemplate = false');
+  backend.runInternal('DROP DATABASE template0');
+  backend.runInternal('DROP DATABASE template1');
+  backend.runInternal('VACUUM FULL');
+  backend.runInternal('VACUUM FREEZE');
+  backend.runInternal('CHECKPOINT');
   const archive = present(await backend.dump(), 'archive');
   const found = backend.waits.isRecognised((text) => void backend.script(text));
   await backend.close();

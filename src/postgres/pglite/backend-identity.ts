@@ -26,7 +26,7 @@ export interface Sitter {
 }
 
 /** Whom the one backend speaks for: whose role, search path, clock and settings it has. */
-export class Seat {
+export class BackendIdentity {
   /** Null while it is the server's own. */
   #sitter: Omit<Sitter, 'clock'> | null = null;
   /** What the server's setting says; without one, `now()` answers the start of every scenario. */
@@ -58,7 +58,7 @@ export class Seat {
     this.#settled = true;
     this.#clockSet = now;
     if (given.length === 0) return;
-    this.#settings = settingsIn(this.backend.own(`${forget}SELECT ${[...given, allSettings].join(', ')}`));
+    this.#settings = settingsIn(this.backend.runInternal(`${forget}SELECT ${[...given, allSettings].join(', ')}`));
   }
 
   /** The sitter has said something that may outlast its transaction, so that all of it has to be forgotten. */
@@ -76,7 +76,7 @@ export class Seat {
   settle(status: TransactionStatus): void {
     const { database, role, readOnly } = this.#sitter ?? { database: '', role: serverRole, readOnly: false };
     const mode = readOnly ? `, ${readOnlyFromNow(true)}` : '';
-    if (status === 'T') this.backend.own(`SELECT ${belongings(database, role)}${mode}`);
+    if (status === 'T') this.backend.runInternal(`SELECT ${belongings(database, role)}${mode}`);
     this.#settled = status === 'T';
     this.#clockSet = null;
   }
@@ -88,13 +88,13 @@ export class Seat {
   }
 
   /** A statement that gives the backend the server's role, until a session is given it. */
-  rise(): string {
+  asServerSql(): string {
     this.#settled = false;
     return `SELECT ${authorize(serverRole)}`;
   }
 
   /** A statement that gives the backend back the role of its sitter, which it has had before. */
-  sitDown(): string {
+  asSessionSql(): string {
     this.#settled = true;
     return `SELECT ${authorize(this.#sitter?.role ?? serverRole)}`;
   }
@@ -110,8 +110,8 @@ export class Seat {
   }
 
   #discard(): void {
-    this.backend.own(`SELECT ${authorize(serverRole)}`);
-    this.backend.own('DISCARD ALL');
+    this.backend.runInternal(`SELECT ${authorize(serverRole)}`);
+    this.backend.runInternal('DISCARD ALL');
     this.#sitter = null;
     this.#clockSet = scenarioStart;
   }

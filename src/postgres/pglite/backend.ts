@@ -106,7 +106,7 @@ export class Backend {
   }
 
   /** Runs `text` of our own, which cannot fail, and returns its last result. */
-  own(text: string, values?: readonly SqlValue[]): TypedResult {
+  runInternal(text: string, values?: readonly SqlValue[]): TypedResult {
     return this.#resultsOf(values ? this.statement(text, values) : this.script(text)).at(-1) ?? nothing;
   }
 

@@ -13,15 +13,15 @@ import type { AnswerBounds } from '../reply-reader.js';
 import { ServerIds } from '../server-ids.js';
 import type { SessionCall } from '../session-call.js';
 import { Parking } from '../sessions/parking.js';
-import { Turns } from '../sessions/session-scheduler.js';
+import { SessionScheduler } from '../sessions/session-scheduler.js';
 import type { SessionState } from '../sessions/session-state.js';
 import { lockersOf } from '../sessions/table-locks.js';
 import { type Ended, Waiting } from '../sessions/waiting.js';
 import { identifier } from '../sql/quote.js';
 import type { Backend } from './backend.js';
-import { Seat } from './backend-identity.js';
+import { BackendIdentity } from './backend-identity.js';
 import { removeLeftovers } from './leftovers.js';
-import { makesTablesOnly, Standing } from './reusable-databases.js';
+import { makesTablesOnly, ReusableDatabases } from './reusable-databases.js';
 import { SavedRows } from './saved-state.js';
 import { Wear } from './wear.js';
 
@@ -38,17 +38,17 @@ export class Instance {
   readonly #sessions = new Map<number, SessionState>();
   readonly #databases = new Map<string, DatabaseState>();
   readonly #ids = new ServerIds();
-  readonly #standing: Standing;
+  readonly #standing: ReusableDatabases;
   /** Whether there is anything that a reset would have to remove. */
   #used = false;
   readonly #wear = new Wear();
   #clock: Instant = scenarioStart;
   readonly #saved: SavedRows;
-  readonly #seat: Seat;
+  readonly #identity: BackendIdentity;
   readonly #captured: Captured;
   readonly #replicas: Replicas;
   readonly #parking: Parking;
-  readonly #turns: Turns;
+  readonly #turns: SessionScheduler;
   readonly #waiting: Waiting;
   readonly #bounds: AnswerBounds;
 
@@ -58,29 +58,29 @@ export class Instance {
     bounds: AnswerBounds,
   ) {
     this.#bounds = { ...bounds };
-    if (!bootstrapped) backend.own(bootstrapSql);
-    this.#standing = new Standing(backend);
+    if (!bootstrapped) backend.runInternal(bootstrapSql);
+    this.#standing = new ReusableDatabases(backend);
     this.#saved = new SavedRows(backend, this.#databases);
-    this.#seat = new Seat(backend);
+    this.#identity = new BackendIdentity(backend);
     const log = new CommitLog();
-    this.#captured = new Captured(backend, this.#seat, this.#ids, (database, rows) =>
+    this.#captured = new Captured(backend, this.#identity, this.#ids, (database, rows) =>
       log.add(database, rows, this.#clock),
     );
     const stateOf = (database: string) => this.#database(database);
-    this.#replicas = new Replicas({ backend, seat: this.#seat, captured: this.#captured, stateOf }, log);
-    this.#parking = new Parking(backend, this.#seat, this.#captured, stateOf);
+    this.#replicas = new Replicas({ backend, identity: this.#identity, captured: this.#captured, stateOf }, log);
+    this.#parking = new Parking(backend, this.#identity, this.#captured, stateOf);
     const shared = {
       ...{
         backend,
         bounds: this.#bounds,
         stateOf,
-        seat: this.#seat,
+        identity: this.#identity,
         captured: this.#captured,
         parking: this.#parking,
       },
       ...{ ids: this.#ids, sessions: this.#sessions, now: () => this.#clock },
     };
-    this.#turns = new Turns(shared);
+    this.#turns = new SessionScheduler(shared);
     this.#waiting = new Waiting(shared, this.#turns);
   }
 
@@ -149,11 +149,11 @@ export class Instance {
 
   #define(name: string, definition: string): void {
     const { owner: role } = this.#database(name).roles;
-    this.backend.own(`CREATE SCHEMA ${identifier(name)} AUTHORIZATION ${role}`);
-    this.#seat.give({ owner: 'definition', database: name, role, readOnly: false, clock: this.#clock });
+    this.backend.runInternal(`CREATE SCHEMA ${identifier(name)} AUTHORIZATION ${role}`);
+    this.#identity.give({ owner: 'definition', database: name, role, readOnly: false, clock: this.#clock });
     const { results, failure, status } = this.backend.script(definition, this.#bounds);
     if (failure) this.backend.checkAlive();
-    if (status !== 'I') this.backend.own('ROLLBACK');
+    if (status !== 'I') this.backend.runInternal('ROLLBACK');
     this.#asServer();
     const failed = failureOfDefinition(name, definition, { done: results.length, failure, open: status !== 'I' });
     if (failed) throw failed;
@@ -202,7 +202,7 @@ export class Instance {
     if (!session) return [];
     this.#turns.drop(session);
     this.#sessions.delete(id);
-    this.#seat.leave(id);
+    this.#identity.leave(id);
     this.#waiting.released(session);
     return this.#resume();
   }
@@ -269,7 +269,7 @@ export class Instance {
     if (!this.#used) return true;
     this.#turns.reset();
     this.#sessions.clear();
-    this.#seat.clear();
+    this.#identity.clear();
     removeLeftovers(this.backend, this.#standing.leave(this.#databases));
     this.#databases.clear();
     this.#saved.reset();
@@ -294,6 +294,6 @@ export class Instance {
   /** Gives the backend to the server itself: what a session has open is parked. */
   #asServer(): void {
     this.#turns.makeRoom();
-    this.#seat.clear();
+    this.#identity.clear();
   }
 }

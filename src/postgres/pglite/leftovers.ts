@@ -10,11 +10,11 @@ const captureBytes = 8192;
  * chosen the seed of `random()`, so that is drawn anew. Owners can create nothing outside their schemas.
  */
 export function removeLeftovers(backend: Backend, removal: readonly string[]): void {
-  const prepared = backend.own(
+  const prepared = backend.runInternal(
     `SELECT pg_stat_force_next_flush(); SELECT 'ROLLBACK PREPARED ' || quote_literal(gid) FROM pg_prepared_xact()`,
   );
-  for (const [statement] of prepared.rows) backend.own(present(statement, 'statement'));
-  const { rows } = backend.own(
+  for (const [statement] of prepared.rows) backend.runInternal(present(statement, 'statement'));
+  const { rows } = backend.runInternal(
     [
       'DELETE FROM inbox_sim.capture',
       ...removal,
@@ -22,5 +22,5 @@ export function removeLeftovers(backend: Backend, removal: readonly string[]): v
          setseed(('x' || left(pg_catalog.gen_random_uuid()::text, 8))::bit(32)::int / 2147483648.0)`,
     ].join('; '),
   );
-  if (Number(rows[0]?.[0]) > captureBytes) backend.own('TRUNCATE inbox_sim.capture');
+  if (Number(rows[0]?.[0]) > captureBytes) backend.runInternal('TRUNCATE inbox_sim.capture');
 }

@@ -11,7 +11,7 @@ import type { Backend } from './backend.js';
  * function that could lend a session its owner, and sessions can change nothing but rows and the sequences of columns.
  * TRUNCATE gives both a new beginning. Nobody sees what stands: it is taken, or dropped before anybody else speaks.
  */
-export class Standing {
+export class ReusableDatabases {
   #databases: (readonly [name: string, database: DatabaseState])[] = [];
 
   constructor(readonly backend: Backend) {}
@@ -30,7 +30,7 @@ export class Standing {
   /** Drops what has not been taken. */
   drop(): void {
     if (this.#databases.length === 0) return;
-    this.backend.own(dropSchemas(this.#databases.map(([name]) => name)));
+    this.backend.runInternal(dropSchemas(this.#databases.map(([name]) => name)));
     this.#databases = [];
   }
 

@@ -76,7 +76,7 @@ export class SavedRows {
       for (const table of tables) if (other.includes(table.database)) statements.push(...this.#fill(table));
       statements.push('COMMIT');
     }
-    if (statements.length > 0) this.backend.own(statements.join(';\n'));
+    if (statements.length > 0) this.backend.runInternal(statements.join(';\n'));
     for (const database of other) {
       const version = versions[database];
       if (version === undefined) this.#versions.delete(database);
@@ -86,7 +86,7 @@ export class SavedRows {
   }
 
   #sequencesOf(database: string): readonly string[] {
-    const { rows } = this.backend.own(
+    const { rows } = this.backend.runInternal(
       `SELECT c.oid::regclass::text FROM pg_catalog.pg_class c
        WHERE c.relnamespace = ${literal(identifier(database))}::regnamespace AND c.relkind = 'S' ORDER BY c.oid`,
     );
@@ -122,7 +122,7 @@ export class SavedRows {
   #storedColumns(target: string): readonly string[] {
     const known = this.#columns.get(target);
     if (known) return known;
-    const { rows } = this.backend.own(
+    const { rows } = this.backend.runInternal(
       `SELECT attname FROM pg_catalog.pg_attribute
        WHERE attrelid = ${literal(target)}::regclass
          AND attnum > 0 AND NOT attisdropped AND attgenerated = '' ORDER BY attnum`,
@@ -136,7 +136,7 @@ export class SavedRows {
     const { tables } = present(this.databases.get(database), `database ${database}`);
     if (tables.length === 0) return;
     const sizes = tables.map(({ source }) => `pg_relation_size(${literal(source.replace(/^ONLY /, ''))})`);
-    const [[largest] = []] = this.backend.own(`SELECT greatest(${sizes.join(', ')})`).rows;
+    const [[largest] = []] = this.backend.runInternal(`SELECT greatest(${sizes.join(', ')})`).rows;
     if (Number(largest) > pageBytes) this.#large.add(database);
     else this.#large.delete(database);
   }

@@ -70,11 +70,11 @@ export class Calls {
     const table = captureTable(names.shared, connection.process.pid);
     // A question to the session would be its first query, which fixes what a repeatable read sees; so it has to be needed.
     const written = await stop.guard(
-      views.own(`SELECT FROM pg_catalog.pg_locks WHERE pid = ${connection.process.pid} AND mode = 'RowExclusiveLock'
+      views.runInternal(`SELECT FROM pg_catalog.pg_locks WHERE pid = ${connection.process.pid} AND mode = 'RowExclusiveLock'
         AND relation = ${literal(table)}::pg_catalog.regclass`),
     );
     if (written.rows.length === 0) return [];
-    return (await stop.guard(connection.own(`SELECT ${captureColumns} FROM ${names.shared}.pending()`))).rows;
+    return (await stop.guard(connection.runInternal(`SELECT ${captureColumns} FROM ${names.shared}.pending()`))).rows;
   }
 
   /** The server cancels it with an error of its own, which stands for the one that was asked for. */
@@ -106,7 +106,7 @@ export class Calls {
     connection.leave();
     await stop.guard(connection.ended);
     await stop.guard(haveEnded(views, [connection.process], rest));
-    await stop.guard(views.own(`DROP TABLE ${captureTable(names.shared, connection.process.pid)}`));
+    await stop.guard(views.runInternal(`DROP TABLE ${captureTable(names.shared, connection.process.pid)}`));
     await this.#waits.settle(this.#connectedOnes());
     return this.#resumed();
   }
@@ -115,7 +115,7 @@ export class Calls {
   async lockersOf({ schema }: DatabaseState): Promise<string[]> {
     const { views, stop } = this.run;
     const { rows } = await stop.guard(
-      views.own(`SELECT DISTINCT pid FROM pg_catalog.pg_locks WHERE mode = 'AccessExclusiveLock' AND relation IN (
+      views.runInternal(`SELECT DISTINCT pid FROM pg_catalog.pg_locks WHERE mode = 'AccessExclusiveLock' AND relation IN (
         SELECT oid FROM pg_catalog.pg_class WHERE relnamespace = ${literal(identifier(schema))}::regnamespace)`),
     );
     const pids = rows.map(([pid]) => Number(pid));
@@ -138,7 +138,7 @@ export class Calls {
     );
     session.connection = connection;
     const table = captureTable(names.shared, connection.process.pid);
-    await stop.guard(views.own(`CREATE TABLE ${table} (LIKE ${names.shared}.capture)`));
+    await stop.guard(views.runInternal(`CREATE TABLE ${table} (LIKE ${names.shared}.capture)`));
     await stop.guard(begin(session, connection, names.shared, now));
     return session as ConnectedSession;
   }
@@ -215,7 +215,7 @@ export class Calls {
     if (status !== 'I' && results.at(-1)?.tag !== 'COMMIT') return [];
     const { views, stop, names } = this.run;
     const table = captureTable(names.shared, connection.process.pid);
-    return (await stop.guard(views.own(`DELETE FROM ${table} RETURNING ${captureColumns}`))).rows;
+    return (await stop.guard(views.runInternal(`DELETE FROM ${table} RETURNING ${captureColumns}`))).rows;
   }
 
   #changes({ database }: ServerSession, captured: readonly Row[]): RowChange[] {

@@ -88,7 +88,7 @@ export class ServerConnection {
       connection.leave();
       throw unavailable(error, address);
     }
-    const { rows } = await connection.own(
+    const { rows } = await connection.runInternal(
       // The view pg_stat_activity joins two catalogues that a new connection would have to load.
       'SELECT pid, backend_start FROM pg_catalog.pg_stat_get_activity(pg_catalog.pg_backend_pid())',
     );
@@ -137,7 +137,7 @@ export class ServerConnection {
    * Runs `text` of our own and answers its last result.
    * @throws ServerUnavailable where the server does not take it: it has no room, or rules of its owner's.
    */
-  async own(text: string, values?: readonly SqlValue[]): Promise<TypedResult> {
+  async runInternal(text: string, values?: readonly SqlValue[]): Promise<TypedResult> {
     const { results, failure } = values ? await this.statement(text, values) : await this.script(text);
     if (!failure) return results.at(-1) ?? nothing;
     const { code, message } = failure;

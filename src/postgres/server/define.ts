@@ -27,14 +27,14 @@ export async function defineDatabase(
   const refused = refusalOfDefinition(name, definition);
   if (refused) throw refused;
   await define(run, database, definition);
-  const [[user = ''] = []] = (await stop.guard(views.own('SELECT current_user'))).rows as string[][];
+  const [[user = ''] = []] = (await stop.guard(views.runInternal('SELECT current_user'))).rows as string[][];
   const owners = roles ?? { owner: user, session: user };
   database.tables = await stop.guard(captureTables(views, names.shared, schema, owners));
   return readDefined(run, database);
 }
 
 export async function makeSchema({ views, names, stop }: RunContext, database: DatabaseState): Promise<void> {
-  await stop.guard(views.own(schemaSql(names.shared, database)));
+  await stop.guard(views.runInternal(schemaSql(names.shared, database)));
 }
 
 /** The rows of a database that has just been made, by which the types of its columns are known from then on. */
@@ -56,7 +56,7 @@ export async function define(run: RunContext, database: DatabaseState, definitio
   const { address, names, facts, stop, views, bounds, rest } = run;
   const settings = settingsFor({ ...database, readOnly: false }, names.shared, facts, run.now());
   const connection = await run.connect(ServerConnection.open(address, `${names.shared} definition`, settings));
-  await stop.guard(connection.own(takeRole(database.roles?.owner ?? null)));
+  await stop.guard(connection.runInternal(takeRole(database.roles?.owner ?? null)));
   const { results, failure, status } = await stop.guard(connection.script(definition, bounds));
   connection.leave();
   await stop.guard(connection.ended);

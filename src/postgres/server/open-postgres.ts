@@ -23,10 +23,10 @@ async function openServer(address: ServerAddress): Promise<OpenedServer> {
   const views = await ServerConnection.open(address, 'inbox_sim', commonSettings);
   try {
     const facts = await readFacts(views, address.place);
-    const { rows } = await views.own('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');
+    const { rows } = await views.runInternal('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');
     const run = present(rows[0]?.[0], 'id of the run');
     // Whoever looks for abandoned runs knows by this that somebody uses it.
-    await views.own(`SET application_name = ${sharedSchema(run)}`);
+    await views.runInternal(`SET application_name = ${sharedSchema(run)}`);
     await dropAbandoned(views, facts.ownRoles);
     return { views, facts, run };
   } catch (error) {

@@ -85,7 +85,7 @@ export class PostgresServer implements DatabaseServer {
       const database = this.#enter(name, definition, false);
       if (!this.#used) {
         this.#used = true;
-        await this.#stop.guard(run.views.own(runSchemaSql(names.shared)));
+        await this.#stop.guard(run.views.runInternal(runSchemaSql(names.shared)));
         await followIds(run, 'xid');
       }
       const initial = await defineDatabase(run, database, definition);
@@ -285,7 +285,7 @@ export class PostgresServer implements DatabaseServer {
     await this.#endConnections();
     if (!this.#used) return;
     const { views, facts } = this.#opened;
-    await views.own('ROLLBACK');
+    await views.runInternal('ROLLBACK');
     await dropRun(views, run, facts.ownRoles);
   }
 

@@ -99,6 +99,6 @@ export class Replicas {
   }
 
   #own(statement: string) {
-    return this.run.stop.guard(this.run.views.own(statement));
+    return this.run.stop.guard(this.run.views.runInternal(statement));
   }
 }

@@ -16,7 +16,9 @@ export async function followIds(
 ): Promise<void> {
   if (!texts.some((text) => aboutIds.test(text ?? ''))) return;
   shown.follow(...texts);
-  const { rows } = await stop.guard(views.own('SELECT pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot())'));
+  const { rows } = await stop.guard(
+    views.runInternal('SELECT pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot())'),
+  );
   shown.setNextId(Number(rows[0]?.[0]));
 }
 

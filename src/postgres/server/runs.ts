@@ -6,18 +6,18 @@ import { rolePattern, schemaComment, schemaPattern, sharedSchema } from './run-n
 /** Removes the schemas of a run with all that is in them, and its roles with all that they have outside. */
 export async function dropRun(views: ServerConnection, run: string, withRoles: boolean): Promise<void> {
   const shared = literal(sharedSchema(run));
-  const schemas = await views.own(
+  const schemas = await views.runInternal(
     `SELECT nspname FROM pg_catalog.pg_namespace WHERE nspname = ${shared} OR starts_with(nspname, ${shared} || '_')`,
   );
   const names = schemas.rows.map(([name]) => identifier(present(name, 'schema')));
-  if (names.length > 0) await views.own(`DROP SCHEMA IF EXISTS ${names.join(', ')} CASCADE`);
+  if (names.length > 0) await views.runInternal(`DROP SCHEMA IF EXISTS ${names.join(', ')} CASCADE`);
   if (!withRoles) return;
-  const roles = await views.own(
+  const roles = await views.runInternal(
     `SELECT rolname FROM pg_catalog.pg_roles WHERE substring(rolname FROM ${literal(rolePattern)}) = ${literal(run)}`,
   );
   for (const [role] of roles.rows) {
     const name = identifier(present(role, 'role'));
-    await views.own(`DROP OWNED BY ${name} CASCADE; DROP ROLE ${name}`);
+    await views.runInternal(`DROP OWNED BY ${name} CASCADE; DROP ROLE ${name}`);
   }
 }
 
@@ -29,7 +29,7 @@ export async function dropRun(views: ServerConnection, run: string, withRoles: b
 export async function dropAbandoned(views: ServerConnection, withRoles: boolean): Promise<void> {
   const roles = `UNION SELECT substring(rolname FROM ${literal(rolePattern)}) FROM pg_catalog.pg_roles
     WHERE rolname ~ ${literal(rolePattern)}`;
-  const { rows } = await views.own(
+  const { rows } = await views.runInternal(
     `SELECT run FROM (
        SELECT substring(nspname FROM ${literal(schemaPattern)}) AS run FROM pg_catalog.pg_namespace
        WHERE nspname ~ ${literal(schemaPattern)} AND pg_has_role(nspowner, 'USAGE')
@@ -46,12 +46,12 @@ export async function dropAbandoned(views: ServerConnection, withRoles: boolean)
 
 /** Tells `processes` of the server to end, whatever they are doing; their transactions are rolled back. */
 export async function terminate(views: ServerConnection, processes: readonly ServerProcess[]): Promise<void> {
-  if (processes.length > 0) await views.own(`SELECT pg_catalog.pg_terminate_backend(pid) ${among(processes)}`);
+  if (processes.length > 0) await views.runInternal(`SELECT pg_catalog.pg_terminate_backend(pid) ${among(processes)}`);
 }
 
 /** Cancels the statement that `process` is at; its session stays. */
 export async function cancel(views: ServerConnection, process: ServerProcess): Promise<void> {
-  await views.own(`SELECT pg_catalog.pg_cancel_backend(pid) ${among([process])}`);
+  await views.runInternal(`SELECT pg_catalog.pg_cancel_backend(pid) ${among([process])}`);
 }
 
 /** Comes back when `processes` have ended, and have given back their locks before. */
@@ -61,7 +61,7 @@ export async function haveEnded(
   rest: () => Promise<void>,
 ): Promise<void> {
   if (processes.length === 0) return;
-  while ((await views.own(`SELECT pid ${among(processes)}`)).rows.length > 0) await rest();
+  while ((await views.runInternal(`SELECT pid ${among(processes)}`)).rows.length > 0) await rest();
 }
 
 /** The number of a process alone may by now be that of another. */

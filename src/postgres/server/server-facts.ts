@@ -61,6 +61,6 @@ export async function readFacts(views: ServerConnection, place: string): Promise
 }
 
 async function answer(views: ServerConnection, expressions: string): Promise<string[]> {
-  const row = present((await views.own(`SELECT ${expressions}`)).rows[0], 'answer');
+  const row = present((await views.runInternal(`SELECT ${expressions}`)).rows[0], 'answer');
   return row.map((value) => present(value, expressions));
 }

@@ -44,7 +44,7 @@ export async function begin(
   shared: string,
   now: Instant,
 ): Promise<void> {
-  await connection.own(belongings(session, shared));
+  await connection.runInternal(belongings(session, shared));
   session.settings = (await look(connection)) ?? [];
   session.settled = true;
   session.clock = now;
@@ -64,7 +64,7 @@ export async function renew(
   }
   session.settled = true;
   session.clock = now;
-  if (statements.length > 0) await connection.own(statements.join('; '));
+  if (statements.length > 0) await connection.runInternal(statements.join('; '));
 }
 
 /**
@@ -81,7 +81,7 @@ export async function check(
   const { status } = connection;
   if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(text)) {
     session.settled = false;
-    if (status === 'T') await connection.own(belongings(session, shared));
+    if (status === 'T') await connection.runInternal(belongings(session, shared));
   }
   const now = await look(connection);
   if (now === null) return;

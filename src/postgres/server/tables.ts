@@ -29,11 +29,11 @@ export async function captureTables(
   schema: string,
   roles: DatabaseRoles,
 ): Promise<ServerTable[]> {
-  const { rows } = await views.own(tablesQuery(schema));
-  const listed = tellsListed(rows) ? (await views.own(listedQuery(schema))).rows : [];
+  const { rows } = await views.runInternal(tablesQuery(schema));
+  const listed = tellsListed(rows) ? (await views.runInternal(listedQuery(schema))).rows : [];
   const { tables, statements } = captureStatements(rows, listed, { database: schema, shared, roles });
-  if (statements.length > 0) await views.own(statements.join('; '));
-  const columns = await views.own(columnsQuery(schema));
+  if (statements.length > 0) await views.runInternal(statements.join('; '));
+  const columns = await views.runInternal(columnsQuery(schema));
   const ordered: ServerTable[] = [];
   for (const table of tables) {
     const inOrder = { ...table, order: orderOf(columns.rows.filter(([of]) => of === table.name)) };
@@ -78,7 +78,7 @@ export async function readTables(views: ServerConnection, tables: readonly Serve
     ].join('; '),
   );
   if (!failure) return tables.map(({ name: table }, index) => ({ table, result: present(results[index + 2], table) }));
-  await views.own('ROLLBACK');
+  await views.runInternal('ROLLBACK');
   if (failure.code === '55P03') throw new TableLocked(failure.message);
   const failing = results.length - 2;
   if (failing < 0 || tables[failing]?.order === orderOfTexts) throw new Error(failure.message);

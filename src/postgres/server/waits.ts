@@ -122,7 +122,7 @@ export class Waits {
   async #look(some: readonly Waiter[], all: readonly Waiter[]): Promise<Map<Waiter, Wait>> {
     const byPid = new Map(all.map((session) => [session.connection.process.pid, session]));
     const pids = `{${some.map(({ connection }) => connection.process.pid).join(',')}}`;
-    const { rows } = await this.run.stop.guard(this.run.views.own(waitsQuery, [pids]));
+    const { rows } = await this.run.stop.guard(this.run.views.runInternal(waitsQuery, [pids]));
     const found = new Map<Waiter, Wait>();
     for (const [pid, since, milliseconds, by, checks] of rows) {
       const session = byPid.get(Number(pid));

@@ -14,5 +14,5 @@ export function findRows(
   // Under its own name a column would take the table's place in ORDER BY, and 10 would sort before 2.
   const columns = ['ctid', ...key.map(identifier)].map((column) => `${form.alias}.${column}::text AS "inbox_sim key"`);
   const { text, values } = withUsedParameters(form.rowsQuery(columns.join(', ')), parameters);
-  return backend.own(text, values).rows.map((row) => row.slice(-columns.length));
+  return backend.runInternal(text, values).rows.map((row) => row.slice(-columns.length));
 }

@@ -86,7 +86,7 @@ function rowsOf(backend: Backend, query: string, parameters: readonly SqlValue[]
   const [result] = reply.results;
   if (reply.failure || wait || !result || result.rows.length > mostRows) return null;
   // With -1 the name has no length: "character" alone would mean one character.
-  const names = backend.own(
+  const names = backend.runInternal(
     `SELECT ${['NULL', ...result.types.map((type) => `pg_catalog.format_type(${type}, -1)`)].join(', ')}`,
   ).rows[0];
   const cast = (value: string, column: number) =>

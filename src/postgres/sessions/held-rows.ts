@@ -43,7 +43,7 @@ export function heldRows(
   if (form.kind !== 'insert' || form.rows === 1) return { held: null, call, drawn: [] };
   const drawn = standingOf(shared, sequences);
   const { written, skipped } = rowsBefore(shared, session, form, call);
-  setSequences(shared.backend, shared.seat, drawn);
+  setSequences(shared.backend, shared.identity, drawn);
   // What a row that is left out has drawn from a sequence would be drawn by another one.
   if (skipped.length > 0 && sequences.length > 0)
     throw new EngineRefusal('waits', [session.name], { kind: 'sequence', words: '' });
@@ -64,13 +64,13 @@ function rowsBefore(
   call: SessionCall,
 ): { readonly written: readonly number[]; readonly skipped: readonly number[] } {
   const [written, skipped]: [number[], number[]] = [[], []];
-  backend.own(session.transaction ? `SAVEPOINT ${trial}` : 'BEGIN');
+  backend.runInternal(session.transaction ? `SAVEPOINT ${trial}` : 'BEGIN');
   for (let row = 0; row < form.rows; row++) {
     const { reply, wait } = backend.waits.during(() => perform(backend, only(form, call, [row]), bounds));
     if (reply.failure || wait) break;
     (reply.results.at(-1)?.tag === 'INSERT 0 0' ? skipped : written).push(row);
   }
-  backend.own(session.transaction ? `ROLLBACK TO ${trial}; RELEASE ${trial}` : 'ROLLBACK');
+  backend.runInternal(session.transaction ? `ROLLBACK TO ${trial}; RELEASE ${trial}` : 'ROLLBACK');
   return { written, skipped };
 }
 
@@ -80,23 +80,23 @@ function only(form: InsertForm, call: SessionCall, rows: readonly number[]): Ses
 }
 
 /** Where those of `sequences` stand now. */
-function standingOf({ backend, seat }: Shared, sequences: readonly SequenceState[]): readonly SequenceState[] {
+function standingOf({ backend, identity }: Shared, sequences: readonly SequenceState[]): readonly SequenceState[] {
   if (sequences.length === 0) return [];
   const names = sequences.map(({ name }) => name);
   const own = names.filter((name) => name !== 'inbox_sim.uuid');
-  return readSequences(backend, seat, own).filter(({ name }) => names.includes(name));
+  return readSequences(backend, identity, own).filter(({ name }) => names.includes(name));
 }
 
 /** Writes them in the transaction that is open, which is the server's own afterwards. */
 export function holdRows(shared: Shared, { name }: SessionState, { call, isWhole, sequences }: HeldRows): void {
-  const { backend, seat, bounds } = shared;
+  const { backend, identity, bounds } = shared;
   const drawn = standingOf(shared, sequences);
   // The foreign key of the row that waits would wait again.
-  backend.own(isWhole ? `${seat.rise()}; ${withoutTriggers}` : seat.rise());
-  setSequences(backend, seat, sequences);
-  backend.own(seat.sitDown());
+  backend.runInternal(isWhole ? `${identity.asServerSql()}; ${withoutTriggers}` : identity.asServerSql());
+  setSequences(backend, identity, sequences);
+  backend.runInternal(identity.asSessionSql());
   const { reply, wait } = backend.waits.during(() => perform(backend, call, bounds));
   assert(!reply.failure && !wait, `what ${name} has taken cannot be held`);
-  backend.own(seat.rise());
-  setSequences(backend, seat, drawn);
+  backend.runInternal(identity.asServerSql());
+  setSequences(backend, identity, drawn);
 }

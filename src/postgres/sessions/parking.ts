@@ -3,7 +3,7 @@ import type { Row } from '../../model/sql.js';
 import type { DatabaseState } from '../catalogue.js';
 import type { Captured } from '../changes/captured.js';
 import type { Backend, TransactionStatus } from '../pglite/backend.js';
-import type { Seat } from '../pglite/backend-identity.js';
+import type { BackendIdentity } from '../pglite/backend-identity.js';
 import { EngineRefusal } from '../ports.js';
 import { identifier, literal } from '../sql/quote.js';
 import { partsOf } from './image-sql.js';
@@ -35,7 +35,7 @@ export class Parking {
 
   constructor(
     readonly backend: Backend,
-    readonly seat: Seat,
+    readonly identity: BackendIdentity,
     readonly captured: Captured,
     readonly stateOf: (database: string) => DatabaseState,
   ) {}
@@ -62,7 +62,7 @@ export class Parking {
     const { backend } = this;
     const aborted = status === 'E';
     if (aborted && transaction.savepoints.length === 0) {
-      backend.own('ROLLBACK');
+      backend.runInternal('ROLLBACK');
       transaction.tables = [];
       transaction.image = emptyImage(transaction, true);
       return;
@@ -70,7 +70,7 @@ export class Parking {
     if (backend.waits.keepsSnapshot()) throw new EngineRefusal('isolation', [asking, session.name]);
     const hasId = backend.waits.nextXid() > transaction.firstXid;
     if (transaction.isUntouched && !hasId && !aborted && !alsoHold) {
-      backend.own('ROLLBACK');
+      backend.runInternal('ROLLBACK');
       transaction.image = emptyImage(transaction, false);
       return;
     }
@@ -80,10 +80,16 @@ export class Parking {
       if (!aborted && this.facts(session.database).defers) throw new EngineRefusal('deferred', [asking, session.name]);
     }
     // An error has undone what was done behind the last savepoint; what came before it is still held.
-    if (aborted) backend.own(`ROLLBACK TO ${identifier(transaction.savepoints.at(-1)?.name ?? '')}`);
+    if (aborted) backend.runInternal(`ROLLBACK TO ${identifier(transaction.savepoints.at(-1)?.name ?? '')}`);
     const { database } = session;
     const image = readImage(
-      { backend, seat: this.seat, captured: this.captured, facts: this.facts(database), state: this.stateOf(database) },
+      {
+        backend,
+        identity: this.identity,
+        captured: this.captured,
+        facts: this.facts(database),
+        state: this.stateOf(database),
+      },
       transaction,
       aborted,
     );
@@ -93,25 +99,25 @@ export class Parking {
     transaction.image = image;
     alsoHold?.();
     if (holds) session.prepared = this.prepare(session, transaction.firstXid);
-    else backend.own('ROLLBACK');
+    else backend.runInternal('ROLLBACK');
   }
 
   /** Whether the transaction of `session`, which the backend has open, has a lock of its own on the row at `place`. */
   hasLocked({ database, transaction }: SessionState, table: string, place: string): boolean {
     const facts = this.facts(database).byName.get(table);
     if (!facts || !transaction) return false;
-    this.backend.own(this.seat.rise());
+    this.backend.runInternal(this.identity.asServerSql());
     const locks = readRowLocks(this.backend, [facts], transaction);
-    this.backend.own(this.seat.sitDown());
+    this.backend.runInternal(this.identity.asSessionSql());
     return locks.some((lock) => lock.place === place);
   }
 
   /** The row at `place` of `table`, which the transaction that the backend has open can see. */
   rowAt({ source, columns }: TableFacts, place: string): Row {
-    this.backend.own(this.seat.rise());
+    this.backend.runInternal(this.identity.asServerSql());
     const list = columns.map((column) => `"!".${identifier(column)}::text`).join(', ');
-    const { rows } = this.backend.own(`SELECT ${list} FROM ${source} "!" WHERE ctid = ${literal(place)}`);
-    this.backend.own(this.seat.sitDown());
+    const { rows } = this.backend.runInternal(`SELECT ${list} FROM ${source} "!" WHERE ctid = ${literal(place)}`);
+    this.backend.runInternal(this.identity.asSessionSql());
     return present(rows[0], `row at ${place}`);
   }
 
@@ -135,7 +141,7 @@ export class Parking {
   /** Commits or rolls back what `session` has prepared; the backend has the server's role. */
   release(session: SessionState, how: 'COMMIT' | 'ROLLBACK'): void {
     if (!session.prepared) return;
-    this.backend.own(`${how} PREPARED '${session.prepared.gid}'`);
+    this.backend.runInternal(`${how} PREPARED '${session.prepared.gid}'`);
     session.prepared = null;
     this.#prepared--;
   }
@@ -154,23 +160,24 @@ export class Parking {
       throw new EngineRefusal('comes-back', [session.name]);
     }
     const { backend } = this;
-    backend.own(this.seat.rise());
+    backend.runInternal(this.identity.asServerSql());
     this.release(session, 'ROLLBACK');
     transaction.firstXid = backend.waits.nextXid();
-    backend.own('BEGIN');
+    backend.runInternal('BEGIN');
     for (const [level, content] of image.levels.entries()) {
       const savepoint = transaction.savepoints[level - 1];
       if (savepoint) {
         // Whoever goes back to it finds role and settings as they are now.
-        if (level === 1) backend.own(this.seat.sitDown());
+        if (level === 1) backend.runInternal(this.identity.asSessionSql());
         savepoint.xid = backend.waits.nextXid();
-        backend.own(`SAVEPOINT ${identifier(savepoint.name)}`);
+        backend.runInternal(`SAVEPOINT ${identifier(savepoint.name)}`);
       }
       this.#putBack(session, partsOf(content, this.facts(session.database)));
     }
     for (const { table, mode } of transaction.tables) {
       const { target } = present(this.facts(session.database).byName.get(table), `table ${table}`);
-      if (mode >= strongMode) backend.own(`${this.seat.rise()}; LOCK TABLE ONLY ${target} IN ${modeWords(mode)} MODE`);
+      if (mode >= strongMode)
+        backend.runInternal(`${this.identity.asServerSql()}; LOCK TABLE ONLY ${target} IN ${modeWords(mode)} MODE`);
     }
     this.#putBackRest(image);
     transaction.image = null;
@@ -179,8 +186,8 @@ export class Parking {
 
   #putBack(session: SessionState, parts: ReturnType<typeof partsOf>): void {
     if (parts.length === 0) return;
-    const statements = [this.seat.rise(), withoutTriggers, ...parts.map(({ text }) => text), withTriggers];
-    const text = [...statements, this.seat.sitDown()].join('; ');
+    const statements = [this.identity.asServerSql(), withoutTriggers, ...parts.map(({ text }) => text), withTriggers];
+    const text = [...statements, this.identity.asSessionSql()].join('; ');
     const { reply, wait } = this.backend.waits.during(() => this.backend.script(text));
     if (reply.failure || wait) throw new Bug(`a transaction did not come back: ${reply.failure?.message}`);
     const counts = reply.results.slice(2, -2).map(({ tag }) => Number(tag.split(' ').at(-1)));
@@ -193,9 +200,9 @@ export class Parking {
       ...advisory.map(({ key, mode }) => `pg_catalog.pg_advisory_xact_lock${mode === 5 ? '_shared' : ''}(${key})`),
       ...settings.map(([name, value]) => `pg_catalog.set_config(${literal(name)}, ${literal(value)}, true)`),
     ];
-    if (calls.length > 0) this.backend.own(`SELECT ${calls.join(', ')}`);
-    this.backend.own(this.seat.sitDown());
-    if (readOnly) this.backend.own('SET TRANSACTION READ ONLY');
+    if (calls.length > 0) this.backend.runInternal(`SELECT ${calls.join(', ')}`);
+    this.backend.runInternal(this.identity.asSessionSql());
+    if (readOnly) this.backend.runInternal('SET TRANSACTION READ ONLY');
   }
 
   /** Nothing is prepared any more, and no database is there. */

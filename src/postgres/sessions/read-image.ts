@@ -3,7 +3,7 @@ import type { Row } from '../../model/sql.js';
 import type { DatabaseState } from '../catalogue.js';
 import { type Captured, captureColumns } from '../changes/captured.js';
 import type { Backend } from '../pglite/backend.js';
-import type { Seat } from '../pglite/backend-identity.js';
+import type { BackendIdentity } from '../pglite/backend-identity.js';
 import { holdsTransactionIds } from '../server-ids.js';
 import type { OpenTransaction } from './open-transaction.js';
 import { readRowLocks } from './read-locks.js';
@@ -14,7 +14,7 @@ import type { AdvisoryLock, TableLock, TransactionImage } from './transaction-im
 /** What {@link readImage} needs to know of the session whose transaction it reads. */
 export interface Reading {
   readonly backend: Backend;
-  readonly seat: Seat;
+  readonly identity: BackendIdentity;
   readonly captured: Captured;
   readonly facts: DatabaseFacts;
   readonly state: DatabaseState;
@@ -34,9 +34,9 @@ const givenSettings = ['role', 'search_path', 'session_authorization', 'session_
  * it. Notes in `transaction` where something shows that no image keeps.
  */
 export function readImage(reading: Reading, transaction: OpenTransaction, aborted: boolean): TransactionImage {
-  const { backend, seat, captured, facts } = reading;
+  const { backend, identity, captured, facts } = reading;
   const { results } = backend.script(
-    `${seat.rise()};
+    `${identity.asServerSql()};
      SELECT ${captureColumns}, xmin FROM inbox_sim.capture ORDER BY seq;
      SELECT locktype, relation, mode, classid, objid, objsubid FROM pg_catalog.pg_lock_status()
      WHERE pid = pg_catalog.pg_backend_pid() AND granted

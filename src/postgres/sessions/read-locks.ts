@@ -64,7 +64,7 @@ class TableLocks {
     const blocks = this.transaction.locksRows
       ? `pg_catalog.generate_series(0, pg_catalog.pg_relation_size(${target}) / 8192 - 1)`
       : `pg_catalog.unnest('{${[...new Set([...this.#visible.keys()].map(blockOf))]}}'::bigint[])`;
-    const { rows } = this.backend.own(`SELECT b, inbox_sim.get_raw_page(${target}, b) FROM ${blocks} b`);
+    const { rows } = this.backend.runInternal(`SELECT b, inbox_sim.get_raw_page(${target}, b) FROM ${blocks} b`);
     return rows.flatMap(([block, page]) =>
       lockedTuples(Buffer.from(present(page, 'page').slice(2), 'hex'), Number(block)),
     );
@@ -119,7 +119,9 @@ class TableLocks {
   }
 
   #membersOf(multixact: number): { xid: number; strength: LockStrength }[] {
-    const { rows } = this.backend.own(`SELECT xid, mode FROM pg_catalog.pg_get_multixact_members('${multixact}')`);
+    const { rows } = this.backend.runInternal(
+      `SELECT xid, mode FROM pg_catalog.pg_get_multixact_members('${multixact}')`,
+    );
     return rows.flatMap(([xid, mode]) => {
       const strength = strengthOfMember(mode ?? '');
       return strength === null ? [] : [{ xid: Number(xid), strength }];
@@ -128,7 +130,7 @@ class TableLocks {
 
   /** False for what has been rolled back to a savepoint: its locks are still written on the rows. */
   #isRunning(xid: number): boolean {
-    return this.backend.own(`SELECT pg_catalog.pg_xact_status('${xid}')`).rows[0]?.[0] === 'in progress';
+    return this.backend.runInternal(`SELECT pg_catalog.pg_xact_status('${xid}')`).rows[0]?.[0] === 'in progress';
   }
 }
 

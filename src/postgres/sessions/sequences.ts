@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { Backend } from '../pglite/backend.js';
-import type { Seat } from '../pglite/backend-identity.js';
+import type { BackendIdentity } from '../pglite/backend-identity.js';
 import { literal } from '../sql/quote.js';
 
 /** Where a sequence stands. */
@@ -12,11 +12,11 @@ export interface SequenceState {
 }
 
 /** Where the sequences `names` stand, and the one behind the UUIDs. */
-export function readSequences(backend: Backend, seat: Seat, names: readonly string[]): SequenceState[] {
+export function readSequences(backend: Backend, identity: BackendIdentity, names: readonly string[]): SequenceState[] {
   const each = [...names, 'inbox_sim.uuid'].map(
     (name) => `SELECT ${literal(name)}, last_value, is_called FROM ${name}`,
   );
-  const { rows } = present(backend.script(seat.aside(each.join(' UNION ALL '))).results[1], 'sequences');
+  const { rows } = present(backend.script(identity.aside(each.join(' UNION ALL '))).results[1], 'sequences');
   return rows.map(([name, lastValue, called]) => ({
     name: present(name, 'sequence'),
     lastValue: BigInt(present(lastValue, 'last value')),
@@ -33,12 +33,12 @@ export function movedSequences(before: readonly SequenceState[], after: readonly
 }
 
 /** Sets sequences to where they stood. */
-export function setSequences(backend: Backend, seat: Seat, states: readonly SequenceState[]): void {
+export function setSequences(backend: Backend, identity: BackendIdentity, states: readonly SequenceState[]): void {
   if (states.length === 0) return;
   const calls = states.map(
     ({ name, lastValue, called }) => `pg_catalog.setval(${literal(name)}, ${lastValue}, ${called})`,
   );
-  const { failure } = backend.script(seat.aside(`SELECT ${calls.join(', ')}`));
+  const { failure } = backend.script(identity.aside(`SELECT ${calls.join(', ')}`));
   present(failure ? undefined : states, 'sequences set');
 }
 

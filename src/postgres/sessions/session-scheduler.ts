@@ -52,7 +52,7 @@ const aboutTransactions = [
 const guard = '"inbox_sim wait"';
 
 /** Lets sessions speak, one after another, each in its own transaction. */
-export class Turns {
+export class SessionScheduler {
   /** Whose transaction the backend has open. */
   #open: SessionState | null = null;
   #status: TransactionStatus = 'I';
@@ -70,12 +70,12 @@ export class Turns {
   makeRoom(asking?: string, alsoHold?: () => void): void {
     const session = this.#open;
     if (!session) return;
-    const { parking, seat, backend } = this.shared;
+    const { parking, identity, backend } = this.shared;
     parking.park(session, this.#status, asking ?? session.name, alsoHold);
     this.#open = null;
     this.#status = 'I';
     if (parking.count === 0) return;
-    if (this.#recognises === null) backend.own(seat.rise());
+    if (this.#recognises === null) backend.runInternal(identity.asServerSql());
     this.#recognises ??= backend.waits.isRecognised((text) => backend.script(text));
     if (!this.#recognises) throw new EngineRefusal('lock-waits', [asking ?? session.name, session.name]);
   }
@@ -84,10 +84,10 @@ export class Turns {
   give(session: SessionState, clock: Instant): void {
     if (this.#open === session) return;
     this.makeRoom(session.name);
-    const { seat, parking } = this.shared;
+    const { identity, parking } = this.shared;
     const { transaction, id: owner, database } = session;
     const { roles, readOnly } = this.shared.stateOf(database);
-    seat.give({ owner, database, role: roles.session, readOnly, clock: transaction?.clock ?? clock });
+    identity.give({ owner, database, role: roles.session, readOnly, clock: transaction?.clock ?? clock });
     if (!transaction) return;
     const aborted = transaction.image?.aborted ?? false;
     parking.bringBack(session);
@@ -97,14 +97,14 @@ export class Turns {
 
   /** Ends what `session` has open, as when its connection ends. */
   drop(session: SessionState): void {
-    const { backend, parking, seat } = this.shared;
+    const { backend, parking, identity } = this.shared;
     if (this.#open === session) {
-      backend.own('ROLLBACK');
+      backend.runInternal('ROLLBACK');
       this.#open = null;
       this.#status = 'I';
     } else if (session.prepared) {
       this.makeRoom(session.name);
-      backend.own(seat.rise());
+      backend.runInternal(identity.asServerSql());
       parking.release(session, 'ROLLBACK');
     }
     session.transaction = null;
@@ -155,19 +155,19 @@ export class Turns {
 
   /** A parked transaction is committed or rolled back as it is: nobody has to take it up again. */
   #endParked(session: SessionState, how: 'COMMIT' | 'ROLLBACK'): Turn {
-    const { backend, seat, parking, captured } = this.shared;
+    const { backend, identity, parking, captured } = this.shared;
     const { database, transaction } = session;
     this.makeRoom(session.name);
     const state = this.shared.stateOf(database);
     const clock = transaction?.clock ?? this.shared.now();
     const { roles, readOnly } = state;
-    seat.give({ owner: session.id, database, role: roles.session, readOnly, clock });
+    identity.give({ owner: session.id, database, role: roles.session, readOnly, clock });
     const tag = transaction?.image?.aborted ? 'ROLLBACK' : how;
     let changes: readonly RowChange[] = [];
     if (session.prepared) {
-      backend.own(seat.rise());
+      backend.runInternal(identity.asServerSql());
       parking.release(session, tag);
-      backend.own(seat.sitDown());
+      backend.runInternal(identity.asSessionSql());
       if (tag === 'COMMIT') changes = captured.take(session.name, database, state, 'I');
     }
     session.transaction = null;
@@ -177,7 +177,7 @@ export class Turns {
 
   /** Asks the backend; where others hold locks, so that nothing is lost if the statement would have to wait for them. */
   #ask(session: SessionState, call: SessionCall): { readonly reply: LocalReply | null; readonly wait: Wait | null } {
-    const { backend, seat, parking, bounds } = this.shared;
+    const { backend, identity, parking, bounds } = this.shared;
     const table = this.#status === 'E' ? null : tableWaitOf(this.shared, session, call, this.#status === 'T');
     if (table && /\bnowait\b/i.test(call.text) && probeOf(call.text) === 'run') {
       const message = `could not obtain lock on relation "${table.lock.table}"`;
@@ -190,18 +190,18 @@ export class Turns {
     const names = parking.facts(session.database).sequences;
     const hasDefaults = names.length > 0 || this.shared.stateOf(session.database).makesIds;
     const draws = isQuery && ((hasDefaults && isWord(first, 'insert')) || /nextval|uuid/i.test(call.text));
-    const sequences = draws ? readSequences(backend, seat, names) : [];
+    const sequences = draws ? readSequences(backend, identity, names) : [];
     const guarded = isQuery && this.#status === 'T';
-    if (guarded) backend.own(`SAVEPOINT ${guard}`);
+    if (guarded) backend.runInternal(`SAVEPOINT ${guard}`);
     const { reply, wait } = backend.waits.during(() => perform(backend, call, bounds));
     if (wait && reply.failure?.code !== '57014') throw new EngineRefusal('waits', [session.name]);
     if (!wait) {
-      if (guarded && reply.status === 'T') backend.own(`RELEASE ${guard}`);
+      if (guarded && reply.status === 'T') backend.runInternal(`RELEASE ${guard}`);
       return { reply, wait: null };
     }
     // A COMMIT that waits has ended its transaction when it is cancelled.
     if (!isQuery) throw new EngineRefusal('waits', [session.name]);
-    if (guarded) backend.own(`ROLLBACK TO ${guard}; RELEASE ${guard}`);
+    if (guarded) backend.runInternal(`ROLLBACK TO ${guard}; RELEASE ${guard}`);
     return { reply, wait: { tag: wait, context: reply.context, sequences } };
   }
 
@@ -229,29 +229,29 @@ export class Turns {
     if (state.locksRows) session.transaction.locksRows = true;
     if (tag === 'SET' || state.changesSettings || mayChangeSettings(text)) {
       session.transaction.changesSettings = true;
-      this.shared.seat.leavesTraces();
+      this.shared.identity.leavesTraces();
     }
   }
 
   #answer(session: SessionState, call: SessionCall, reply: LocalReply): Turn['executed'] {
-    const { backend, seat, captured, ids, bounds } = this.shared;
+    const { backend, identity, captured, ids, bounds } = this.shared;
     const state = this.shared.stateOf(session.database);
     const result = reply.failure ? null : reply.results.at(-1);
     if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
     // These may have undone what the session was given: the border to other databases, and the clock.
     const tag = result?.tag ?? '';
     if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(call.text)) {
-      seat.leavesTraces();
-      seat.settle(reply.status);
+      identity.leavesTraces();
+      identity.settle(reply.status);
     }
     // COMMIT AND CHAIN commits and leaves another transaction open; a block that fails may have committed before.
     const committed = reply.status === 'I' ? result?.tag !== 'ROLLBACK' : result?.tag === 'COMMIT';
     const changes = committed ? captured.take(session.name, session.database, state, reply.status) : [];
     // Not after every statement: a question would be the first query, before which SET TRANSACTION has to come.
     const asks = mayChangeSettings(call.text) || (state.changesSettings && !ownWords.includes(tag));
-    if (asks) seat.leavesTraces();
+    if (asks) identity.leavesTraces();
     if (asks && !committed && reply.status === 'T') {
-      seat.check(session.name, backend.own(`SELECT ${allSettings}`), 'T');
+      identity.check(session.name, backend.runInternal(`SELECT ${allSettings}`), 'T');
     }
     if (result && holdsTransactionIds(result.types)) this.#idsAreKnown();
     if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', bounds.rowsPerAnswer, 'rows');
@@ -272,7 +272,7 @@ export class Turns {
 
   /** No session is there any more. */
   reset(): void {
-    if (this.#open) this.shared.backend.own('ROLLBACK');
+    if (this.#open) this.shared.backend.runInternal('ROLLBACK');
     this.#open = null;
     this.#status = 'I';
   }

@@ -2,7 +2,7 @@ import type { Instant } from '../../base/time.js';
 import type { DatabaseState } from '../catalogue.js';
 import type { Captured } from '../changes/captured.js';
 import type { Backend } from '../pglite/backend.js';
-import type { Seat } from '../pglite/backend-identity.js';
+import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { AnswerBounds } from '../reply-reader.js';
 import type { ServerIds } from '../server-ids.js';
 import type { Parking } from './parking.js';
@@ -11,7 +11,7 @@ import type { SessionState } from './session-state.js';
 /** What the turns of the sessions share. */
 export interface Shared {
   readonly backend: Backend;
-  readonly seat: Seat;
+  readonly identity: BackendIdentity;
   readonly captured: Captured;
   readonly parking: Parking;
   readonly ids: ServerIds;

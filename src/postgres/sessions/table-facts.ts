@@ -46,7 +46,7 @@ export function readTableFacts(backend: Backend, database: string): DatabaseFact
   const schema = `${literal(identifier(database))}::regnamespace`;
   const columns = readColumns(backend, schema);
   const indexes = readIndexes(backend, schema, columns);
-  const { rows } = backend.own(
+  const { rows } = backend.runInternal(
     `SELECT c.oid, c.relname, c.relkind, c.relispartition OR c.relkind = 'p' OR c.relhasrules OR c.relhassubclass OR EXISTS (
        SELECT FROM pg_catalog.pg_trigger t WHERE t.tgrelid = c.oid AND NOT t.tgisinternal
          AND t.tgname NOT IN ('!inbox_sim_rows', '!inbox_sim_truncate'))
@@ -99,7 +99,7 @@ function tableFacts(
 }
 
 function readColumns(backend: Backend, schema: string): Map<string, Column[]> {
-  const { rows } = backend.own(
+  const { rows } = backend.runInternal(
     `SELECT a.attrelid, a.attname, a.attidentity, a.attgenerated <> '', a.attnotnull
      FROM pg_catalog.pg_attribute a JOIN pg_catalog.pg_class c ON c.oid = a.attrelid
      WHERE c.relnamespace = ${schema} AND c.relkind IN ('r', 'p') AND a.attnum > 0 AND NOT a.attisdropped
@@ -131,7 +131,7 @@ function readIndexes(
   schema: string,
   columns: ReadonlyMap<string, readonly Column[]>,
 ): Map<string, UniqueIndex[]> {
-  const { rows } = backend.own(
+  const { rows } = backend.runInternal(
     `SELECT i.indrelid, c.relname, i.indisprimary, i.indpred IS NULL AND i.indexprs IS NULL,
        (SELECT pg_catalog.string_agg(a.attname, pg_catalog.chr(1) ORDER BY a.attnum) FROM pg_catalog.pg_attribute a
         WHERE a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey::int2[]) AND a.attnum > 0)
@@ -155,5 +155,5 @@ function readIndexes(
 }
 
 function namesOf(backend: Backend, query: string): string[] {
-  return backend.own(query).rows.map(([name]) => present(name, 'name'));
+  return backend.runInternal(query).rows.map(([name]) => present(name, 'name'));
 }

@@ -31,16 +31,16 @@ export function tableWaitOf(
   const isPrepared = probeOf(text) === 'prepare';
   // PostgreSQL refuses LOCK TABLE outside a transaction.
   if (!isOpen && isWord(splitStatements(text)[0]?.tokens[0], 'lock')) return null;
-  const readLocks = () => locksIn(backend.own(ownLocks).rows, facts);
-  backend.own(isOpen ? `SAVEPOINT ${trial}` : 'BEGIN');
+  const readLocks = () => locksIn(backend.runInternal(ownLocks).rows, facts);
+  backend.runInternal(isOpen ? `SAVEPOINT ${trial}` : 'BEGIN');
   const held = [...(session.transaction?.tables ?? []), ...readLocks()];
   const { reply, wait } = backend.waits.during(() =>
     isPrepared ? backend.script(`PREPARE ${trial} AS ${text}`) : perform(backend, call, bounds),
   );
   const awaited = wait?.kind === lockKinds.relation ? facts.byOid.get(String(wait.fields[1])) : undefined;
   const taken = reply.failure ? [] : readLocks();
-  backend.own(isOpen ? `ROLLBACK TO ${trial}; RELEASE ${trial}` : 'ROLLBACK');
-  if (isPrepared && !reply.failure) backend.own(`DEALLOCATE ${trial}`);
+  backend.runInternal(isOpen ? `ROLLBACK TO ${trial}; RELEASE ${trial}` : 'ROLLBACK');
+  if (isPrepared && !reply.failure) backend.runInternal(`DEALLOCATE ${trial}`);
   const isHeld = (lock: TableLock) => held.some(({ table, mode }) => table === lock.table && mode === lock.mode);
   const wanted = awaited && wait ? [{ table: awaited.name, mode: wait.mode }] : taken.filter((lock) => !isHeld(lock));
   const place = ({ table }: TableLock) => text.toLowerCase().indexOf(table.toLowerCase());

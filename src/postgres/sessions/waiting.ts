@@ -11,7 +11,7 @@ import { findRows } from './find-rows.js';
 import { formWithQueries, withFrozenQueries } from './frozen-queries.js';
 import { type HeldRows, heldRows, holdRows } from './held-rows.js';
 import { furthest, movedSequences, readSequences, setSequences } from './sequences.js';
-import type { Turn, Turns, Wait } from './session-scheduler.js';
+import type { SessionScheduler, Turn, Wait } from './session-scheduler.js';
 import type { Blocked, SessionState } from './session-state.js';
 import type { Shared } from './shared.js';
 import { obstacleIn } from './wait-obstacle.js';
@@ -32,7 +32,7 @@ export class Waiting {
 
   constructor(
     readonly shared: Shared,
-    readonly turns: Turns,
+    readonly turns: SessionScheduler,
   ) {}
 
   /** The statement of `call` waits, for the first time. Returns what its session is told: that, or that it is a victim. */
@@ -122,7 +122,7 @@ export class Waiting {
       before?.sequences ??
       (wait.sequences.length === 0
         ? []
-        : movedSequences(wait.sequences, readSequences(this.shared.backend, this.shared.seat, names)));
+        : movedSequences(wait.sequences, readSequences(this.shared.backend, this.shared.identity, names)));
     const rows = 'alias' in awaited.form ? this.#rows(session, awaited.form, awaited, asked, before) : null;
     const parent = before?.parent ?? this.#parent(session, awaited);
     const transaction = session.transaction ? 'open' : 'none';
@@ -232,7 +232,7 @@ export class Waiting {
       this.turns.makeRoom(session.name, held ? take : undefined);
     } else if (held) {
       const firstXid = backend.waits.nextXid();
-      backend.own('BEGIN');
+      backend.runInternal('BEGIN');
       take();
       session.prepared = parking.prepare(session, firstXid);
     }
@@ -240,7 +240,7 @@ export class Waiting {
 
   /** Sends a statement again that has been blocked. */
   #retry(session: SessionState, blocked: Blocked): Outcome {
-    const { backend, seat, parking } = this.shared;
+    const { backend, identity, parking } = this.shared;
     const { call, rows, clock, sequences, parent } = blocked;
     const refusal = (kind: WaitObstacle['kind'], words = '') =>
       new EngineRefusal('waits', [session.name], { kind, words });
@@ -248,15 +248,15 @@ export class Waiting {
     if (rows?.needsOldVersions) throw refusal('key-share');
     if (!session.transaction && session.prepared) {
       this.turns.makeRoom(session.name);
-      backend.own(seat.rise());
+      backend.runInternal(identity.asServerSql());
       parking.release(session, 'ROLLBACK');
     }
     this.turns.give(session, clock);
     // What it draws is what it drew the first time, whatever others have drawn since.
     const names = sequences.map(({ name }) => name).filter((name) => name !== 'inbox_sim.uuid');
-    const stood = sequences.length === 0 ? [] : readSequences(backend, seat, names);
+    const stood = sequences.length === 0 ? [] : readSequences(backend, identity, names);
     if (movedSequences(blocked.drawn, stood).length > 0) throw refusal('sequence');
-    setSequences(backend, seat, sequences);
+    setSequences(backend, identity, sequences);
     session.blocked = null;
     session.place = blocked.order;
     const turn = this.turns.run(session, rows ? { ...call, text: rows.text() } : call, clock);
@@ -264,10 +264,10 @@ export class Waiting {
     if (sequences.length > 0) {
       // An aborted transaction takes no statement of ours either.
       if (turn.executed.transaction === 'aborted') this.turns.makeRoom(session.name);
-      const current = readSequences(backend, seat, names);
+      const current = readSequences(backend, identity, names);
       setSequences(
         backend,
-        seat,
+        identity,
         furthest(stood, current).filter(({ name }) => sequences.some((each) => each.name === name)),
       );
     }

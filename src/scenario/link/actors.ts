@@ -5,12 +5,12 @@ import type { ActorSpec, ConfigValues, ReaderSpec } from '../scenario.js';
 import { eachName } from '../template.js';
 import type { Located } from '../yaml/reader.js';
 import { allowsSession, linkConfig } from './config.js';
-import type { Known } from './symbol-table.js';
+import type { SymbolTable } from './symbol-table.js';
 
 type ReadActor = NonNullable<ReadScenario['actors']>[number];
 
 /** The actors of a scenario: everybody whose operations it writes out. */
-export function linkActors(read: ReadScenario, known: Known): ActorSpec[] {
+export function linkActors(read: ReadScenario, known: SymbolTable): ActorSpec[] {
   known.checkApart(
     'process-or-actor',
     read.actors ?? [],
@@ -19,7 +19,7 @@ export function linkActors(read: ReadScenario, known: Known): ActorSpec[] {
   return (read.actors ?? []).flatMap((entry) => actorOf(entry, known) ?? []);
 }
 
-function actorOf({ name, value }: ReadActor, known: Known): ActorSpec | undefined {
+function actorOf({ name, value }: ReadActor, known: SymbolTable): ActorSpec | undefined {
   const { reader } = known;
   checkReserved(name, known);
   const sessions: [string, string][] = value.database ? [['', value.database.value]] : [];
@@ -51,7 +51,7 @@ type ReadReader = Pick<ReadProcess, 'partitions' | 'subscribe' | 'consumer'> & {
 /** Without a word about it, a reader takes all partitions of the topic for itself. */
 export function readerOf(
   { group: name, partitions, subscribe, consumer }: ReadReader,
-  known: Known,
+  known: SymbolTable,
 ): ReaderSpec | undefined {
   const { reader } = known;
   const group = known.group(name);
@@ -77,7 +77,7 @@ export function readerOf(
 }
 
 /** The broker takes no member whose session timeout it does not allow. */
-function memberConfig(group: Located<string>, given: ReadReader['consumer'], known: Known): ConfigValues {
+function memberConfig(group: Located<string>, given: ReadReader['consumer'], known: SymbolTable): ConfigValues {
   const config = linkConfig('consumer', given, known.reader);
   if (!allowsSession(config, known.broker)) {
     const at = given?.find(({ name }) => name.value === 'session.timeout.ms')?.name ?? group;
@@ -86,7 +86,7 @@ function memberConfig(group: Located<string>, given: ReadReader['consumer'], kno
   return config;
 }
 
-export function checkReserved(name: Located<string>, { reader }: Known): void {
+export function checkReserved(name: Located<string>, { reader }: SymbolTable): void {
   if ((RESERVED_WORDS as readonly string[]).includes(name.value)) {
     reader.report('reserved-name', name.span, { name: name.value });
   }

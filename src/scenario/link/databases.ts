@@ -8,7 +8,7 @@ import type { DatabaseSpec, SchemaSource } from '../scenario.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import { linkRows } from './rows.js';
 import { schemaTables } from './statement.js';
-import type { Known, KnownDatabase } from './symbol-table.js';
+import type { KnownDatabase, SymbolTable } from './symbol-table.js';
 
 /** The text of a file beside the scenario, by the name that the scenario gives it, or why there is none. */
 export type ReadFile = (name: string) => { readonly text: string } | { readonly problem: FileProblem };
@@ -20,7 +20,7 @@ const reservedDatabases = ['public', 'postgres', 'information_schema', 'inbox_si
 /** The databases of a scenario, and the texts of the files they are made from. Tells `known` of their tables. */
 export function linkDatabases(
   read: ReadScenario,
-  known: Known,
+  known: SymbolTable,
   readFile: ReadFile,
 ): { readonly databases: readonly DatabaseSpec[]; readonly files: readonly string[] } {
   const { reader } = known;

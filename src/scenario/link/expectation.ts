@@ -10,7 +10,7 @@ import type {
 import type { stateExpectation, stepExpectation } from '../grammar/expectation.js';
 import type { Read } from '../grammar/step.js';
 import type { Located, Reader } from '../yaml/reader.js';
-import type { Known } from './symbol-table.js';
+import type { SymbolTable } from './symbol-table.js';
 
 type ReadState = Read<typeof stateExpectation>;
 export type ReadStepExpectation = Read<typeof stepExpectation>;
@@ -19,7 +19,7 @@ type ReadRecord = NonNullable<ReadStepExpectation['records']>['value'][number];
 type OfPartitions = NonNullable<ReadState['offsets']>;
 
 /** What must be so at some point, with every name in it checked. */
-export function linkState(read: Omit<ReadState, 'span'>, known: Known): StateExpectation {
+export function linkState(read: Omit<ReadState, 'span'>, known: SymbolTable): StateExpectation {
   const { reader } = known;
   return {
     tables: (read.tables ?? []).map(({ name, value }) => {
@@ -62,7 +62,7 @@ export function linkState(read: Omit<ReadState, 'span'>, known: Known): StateExp
 }
 
 /** What must come of a step. */
-export function linkStepExpectation(read: ReadStepExpectation, known: Known): StepExpectation {
+export function linkStepExpectation(read: ReadStepExpectation, known: SymbolTable): StepExpectation {
   const { reader } = known;
   for (const by of read.blocked?.value ?? []) if (by.value !== anybody && by.value !== 'false') checkSession(by, known);
   for (const each of read.resumed?.value ?? []) checkSession('name' in each ? each.name : each, known);
@@ -89,7 +89,7 @@ export function linkStepExpectation(read: ReadStepExpectation, known: Known): St
 /** `blocked: true` names nobody, and `blocked: false` says that nobody was in the way. */
 const anybody = 'true';
 
-function checkSession(name: Located<string>, known: Known): void {
+function checkSession(name: Located<string>, known: SymbolTable): void {
   if (!known.isSession(name.value)) known.reader.unknownName('session', name, known.sessionNames());
 }
 
@@ -121,7 +121,7 @@ function recordOf(record: ReadRecord): ExpectedRecord {
   };
 }
 
-function ofPartitions(groups: OfPartitions, known: Known): ExpectedOfPartition[] {
+function ofPartitions(groups: OfPartitions, known: SymbolTable): ExpectedOfPartition[] {
   return groups.flatMap(({ name: group, value: topics }) => {
     known.group(group);
     return topics.flatMap(({ name: topic, value: partitions }) => {
@@ -141,7 +141,7 @@ function ofPartitions(groups: OfPartitions, known: Known): ExpectedOfPartition[]
 }
 
 /** An invariant that the scenario does not list is never judged, so announcing it would wait for ever. */
-function announcementOf(read: NonNullable<ReadState['violates']>, known: Known): Announcement {
+function announcementOf(read: NonNullable<ReadState['violates']>, known: SymbolTable): Announcement {
   const listed = (names: readonly Located<string>[]) => names.flatMap((name) => known.invariant(name) ?? []);
   const forEach = new Map<string, readonly string[]>();
   for (const { name, value } of read.byVariant) {

@@ -9,16 +9,16 @@ import type { Entry } from '../yaml/collections.js';
 import { checkReserved, readerOf } from './actors.js';
 import { linkConfig } from './config.js';
 import { checkSharedDatabases } from './shared-databases.js';
-import type { Known, KnownDatabase } from './symbol-table.js';
+import type { KnownDatabase, SymbolTable } from './symbol-table.js';
 
 /** The processes of a scenario: everybody who runs a program. */
-export function linkProcesses(read: ReadScenario, known: Known): ProcessSpec[] {
+export function linkProcesses(read: ReadScenario, known: SymbolTable): ProcessSpec[] {
   const processes = (read.processes ?? []).flatMap((entry) => processOf(entry, known) ?? []);
   checkSharedDatabases(processes, read.processes ?? [], known.reader);
   return processes;
 }
 
-function processOf({ name, value }: Entry<ReadProcess>, known: Known): ProcessSpec | undefined {
+function processOf({ name, value }: Entry<ReadProcess>, known: SymbolTable): ProcessSpec | undefined {
   const { reader } = known;
   checkReserved(name, known);
   const program = programs.find((candidate) => candidate.name === value.program.value);
@@ -50,7 +50,11 @@ function processOf({ name, value }: Entry<ReadProcess>, known: Known): ProcessSp
   };
 }
 
-function checkVariant(variant: NonNullable<ReadProcess['variant']>, { variants }: Program, { reader }: Known): void {
+function checkVariant(
+  variant: NonNullable<ReadProcess['variant']>,
+  { variants }: Program,
+  { reader }: SymbolTable,
+): void {
   if (variants.some(({ name }) => name === variant.value)) return;
   reader.unknownName(
     'variant',
@@ -60,7 +64,12 @@ function checkVariant(variant: NonNullable<ReadProcess['variant']>, { variants }
 }
 
 /** Refuses knobs that make no sense together, where the one stands that has to give way. */
-function checkKnobs(value: ReadProcess, program: Program, { variant, knobs }: SetVariant, { reader }: Known): void {
+function checkKnobs(
+  value: ReadProcess,
+  program: Program,
+  { variant, knobs }: SetVariant,
+  { reader }: SymbolTable,
+): void {
   const given = value.knobs.map(({ name }) => name.value);
   const conflict = program.conflict?.(knobs, given);
   const setting = (name: string) => {

@@ -2,7 +2,7 @@ import type { Span } from '../../model/diagnostic.js';
 import { eachName, type Reference, referencesOf, type ValueTemplate } from '../template.js';
 import { nearest } from '../yaml/nearest.js';
 import { type Located, listed } from '../yaml/reader.js';
-import type { Known } from './symbol-table.js';
+import type { SymbolTable } from './symbol-table.js';
 
 /** What each actor remembers at some point of the steps, by name. What a crash wipes stays here: a restart may bring it back. */
 export class Remembered {
@@ -11,7 +11,7 @@ export class Remembered {
   /** Names that a step with an error was to give. */
   readonly #lost = new Set<string>();
 
-  constructor(readonly known: Known) {}
+  constructor(readonly known: SymbolTable) {}
 
   add(actor: string, name: string): void {
     this.#of(actor).add(name);

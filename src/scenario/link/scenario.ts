@@ -18,21 +18,21 @@ import { linkState } from './expectation.js';
 import { linkProcesses, withAddedTables } from './processes.js';
 import { linkStatement } from './statement.js';
 import { StepLinker } from './steps.js';
-import { Known } from './symbol-table.js';
+import { SymbolTable } from './symbol-table.js';
 
 type ReadInvariant = NonNullable<ReadBranch['invariants']>[number];
 type ReadGroup = NonNullable<ReadBranch['groups']>[number]['value'];
 
 /** Turns what was read into a scenario, and checks that every name in it stands for something. */
 export class Linker {
-  readonly known: Known;
+  readonly known: SymbolTable;
 
   constructor(
     readonly read: ReadScenario,
     readonly reader: Reader,
     readonly readFile: ReadFile,
   ) {
-    this.known = new Known(reader);
+    this.known = new SymbolTable(reader);
   }
 
   /** `hashOf` is given the texts of the SQL files that the scenario names. */

@@ -15,7 +15,7 @@ import { nearest } from '../yaml/nearest.js';
 import { type Located, pairsOf, type Reader, spanOf } from '../yaml/reader.js';
 import { linkStepExpectation } from './expectation.js';
 import { Remembered } from './remembered.js';
-import { type Known, named } from './symbol-table.js';
+import { named, type SymbolTable } from './symbol-table.js';
 
 const millisecondsPerDay = 86_400_000;
 
@@ -27,7 +27,7 @@ export class StepLinker {
   readonly #labels = new Map<string, number>();
   #milliseconds = 0;
 
-  constructor(readonly known: Known) {
+  constructor(readonly known: SymbolTable) {
     this.#reader = known.reader;
     this.#remembered = new Remembered(known);
   }

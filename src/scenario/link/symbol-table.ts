@@ -17,7 +17,7 @@ export interface KnownDatabase {
 }
 
 /** The names of a scenario and what they stand for, in the order in which they were defined. */
-export class Known {
+export class SymbolTable {
   topics: readonly TopicSpec[] = [];
   broker: ConfigValues = {};
   databases: readonly KnownDatabase[] = [];

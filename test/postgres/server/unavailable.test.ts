@@ -168,8 +168,8 @@ describe('a server is unavailable', () => {
   });
 
   test('where it is too old', async () => {
-    const own = () => Promise.resolve({ tag: '', columns: [], types: [], rows: [['140005', '14.5']] });
-    await expect(readFacts({ own } as never, 'h:1/d')).rejects.toEqual(
+    const runInternal = () => Promise.resolve({ tag: '', columns: [], types: [], rows: [['140005', '14.5']] });
+    await expect(readFacts({ runInternal } as never, 'h:1/d')).rejects.toEqual(
       new ServerUnavailable('too-old', 'h:1/d', '14.5'),
     );
   });

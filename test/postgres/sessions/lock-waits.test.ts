@@ -5,19 +5,19 @@ import { Backend } from '../../../src/postgres/pglite/backend.js';
 let backend: Backend;
 beforeAll(async () => {
   backend = await Backend.start(readArchive(), readWaitOffset());
-  backend.own('CREATE TABLE t(id int PRIMARY KEY, v int); INSERT INTO t VALUES (1, 0)');
+  backend.runInternal('CREATE TABLE t(id int PRIMARY KEY, v int); INSERT INTO t VALUES (1, 0)');
 });
 afterAll(() => backend.close());
 
 /** What `text` waits for while another transaction has written row 1 of `t` and lock 7 is held, and where it was then. */
 function waitOf(text: string): unknown {
-  backend.own('BEGIN');
-  backend.own('UPDATE t SET v = 1 WHERE id = 1');
-  const holder = Number(backend.own('SELECT pg_current_xact_id()').rows[0]?.[0]);
-  backend.own('SELECT pg_advisory_xact_lock(7)');
-  backend.own("PREPARE TRANSACTION 'holder'");
+  backend.runInternal('BEGIN');
+  backend.runInternal('UPDATE t SET v = 1 WHERE id = 1');
+  const holder = Number(backend.runInternal('SELECT pg_current_xact_id()').rows[0]?.[0]);
+  backend.runInternal('SELECT pg_advisory_xact_lock(7)');
+  backend.runInternal("PREPARE TRANSACTION 'holder'");
   const { reply, wait } = backend.waits.during(() => backend.script(text));
-  backend.own("ROLLBACK PREPARED 'holder'");
+  backend.runInternal("ROLLBACK PREPARED 'holder'");
   const { kind, fields, mode } = wait ?? { kind: 0, fields: [], mode: 0 };
   return { code: reply.failure?.code, context: reply.context, kind, mode, fields, isHolder: fields[0] === holder };
 }
@@ -44,14 +44,14 @@ describe('a wait', () => {
     'is none of %s, nor of what comes after it',
     (text) => {
       expect(waitOf(text)).toMatchObject({ code: undefined, kind: 0 });
-      expect(backend.own('SELECT 42').rows).toEqual([['42']]);
+      expect(backend.runInternal('SELECT 42').rows).toEqual([['42']]);
     },
   );
 });
 
 it('the next transaction id is the one that is given next', () => {
   const next = backend.waits.nextXid();
-  expect(backend.own('SELECT pg_current_xact_id()').rows).toEqual([[String(next)]]);
+  expect(backend.runInternal('SELECT pg_current_xact_id()').rows).toEqual([[String(next)]]);
   expect(backend.waits.nextXid()).toBe(next + 1);
 });
 
@@ -60,7 +60,7 @@ it.each([
   ['BEGIN ISOLATION LEVEL REPEATABLE READ', true],
   ['BEGIN ISOLATION LEVEL SERIALIZABLE', true],
 ])('%s keeps its snapshot: %s', (begin, keeps) => {
-  backend.own(begin);
+  backend.runInternal(begin);
   expect(backend.waits.keepsSnapshot()).toBe(keeps);
-  backend.own('ROLLBACK');
+  backend.runInternal('ROLLBACK');
 });
