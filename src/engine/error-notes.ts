@@ -1,4 +1,4 @@
-import { SQL_OPERATIONS } from '../model/names.js';
+import { isSqlOperation } from '../model/names.js';
 import type { Step } from '../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../trace/event.js';
 import type { ErrorNote } from './recorder.js';
@@ -14,7 +14,7 @@ export function errorNotes(
   const notes = new Map<string, ErrorNote>();
   for (const { id, name, subject, error } of failedOperations(step, events)) {
     const message = words.get(id);
-    if (message === undefined || !(SQL_OPERATIONS as readonly string[]).includes(name)) continue;
+    if (message === undefined || !isSqlOperation(name)) continue;
     const { line } = step;
     notes.set(message, { step: number, line, message, statement: subject, position: error?.position ?? null });
   }

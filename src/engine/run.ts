@@ -1,6 +1,7 @@
 import type { Evidence } from '../invariants/check.js';
 import type { NamedVerdict } from '../invariants/registry.js';
-import type { InvariantName, InvariantVerdict } from '../model/names.js';
+import { isViolationFinal } from '../invariants/registry.js';
+import type { InvariantVerdict } from '../model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { announcedFor } from '../scenario/expectation.js';
@@ -130,17 +131,9 @@ async function playToTheEnd(
   }
 }
 
-/** Judged at every event, so that a violation stays one however the run goes on. */
-const judgedAtOnce: readonly string[] = [
-  'effect-once',
-  'contiguous-checkpoint',
-  'honest-outcome',
-  'repository-contract',
-] satisfies InvariantName[];
-
 /** What can be said of an invariant in the middle of a run. */
 function soFar<V extends NamedVerdict>(judged: V): V {
-  if (judged.verdict === 'violated' && judgedAtOnce.includes(judged.name)) return judged;
+  if (judged.verdict === 'violated' && isViolationFinal(judged.name)) return judged;
   return { ...judged, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 };
 }
 

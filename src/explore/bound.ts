@@ -1,5 +1,5 @@
 import type { FaultKind } from '../model/fault.js';
-import { OPERATIONS } from '../model/names.js';
+import { allOperations } from '../programs/operations.js';
 import { impossible } from '../scenario/faults.js';
 import { faultOf, type Move } from './move.js';
 
@@ -29,7 +29,7 @@ export function spend({ faults, crashes }: Spent, { fault }: Move): Spent {
 
 /** A move as it is, and with every fault that can happen to it and is left. */
 export function withFaults(move: Move, spent: Spent, { faults, maxFaults, crashes }: Bound): Move[] {
-  const operation = OPERATIONS.find((name) => name === move.deed);
+  const operation = allOperations.find((name) => name === move.deed);
   if (!operation || spent.faults >= maxFaults) return [move];
   const possible = faults.filter((kind) => {
     return !(isCrash(kind) && spent.crashes >= crashes) && impossible(operation, faultOf(kind, operation)) === null;

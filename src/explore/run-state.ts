@@ -1,5 +1,5 @@
 import type { Process } from '../engine/process.js';
-import { SQL_OPERATIONS } from '../model/names.js';
+import { isSqlOperation } from '../model/names.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { Deed } from './move.js';
@@ -80,7 +80,7 @@ export function readsChanges({ program }: Process): boolean {
 /** Whether everything that has happened concerns the sessions of one client, and what it makes of the answers. */
 export function concernsSessions(events: readonly TraceEvent[]): boolean {
   return events.every((event) => {
-    if (event.kind === 'operation') return SQL_OPERATIONS.some((name) => name === event.name);
+    if (event.kind === 'operation') return isSqlOperation(event.name);
     if (event.kind === 'process') return event.state === 'crashed';
     return event.kind === 'rows-committed' || event.kind === 'session-ended' || event.kind === 'concluded';
   });

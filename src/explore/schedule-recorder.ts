@@ -1,5 +1,6 @@
 import { present } from '../base/assert.js';
-import { OPERATIONS, type Operation } from '../model/names.js';
+import type { Operation } from '../model/names.js';
+import { allOperations } from '../programs/operations.js';
 import type { Request } from '../programs/ports.js';
 import type { ScheduledFault, ScheduledStep } from '../scenario/schedule.js';
 import type { FreeRun } from './free-run.js';
@@ -42,7 +43,7 @@ export class ScheduleRecorder {
   async take(move: Move): Promise<void> {
     const { run } = this;
     const { actor, deed } = move;
-    const operation = OPERATIONS.find((name) => name === deed);
+    const operation = allOperations.find((name) => name === deed);
     if (deed === 'step') this.#add({ step: present(run.nextStep(actor), 'next step') });
     else if (deed === 'restart') this.#add({ restart: actor });
     else if (deed === 'arrival') {

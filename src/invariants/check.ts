@@ -62,6 +62,8 @@ export interface Check<State = unknown> {
   readonly name: string;
   /** True for an invariant about the process itself, which only programs that claim it are held to. */
   readonly claimed?: true;
+  /** No later event can undo a violation, so a run that stops early still reports it. */
+  readonly isViolationFinal?: true;
   initial(): State;
   step(state: State, event: TraceEvent, world: WorldState): void;
   verdict(state: State, world: WorldState): Verdict;

@@ -21,6 +21,7 @@ interface State {
 /** An offset is committed only over a contiguous prefix of resolved records, judged at each commit. */
 export const contiguousCheckpoint: Check<State> = {
   name: 'contiguous-checkpoint',
+  isViolationFinal: true,
   initial: () => ({ findings: noFindings(), prefixes: byName(), resolved: byName() }),
   step: (state, event, world) => {
     switch (event.kind) {

@@ -3,6 +3,7 @@ import { type Check, find, noFindings, verdictOf } from './check.js';
 /** What is done outside the databases is done at most once for each event: no mail twice, no second charge. */
 export const effectOnce: Check<null> = {
   name: 'effect-once',
+  isViolationFinal: true,
   initial: () => null,
   step: () => {},
   interest: () => 'nothing',

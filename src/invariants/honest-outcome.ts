@@ -7,6 +7,7 @@ import { type Check, type Findings, find, noFindings, verdictOf } from './check.
  */
 export const honestOutcome: Check<Findings> = {
   name: 'honest-outcome',
+  isViolationFinal: true,
   initial: noFindings,
   step: (findings, event, world) => {
     if (event.kind !== 'concluded' || event.outcome === 'unknown' || event.record.event === null) return;

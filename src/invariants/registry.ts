@@ -32,6 +32,10 @@ const checks = {
   drained,
 } satisfies Record<InvariantName, unknown>;
 
+export function isViolationFinal(name: string): boolean {
+  return Object.values(checks).some((check) => check.name === name && check.isViolationFinal);
+}
+
 export interface NamedVerdict extends Verdict {
   readonly name: string;
   /** False where the invariant is one that a program claims, and none in this world does. */

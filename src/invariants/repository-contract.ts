@@ -1,4 +1,4 @@
-import { SQL_OPERATIONS } from '../model/names.js';
+import { isSqlOperation } from '../model/names.js';
 import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
 import { byName, type Check, type EvidenceCode, type Findings, find, noFindings, verdictOf } from './check.js';
@@ -32,14 +32,13 @@ interface State {
   readonly units: Record<string, { readonly unit: number; readonly call: Unit }>;
 }
 
-const calls: ReadonlySet<string> = new Set(SQL_OPERATIONS);
-
 /**
  * The contract of `processHistoryOnce`, call by call, for programs that claim it. A unit that a crash cuts short needs
  * only to be the beginning of an allowed sequence.
  */
 export const repositoryContract: Check<State> = {
   name: 'repository-contract',
+  isViolationFinal: true,
   claimed: true,
   initial: () => ({ findings: noFindings(), units: byName() }),
   step: (state, event, world) => {
@@ -74,7 +73,7 @@ export const repositoryContract: Check<State> = {
 
 /** Follows one call; returns what is wrong with it, or null. */
 function judgeCall(state: State, unit: Unit, event: TraceEvent & { kind: 'operation' }): EvidenceCode | null {
-  if (!calls.has(event.name) || event.client === 'waiting' || unit.phase === 'broken') return null;
+  if (!isSqlOperation(event.name) || event.client === 'waiting' || unit.phase === 'broken') return null;
   state.findings.exercised = true;
   const failed = event.client !== 'ok';
   const next = following(unit.phase, event, failed);

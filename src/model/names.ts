@@ -1,34 +1,29 @@
-/**
- * What a process asks of PostgreSQL: by the names of the calls of the History repository, of a consumer that reserves goods
- * (`reserve`), of a relay (`poll`, `mark`) and of a service that places orders (`saveOrder`, `saveOutbox`), and `sql` for any
- * other statement.
- */
-export const SQL_OPERATIONS = [
-  'begin',
-  'tryInbox',
-  'saveHistory',
-  'reserve',
-  'poll',
-  'mark',
-  'saveOrder',
-  'saveOutbox',
-  'commit',
-  'rollback',
-  'sql',
-] as const;
-export type SqlOperation = (typeof SQL_OPERATIONS)[number];
+/** Requests to PostgreSQL. `sql` is any statement without a name of its own. */
+export const SQL_OPERATIONS = ['begin', 'commit', 'rollback', 'sql'] as const;
 
-/** What a process asks of Kafka. */
+/** The name that a program gives one of its statements, in `Program.statements`. `& {}` keeps completion of the other names. */
+export type StatementName = string & {};
+export type SqlOperation = (typeof SQL_OPERATIONS)[number] | StatementName;
+
 export const KAFKA_OPERATIONS = ['fetch', 'commit-offset', 'produce', 'join', 'leave'] as const;
 export type KafkaOperation = (typeof KAFKA_OPERATIONS)[number];
 
-/** What a process asks of a replication slot: the changes committed since, and to keep how far it has come. */
+/** Requests to a replication slot: read the committed changes, and confirm a position. */
 export const SLOT_OPERATIONS = ['read-changes', 'confirm'] as const;
 export type SlotOperation = (typeof SLOT_OPERATIONS)[number];
 
-/** `effect` is something done outside both: a mail, a charge. */
-export const OPERATIONS = [...SQL_OPERATIONS, ...KAFKA_OPERATIONS, ...SLOT_OPERATIONS, 'effect'] as const;
-export type Operation = (typeof OPERATIONS)[number];
+/** `effect` is a call to an outside system: a mail, a charge. */
+const NON_SQL_OPERATIONS = [...KAFKA_OPERATIONS, ...SLOT_OPERATIONS, 'effect'] as const;
+
+export const BUILT_IN_OPERATIONS = [...SQL_OPERATIONS, ...NON_SQL_OPERATIONS] as const;
+export type BuiltInOperation = (typeof BUILT_IN_OPERATIONS)[number];
+
+/** One request from a client to a server. A fault hits an operation. */
+export type Operation = BuiltInOperation | StatementName;
+
+export function isSqlOperation(operation: Operation): boolean {
+  return !(NON_SQL_OPERATIONS as readonly string[]).includes(operation);
+}
 
 /** Steps that concern the world as a whole; no actor may bear one of these names. */
 export const WORLD_STEPS = [

@@ -1,5 +1,5 @@
 import type { Instant } from '../base/time.js';
-import type { Outcome, SqlOperation } from '../model/names.js';
+import type { Outcome, StatementName } from '../model/names.js';
 import type { Headers, NewRecord } from '../model/record.js';
 import type { SqlResult, SqlValue } from '../model/sql.js';
 
@@ -42,13 +42,11 @@ export class EffectError extends Error {
   }
 }
 
-/** Names of the statements that programs send; a scenario's faults name them too. `sql` is any other statement. */
-export type StatementName = Exclude<SqlOperation, 'begin' | 'commit' | 'rollback'>;
-
 /** A process's connection to its database. Every method rejects with {@link SqlError}. */
 export interface SqlClient {
   /** Opens a connection where there is none, then a transaction. */
   begin(): Promise<void>;
+  /** `name` is one of `Program.statements`, or `sql`. */
   query(name: StatementName, statement: string, parameters: readonly SqlValue[]): Promise<SqlResult>;
   /** Acknowledged only by the tag COMMIT: the tag ROLLBACK, which an aborted transaction gets, rejects with 40000. */
   commit(): Promise<void>;

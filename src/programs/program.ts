@@ -1,4 +1,5 @@
-import type { InvariantName, Operation } from '../model/names.js';
+import type { InvariantName, Operation, StatementName } from '../model/names.js';
+import type { OperationDescription, StatementKind } from '../model/operations.js';
 import type { LocalText } from '../model/text.js';
 import type { Knob, KnobValues } from './knob.js';
 import type { Ports } from './ports.js';
@@ -16,6 +17,11 @@ export type UnitEnd = 'handled' | 'idle' | 'stopped';
 
 /** How often one unit of work sends each operation, at most; null where nothing limits it, absent where never. */
 export type Sends = Partial<Record<Operation, number | null>>;
+
+/** Programs that share the name of a statement declare it alike. */
+export interface NamedStatement extends Pick<OperationDescription, 'isFollowUp'> {
+  readonly kind: StatementKind;
+}
 
 /** What a variant brings to the database of its process. */
 export interface BroughtSchema {
@@ -58,6 +64,8 @@ export interface Program {
   readonly summary: LocalText;
   readonly ports: readonly PortName[];
   readonly knobs: readonly Knob[];
+  /** The statements that it sends under a name. Faults, `until` and reports use these names. */
+  readonly statements: Readonly<Record<StatementName, NamedStatement>>;
   readonly sends: Sends;
   /** The keys of a request that it takes from clients; absent where it takes none. */
   readonly request?: readonly string[];

@@ -1,12 +1,9 @@
-import { SQL_OPERATIONS } from '../model/names.js';
+import { isSqlOperation } from '../model/names.js';
 import { recordName } from '../model/record.js';
+import { statementKindOf } from '../programs/operations.js';
 import type { OperationDone } from '../trace/event.js';
 import type { ReportWords } from './stored-words/words.js';
 import { visible } from './text/visible.js';
-
-export function isSql(name: string): boolean {
-  return (SQL_OPERATIONS as readonly string[]).includes(name);
-}
 
 export interface Reply {
   readonly reply: string;
@@ -38,7 +35,7 @@ export function replyOf(event: OperationDone, wording: ReportWords, mostRecords:
     case 'crashed':
       return { reply: reply.crashed, note: note.died(server) };
     case 'not-sent':
-      if (isSql(event.name)) return { reply: reply.notSent, note: note.sessionGone };
+      if (isSqlOperation(event.name)) return { reply: reply.notSent, note: note.sessionGone };
       return { reply: reply.notSent, note: [event.error?.code ?? '', constraint].filter(Boolean).join('; ') };
     case 'waiting':
       if (event.blockedBy) return { reply: reply.blocked(event.blockedBy.map(visible).join(', ')), note: '' };
@@ -70,7 +67,7 @@ function seen({ name, result, subject }: OperationDone, { reply, note }: ReportW
   }
   if (result?.kind === 'position') return { reply: reply.confirmed(result.position), note: '' };
   if (result?.kind === 'offset') return { reply: reply.offset(result.offset), note: '' };
-  if (name === 'poll' && result?.kind === 'sql') {
+  if (statementKindOf(name) === 'poll' && result?.kind === 'sql') {
     return { reply: result.rows.length === 0 ? reply.nothingNew : result.tag, note: '' };
   }
   // A statement of a scenario's own shows the server's own word on it.
@@ -78,7 +75,7 @@ function seen({ name, result, subject }: OperationDone, { reply, note }: ReportW
     const aborted = name === 'commit' && result.tag === 'ROLLBACK';
     return { reply: result.tag, note: aborted ? note.rolledBackInstead : '' };
   }
-  if (name === 'tryInbox' && result?.kind === 'sql') {
+  if (statementKindOf(name) === 'marker' && result?.kind === 'sql') {
     return result.rows.length > 0
       ? { reply: 'true', note: note.markerNew }
       : { reply: 'false', note: note.markerKnown };

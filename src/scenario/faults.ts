@@ -4,8 +4,9 @@ import { parseDuration } from '../base/time.js';
 import { brokerErrors } from '../kafka/errors.js';
 import type { ImpossibleFault } from '../model/diagnostic.js';
 import { type Arrival, FAULT_KINDS, type Fault } from '../model/fault.js';
-import { KAFKA_OPERATIONS, type KafkaOperation, OPERATIONS, type Operation, SLOT_OPERATIONS } from '../model/names.js';
+import { KAFKA_OPERATIONS, type KafkaOperation, type Operation, SLOT_OPERATIONS } from '../model/names.js';
 import { closesSession } from '../model/sql.js';
+import { allOperations } from '../programs/operations.js';
 import type { PlannedFault } from './scenario.js';
 import { mapping, optional } from './yaml/collections.js';
 import { type Located, pairsOf, type Reader, spanOf, valueNode } from './yaml/reader.js';
@@ -37,7 +38,7 @@ export const faultSchema: JsonSchema = {
     longForm.schema,
     {
       type: 'object',
-      properties: Object.fromEntries(OPERATIONS.map((operation) => [operation, ofOneOperation])),
+      properties: Object.fromEntries(allOperations.map((operation) => [operation, ofOneOperation])),
       minProperties: 1,
       additionalProperties: false,
     },

@@ -1,6 +1,7 @@
 import { brokerErrors } from '../kafka/errors.js';
-import { OPERATIONS, type Operation } from '../model/names.js';
+import type { Operation } from '../model/names.js';
 import { eventIdOf } from '../model/record.js';
+import { operationsOf } from '../programs/operations.js';
 import { programOf } from '../programs/registry.js';
 import type { ReadAction } from './grammar/step.js';
 import { linkState } from './link/expectation.js';
@@ -28,12 +29,7 @@ export function linkWord(read: ReadWord, known: SymbolTable): LinkedAction | und
 /** What the program of a process sends; its consumer also joins the group. */
 function sentBy(name: string, { processes }: SymbolTable): readonly Operation[] {
   const process = named(processes, name);
-  if (!process) return [];
-  const { sends, ports, variants } = programOf(process);
-  const all = [sends, ...variants.map((variant) => variant.sends ?? {})];
-  return OPERATIONS.filter((operation) =>
-    operation === 'join' ? ports.includes('consumer') : all.some((each) => Object.hasOwn(each, operation)),
-  );
+  return process ? operationsOf(programOf(process)) : [];
 }
 
 function actionOf(read: ReadWord, known: SymbolTable): StepAction | undefined {

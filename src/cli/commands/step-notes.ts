@@ -1,6 +1,6 @@
 import type { PlayedByHand } from '../../explore/by-hand.js';
 import type { Stop } from '../../explore/stops.js';
-import { SQL_OPERATIONS } from '../../model/names.js';
+import { isSqlOperation } from '../../model/names.js';
 import type { Language } from '../../model/text.js';
 import { faultText } from '../../report/fault-text.js';
 import { eventsOf, stepsOf } from '../../report/steps.js';
@@ -27,10 +27,7 @@ export function unfiredFaults(events: readonly TraceEvent[]): string[] {
 export function stepNotes({ run, messages }: PlayedByHand, number: number, lang: Language): string[] {
   const events = stepsOf(run.trace).find(({ began }) => began.step === number)?.events ?? [];
   const errors = eventsOf(events, 'operation')
-    .filter(
-      ({ name, client, fault }) =>
-        client === 'error' && fault?.kind !== 'error' && SQL_OPERATIONS.some((each) => each === name),
-    )
+    .filter(({ name, client, fault }) => client === 'error' && fault?.kind !== 'error' && isSqlOperation(name))
     .flatMap(({ id }) => messages.get(id) ?? []);
   return [...new Set(errors.map(wordings[lang].failure.postgresSays)), ...unfiredFaults(events)];
 }

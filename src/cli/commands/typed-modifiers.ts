@@ -1,5 +1,6 @@
 import { FAULT_KINDS } from '../../model/fault.js';
-import { OPERATIONS, STEP_MODIFIERS } from '../../model/names.js';
+import { STEP_MODIFIERS } from '../../model/names.js';
+import { allOperations } from '../../programs/operations.js';
 
 const withColon = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
 const faultKind = FAULT_KINDS.map((kind) => kind.replace('-', '[- ]')).join('|');
@@ -67,5 +68,5 @@ function faultYaml(text: string): string {
 }
 
 export function findOperation(text: string): string | undefined {
-  return OPERATIONS.find((name) => name.toLowerCase() === text.toLowerCase().replace(' ', '-'));
+  return allOperations.find((name) => name.toLowerCase() === text.toLowerCase().replace(' ', '-'));
 }

@@ -55,6 +55,7 @@ export const billing: Program = {
   },
   ports: ['database', 'consumer', 'effects'],
   knobs: [onUnknown, remembers],
+  statements: { tryInbox: { kind: 'marker', isFollowUp: true } },
   sends: { begin: 1, tryInbox: 1, commit: 1, rollback: 1, fetch: 1, 'commit-offset': 1, effect: 1 },
   defaultVariant: 'charge-once',
   variants: variants.map((variant) =>

@@ -23,6 +23,7 @@ export const history: Program = {
   },
   ports: ['database', 'consumer'],
   knobs: [onUnknown],
+  statements: { tryInbox: { kind: 'marker', isFollowUp: true }, saveHistory: { kind: 'insert', isFollowUp: true } },
   sends: {
     begin: 1,
     tryInbox: 1,

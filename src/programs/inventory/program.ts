@@ -107,6 +107,11 @@ export const inventory: Program = {
   },
   ports: ['database', 'consumer'],
   knobs: [onUnknown],
+  statements: {
+    tryInbox: { kind: 'marker', isFollowUp: true },
+    reserve: { kind: 'update', isFollowUp: true },
+    mark: { kind: 'other', isFollowUp: true },
+  },
   sends: { begin: 1, tryInbox: 1, sql: 1, mark: 1, reserve: 1, commit: 1, rollback: 1, fetch: 1, 'commit-offset': 1 },
   defaultVariant: 'processed-events',
   variants: variants.map(({ handle: handler, ...variant }) =>

@@ -68,6 +68,7 @@ export const orderService: Program = {
   },
   ports: ['database', 'producer', 'requests'],
   knobs: [write],
+  statements: { saveOrder: { kind: 'insert' }, saveOutbox: { kind: 'insert', isFollowUp: true } },
   sends: { begin: 1, saveOrder: 1, saveOutbox: 1, commit: 1, rollback: 1, produce: 1 },
   request: ['order_id', 'customer_id'],
   defaultVariant: 'outbox',

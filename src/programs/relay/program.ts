@@ -183,6 +183,7 @@ export const relay: Program = {
   },
   ports: ['database', 'producer', 'changes'],
   knobs: [strategy, batch, interval, mark, eventId],
+  statements: { poll: { kind: 'poll' }, mark: { kind: 'other', isFollowUp: true } },
   sends: {
     begin: 1,
     poll: 1,

@@ -2,6 +2,7 @@ import type { Run } from '../../engine/run.js';
 import { OUTCOMES } from '../../model/names.js';
 import { recordName } from '../../model/record.js';
 import { rowCountOf } from '../../model/sql.js';
+import { statementKindOf } from '../../programs/operations.js';
 import type { OperationDone, StepBegan, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { PartitionState } from '../../trace/partition-state.js';
@@ -126,7 +127,7 @@ const authorsWords: Readonly<Partial<Record<QuestionKind, RegExp>>> = {
 
 function inboxQuestion({ events }: StepEvents, operations: readonly OperationDone[]): Asked[] {
   const found = operations.find(
-    ({ name, client, result }) => name === 'tryInbox' && client === 'ok' && result?.kind === 'sql',
+    ({ name, client, result }) => statementKindOf(name) === 'marker' && client === 'ok' && result?.kind === 'sql',
   );
   const [record] = events.flatMap(fetchedRecords);
   if (found?.result?.kind !== 'sql' || !record) return [];

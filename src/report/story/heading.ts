@@ -1,22 +1,11 @@
 import { formatDuration } from '../../base/time.js';
 import type { Language } from '../../model/text.js';
+import { describeOperation } from '../../programs/operations.js';
 import type { OperationDone, StepBegan } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import { eventsOf, type StepEvents } from '../steps.js';
 import type { Wording } from '../wording/wording.js';
 import { summarize } from './sql.js';
-
-/** No unit of work begins with one of these. */
-const laterOperations = [
-  'tryInbox',
-  'saveHistory',
-  'reserve',
-  'saveOutbox',
-  'mark',
-  'commit',
-  'rollback',
-  'commit-offset',
-];
 
 /** What a step does, as a sentence. */
 export function stepHeading(step: StepEvents, wording: Wording, language: Language): string {
@@ -108,7 +97,7 @@ function runText(told: StepEvents, { step, story }: Pick<Wording, 'step' | 'stor
   const fetch = headingFetch(told);
   if (!fetch) {
     const first = ownOperations(told)[0]?.name ?? 'fetch';
-    return (laterOperations.includes(first) ? story.continues : step.run) + pause;
+    return (describeOperation(first).isFollowUp ? story.continues : step.run) + pause;
   }
   const [record] = fetchedRecords(fetch);
   return record ? story.reads(record.offset, record.event) + pause : step.nothingToRead;

@@ -1,10 +1,10 @@
 import { limits } from '../../base/limits.js';
-import { KAFKA_OPERATIONS } from '../../model/names.js';
+import { isSqlOperation, KAFKA_OPERATIONS } from '../../model/names.js';
 import { type Row, rowCountOf } from '../../model/sql.js';
+import { statementKindOf } from '../../programs/operations.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { isSql } from '../reply.js';
 import { statementFrame } from '../statement-frame.js';
 import { wrap } from '../text/layout.js';
 import { visible } from '../text/visible.js';
@@ -44,7 +44,7 @@ export function successText(operation: OperationDone, world: WorldState, look: L
   const answer = name === 'effect' ? '' : answerText(operation, world, look);
   return answer === ''
     ? operationName(operation)
-    : `${operationName(operation)}${name === 'tryInbox' ? '' : ':'} ${answer}`;
+    : `${operationName(operation)}${statementKindOf(name) === 'marker' ? '' : ':'} ${answer}`;
 }
 
 /** What the server answered, in a few words; empty where there is nothing to tell. */
@@ -98,7 +98,7 @@ export function partitionNote(
 
 function sqlAnswer({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, look: Look): string {
   const { words } = look;
-  if (name === 'tryInbox') return rows.length > 0 ? words.markerNew : words.markerKnown;
+  if (statementKindOf(name) === 'marker') return rows.length > 0 ? words.markerNew : words.markerKnown;
   const count = rowCountOf(tag);
   if (count === null) return '';
   if (count === 0 && !tag.startsWith('SELECT')) return words.nothingChanged;
@@ -139,7 +139,7 @@ export function troubleLines(operation: OperationDone, name: string, world: Worl
   if (client === 'waiting' && blockedBy)
     return look.fact(`… ${words.waitsFor(name, blockedBy.join(', '))}`).map(paint.doubtful);
   if (client === 'not-sent') {
-    const why = isSql(operation.name) ? words.connectionGone : errorText(operation);
+    const why = isSqlOperation(operation.name) ? words.connectionGone : errorText(operation);
     return look.fact(`✗ ${words.notSent(name, why)}`).map(paint.doubtful);
   }
   const lateness = resumed === undefined ? words.endsLate(name) : words.resumes(name);

@@ -1,4 +1,4 @@
-import type { Operation } from '../../../model/names.js';
+import { describeOperation } from '../../../programs/operations.js';
 import { inOneLine } from '../in-one-line.js';
 import type { Wording } from '../wording.js';
 import { comparison } from './comparison.js';
@@ -90,31 +90,7 @@ export const en: Wording = {
     sessionGone: 'the session is gone',
     clientAndServer: (server) => `the client knows nothing; the server has: ${server}`,
     died: (server) => `the process is gone; the server has: ${server}`,
-    serverHas: (operation, done) => {
-      if (!done) return 'nothing';
-      const has: Record<Operation, string> = {
-        begin: 'a transaction',
-        tryInbox: 'done, not committed',
-        saveHistory: 'done, not committed',
-        reserve: 'done, not committed',
-        commit: 'committed',
-        rollback: 'rolled back',
-        fetch: 'answered',
-        'commit-offset': 'the offset',
-        produce: 'the record',
-        poll: 'answered',
-        mark: 'done',
-        saveOrder: 'done, not committed',
-        saveOutbox: 'done, not committed',
-        'read-changes': 'answered',
-        confirm: 'the position',
-        sql: 'done',
-        join: 'the request to join',
-        leave: 'the member gone',
-        effect: 'the effect',
-      };
-      return has[operation];
-    },
+    serverHas: (operation, done) => (done ? describeOperation(operation).serverHas.en : 'nothing'),
     fault: (text) => `fault: ${text}`,
     pending: 'the server has nothing of it yet',
     rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',

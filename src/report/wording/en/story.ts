@@ -1,28 +1,7 @@
 import type { Operation } from '../../../model/names.js';
+import { describeOperation } from '../../../programs/operations.js';
 
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
-
-const done: Readonly<Record<Operation, string>> = {
-  begin: 'has opened a transaction',
-  tryInbox: 'has run the insert, but not committed',
-  saveHistory: 'has inserted, but not committed',
-  reserve: 'has updated, but not committed',
-  saveOrder: 'has inserted, but not committed',
-  saveOutbox: 'has inserted, but not committed',
-  commit: 'has committed',
-  rollback: 'has rolled back',
-  fetch: 'has answered',
-  poll: 'has answered',
-  'read-changes': 'has answered',
-  'commit-offset': 'has stored the offset',
-  produce: 'has stored the record',
-  mark: 'has run the statement',
-  sql: 'has run the statement',
-  confirm: 'has stored the position',
-  join: 'has got the request to join',
-  leave: 'has removed the member',
-  effect: 'has carried it out',
-};
 
 /** The words of the report for people, `src/report/story`. */
 export const story = {
@@ -102,7 +81,7 @@ export const story = {
   broker: 'the broker',
   server: {
     name: 'the server',
-    done: (who: string, operation: Operation) => `${who} ${done[operation]}`,
+    done: (who: string, operation: Operation) => `${who} ${describeOperation(operation).done.en}`,
     offset: (who: string, offset: number) => `${who} has stored offset ${offset}`,
     nothing: (who: string) => `${who} never got the request`,
     refused: (who: string) => `${who} has not carried out the request`,

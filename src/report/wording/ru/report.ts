@@ -1,4 +1,4 @@
-import type { Operation } from '../../../model/names.js';
+import { describeOperation } from '../../../programs/operations.js';
 import { inOneLine } from '../in-one-line.js';
 import type { Wording } from '../wording.js';
 import { comparison } from './comparison.js';
@@ -90,31 +90,7 @@ export const ru: Wording = {
     sessionGone: 'сессии больше нет',
     clientAndServer: (server) => `клиент ничего не знает; на сервере: ${server}`,
     died: (server) => `процесс упал; на сервере: ${server}`,
-    serverHas: (operation, done) => {
-      if (!done) return 'ничего';
-      const has: Record<Operation, string> = {
-        begin: 'транзакция открыта',
-        tryInbox: 'выполнено, не закоммичено',
-        saveHistory: 'выполнено, не закоммичено',
-        reserve: 'выполнено, не закоммичено',
-        commit: 'закоммичено',
-        rollback: 'откат',
-        fetch: 'ответ отправлен',
-        'commit-offset': 'offset сохранён',
-        produce: 'запись в логе',
-        poll: 'ответил',
-        mark: 'выполнено',
-        saveOrder: 'выполнено, не закоммичено',
-        saveOutbox: 'выполнено, не закоммичено',
-        'read-changes': 'ответил',
-        confirm: 'позиция',
-        sql: 'выполнено',
-        join: 'запрос на вход в группу',
-        leave: 'участника больше нет',
-        effect: 'эффект',
-      };
-      return has[operation];
-    },
+    serverHas: (operation, done) => (done ? describeOperation(operation).serverHas.ru : 'ничего'),
     fault: (text) => `сбой: ${text}`,
     pending: 'до сервера ещё не дошло',
     rolledBackInstead: 'ответ был ROLLBACK: транзакция уже была прервана',

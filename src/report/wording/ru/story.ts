@@ -1,4 +1,4 @@
-import type { Operation } from '../../../model/names.js';
+import { describeOperation } from '../../../programs/operations.js';
 import type { StoryWording } from '../en/story.js';
 
 const plurals = new Intl.PluralRules('ru');
@@ -11,28 +11,6 @@ function counted(count: number, one: string, few: string, many: string): string 
 
 const rows = (count: number) => counted(count, 'строка', 'строки', 'строк');
 const records = (count: number) => counted(count, 'запись', 'записи', 'записей');
-
-const done: Readonly<Record<Operation, string>> = {
-  begin: 'открыл транзакцию',
-  tryInbox: 'выполнил INSERT, но не закоммитил',
-  saveHistory: 'выполнил INSERT, но не закоммитил',
-  reserve: 'выполнил UPDATE, но не закоммитил',
-  saveOrder: 'выполнил INSERT, но не закоммитил',
-  saveOutbox: 'выполнил INSERT, но не закоммитил',
-  commit: 'закоммитил',
-  rollback: 'откатил транзакцию',
-  fetch: 'ответил',
-  poll: 'ответил',
-  'read-changes': 'ответил',
-  'commit-offset': 'сохранил offset',
-  produce: 'сохранил запись',
-  mark: 'выполнил запрос',
-  sql: 'выполнил запрос',
-  confirm: 'сохранил позицию',
-  join: 'получил запрос на вход в группу',
-  leave: 'убрал участника из группы',
-  effect: 'всё выполнил',
-};
 
 export const story: StoryWording = {
   topic: (name) => `топик ${name}`,
@@ -110,7 +88,7 @@ export const story: StoryWording = {
   broker: 'брокер',
   server: {
     name: 'сервер',
-    done: (who, operation) => `${who} ${done[operation]}`,
+    done: (who, operation) => `${who} ${describeOperation(operation).done.ru}`,
     offset: (who, offset) => `${who} сохранил offset ${offset}`,
     nothing: (who) => `${who} запроса не получил`,
     refused: (who) => `${who} запрос не выполнил`,
