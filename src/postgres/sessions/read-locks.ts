@@ -64,10 +64,10 @@ class TableLocks {
     const blocks = this.transaction.locksRows
       ? `pg_catalog.generate_series(0, pg_catalog.pg_relation_size(${target}) / 8192 - 1)`
       : `pg_catalog.unnest('{${[...new Set([...this.#visible.keys()].map(blockOf))]}}'::bigint[])`;
-    const { rows } = this.backend.runInternal(`SELECT b, inbox_sim.get_raw_page(${target}, b) FROM ${blocks} b`);
-    return rows.flatMap(([block, page]) =>
-      lockedTuples(Buffer.from(present(page, 'page').slice(2), 'hex'), Number(block)),
+    const { rows } = this.backend.runInternal(
+      `SELECT b, pg_catalog.encode(inbox_sim.get_raw_page(${target}, b), 'hex') FROM ${blocks} b`,
     );
+    return rows.flatMap(([block, page]) => lockedTuples(present(page, 'page'), Number(block)));
   }
 
   /** Who locks the version `tuple`, whose text is `text`. */

@@ -1,3 +1,5 @@
+import { assert } from '../../base/assert.js';
+
 /** Lets the server's own role read a page of a table; it is a function of the extension `pageinspect`. */
 export const rawPageSql = `
 CREATE FUNCTION inbox_sim.get_raw_page(text, bigint) RETURNS bytea
@@ -37,22 +39,22 @@ const infomaskOffset = 20;
 const bits = { keyShare: 0x10, exclusive: 0x40, lockOnly: 0x80, invalid: 0x800, multi: 0x1000, keysUpdated: 0x2000 };
 
 /** What is locked on page `block` (PostgreSQL's `htup_details.h` and `bufpage.h`). */
-export function lockedTuples(page: Buffer, block: number): LockedTuple[] {
+export function lockedTuples(page: HexPage, block: number): LockedTuple[] {
   const locks: LockedTuple[] = [];
-  const lines = (page.readUInt16LE(lowerOffset) - headerBytes) / pointerBytes;
+  const lines = (readUint16(page, lowerOffset) - headerBytes) / pointerBytes;
   for (let line = 1; line <= lines; line++) {
-    const pointer = page.readUInt32LE(headerBytes + (line - 1) * pointerBytes);
+    const pointer = readUint32(page, headerBytes + (line - 1) * pointerBytes);
     const at = pointer & 0x7fff;
     if (((pointer >>> 15) & 3) !== normalPointer) continue;
-    const mask = page.readUInt16LE(at + infomaskOffset);
-    const mask2 = page.readUInt16LE(at + infomask2Offset);
-    const xmax = page.readUInt32LE(at + xmaxOffset);
+    const mask = readUint16(page, at + infomaskOffset);
+    const mask2 = readUint16(page, at + infomask2Offset);
+    const xmax = readUint32(page, at + xmaxOffset);
     if (xmax === 0 || (mask & bits.invalid) !== 0) continue;
     const isMulti = (mask & bits.multi) !== 0;
     locks.push({
       place: `(${block},${line})`,
       next: nextOf(page, at + nextOffset),
-      xmin: page.readUInt32LE(at),
+      xmin: readUint32(page, at),
       xmax,
       strength: isMulti ? null : strengthOf(mask, mask2),
       isChanged: (mask & bits.lockOnly) === 0,
@@ -62,9 +64,9 @@ export function lockedTuples(page: Buffer, block: number): LockedTuple[] {
 }
 
 /** An item pointer: the block in two halves, the higher one first, and the line. */
-function nextOf(page: Buffer, at: number): string {
-  const block = page.readUInt16LE(at) * 0x10000 + page.readUInt16LE(at + 2);
-  return `(${block},${page.readUInt16LE(at + 4)})`;
+function nextOf(page: HexPage, at: number): string {
+  const block = readUint16(page, at) * 0x10000 + readUint16(page, at + 2);
+  return `(${block},${readUint16(page, at + 4)})`;
 }
 
 function strengthOf(mask: number, mask2: number): LockStrength {
@@ -85,4 +87,26 @@ const memberStrengths: Readonly<Record<string, LockStrength>> = {
 /** The strength of a member of a multixact, as `pg_get_multixact_members` names it; null of one that changes the row. */
 export function strengthOfMember(mode: string): LockStrength | null {
   return memberStrengths[mode] ?? null;
+}
+
+/** A page as hex digits. Only its headers are read, so decoding them on demand is faster than decoding all 8 KB. */
+type HexPage = string;
+
+function readUint32(page: HexPage, at: number): number {
+  return readUint16(page, at) + readUint16(page, at + 2) * 0x10000;
+}
+
+/** Little-endian, as everything in WebAssembly. */
+function readUint16(page: HexPage, at: number): number {
+  assert(2 * (at + 2) <= page.length, 'read past the end of a page');
+  return readByte(page, at) | (readByte(page, at + 1) << 8);
+}
+
+function readByte(page: HexPage, at: number): number {
+  return (digitOf(page.charCodeAt(2 * at)) << 4) | digitOf(page.charCodeAt(2 * at + 1));
+}
+
+/** '0' to '9' have the codes 0x30 to 0x39, 'a' to 'f' 0x61 to 0x66. */
+function digitOf(code: number): number {
+  return (code & 0xf) + 9 * (code >> 6);
 }
