@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { loadFile } from './cli/commands/load.js';
+import { changedLimits, type LimitFlags, limitBounds } from './cli/commands/run/run-flags.js';
 import { explained, NothingPlayed } from './cli/commands/run-failures.js';
-import { changedLimits, type LimitFlags, limitBounds } from './cli/commands/run-flags.js';
 import { checkVariant } from './cli/commands/variant.js';
 import { UsageError } from './cli/exit.js';
 import { machine } from './cli/host.js';

@@ -2,7 +2,7 @@ import { PgliteServer } from '../postgres/pglite/pglite-server.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import type { PostgresServer } from '../postgres/server/postgres-server.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
-import { changedLimits, type LimitFlags } from './commands/run-flags.js';
+import { changedLimits, type LimitFlags } from './commands/run/run-flags.js';
 import { postponeOptimisation } from './compilation.js';
 import { UsageError } from './exit.js';
 import { machine } from './host.js';

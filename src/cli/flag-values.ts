@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import { formatDuration, parseDuration } from '../base/time.js';
-import { limitBounds } from './commands/run-flags.js';
+import { limitBounds } from './commands/run/run-flags.js';
 import { words } from './words.js';
 
 /** A duration of the machine's own time, in milliseconds. @throws InvalidArgumentError */

@@ -8,7 +8,7 @@ import {
   usualFaults,
 } from './commands/explore-flags.js';
 import type { MenuFlags } from './commands/menu.js';
-import type { PlayFlags } from './commands/play.js';
+import type { PlayFlags } from './commands/play/play.js';
 import { mebibytesFlag, timeoutFlag, wholeFlag } from './flag-values.js';
 import { exitCodesHelp } from './help.js';
 import { lang } from './shared-options.js';
@@ -69,7 +69,7 @@ export function addExplore(program: Command, done: (code: number) => void): void
     .option('--memory-limit <MiB>', help.shared.memoryLimit, mebibytesFlag)
     .addHelpText('after', exitCodesHelp('explore'))
     .action(async (scenario: string, flags: ExploreFlags) =>
-      done(await (await import('./commands/explore.js')).explore(scenario, flags)),
+      done(await (await import('./commands/explore/explore.js')).explore(scenario, flags)),
     );
 }
 
@@ -86,6 +86,6 @@ export function addPlay(program: Command, done: (code: number) => void): void {
     .option('--statement-timeout <duration>', help.shared.statementTimeout, timeoutFlag)
     .option('--memory-limit <MiB>', help.shared.memoryLimit, mebibytesFlag)
     .action(async (scenario: string | undefined, flags: PlayFlags) =>
-      done(await (await import('./commands/play.js')).play(scenario, flags)),
+      done(await (await import('./commands/play/play.js')).play(scenario, flags)),
     );
 }

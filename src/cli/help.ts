@@ -3,7 +3,7 @@ import { LANGUAGES, type Language } from '../model/text.js';
 import type { HelpWording } from '../report/wording/en/help.js';
 import type { Translation } from '../report/wording/usage.js';
 import { UsageError } from './exit.js';
-import { languageOf } from './terminal.js';
+import { languageOf } from './terminal/terminal.js';
 import { words } from './words.js';
 
 /**

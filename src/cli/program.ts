@@ -1,19 +1,19 @@
 import { Command, Option } from 'commander';
 import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
-import type { CompareFlags } from './commands/compare-flags.js';
+import type { CompareFlags } from './commands/compare/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
 import type { ListFlags } from './commands/list.js';
-import type { NewFlags } from './commands/new.js';
-import type { RunFlags } from './commands/run-flags.js';
+import type { NewFlags } from './commands/new/new.js';
+import { TEMPLATES } from './commands/new/templates/template.js';
+import type { RunFlags } from './commands/run/run-flags.js';
 import type { ShowFlags } from './commands/show.js';
-import { filterFlag, repeatFlag, reporterFlag, type TestFlags, workersFlag } from './commands/test-flags.js';
+import { filterFlag, repeatFlag, reporterFlag, type TestFlags, workersFlag } from './commands/test/test-flags.js';
 import type { ValidateFlags } from './commands/validate.js';
 import { addExplore, addMenu, addPlay } from './hands-on.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
 import { lang, withLimits } from './shared-options.js';
 import { writeStderr } from './stderr.js';
-import { TEMPLATES } from './templates/template.js';
-import { languageOf } from './terminal.js';
+import { languageOf } from './terminal/terminal.js';
 import { version } from './version.js';
 import { setLanguage, words } from './words.js';
 
@@ -99,7 +99,7 @@ function addRun(program: Command, done: (code: number) => void): void {
   )
     .addHelpText('after', exitCodesHelp('run'))
     .action(async (scenario: string, flags: RunFlags) =>
-      done(await (await import('./commands/run.js')).run(scenario, flags)),
+      done(await (await import('./commands/run/run.js')).run(scenario, flags)),
     );
 }
 
@@ -120,7 +120,7 @@ function addCompare(program: Command, done: (code: number) => void): void {
   )
     .addHelpText('after', exitCodesHelp('compare'))
     .action(async (scenario: string, left: string, right: string, flags: CompareFlags) =>
-      done(await (await import('./commands/compare.js')).compare(scenario, left, right, flags)),
+      done(await (await import('./commands/compare/compare.js')).compare(scenario, left, right, flags)),
     );
 }
 
@@ -148,7 +148,7 @@ function addWritersCommands(program: Command, done: (code: number) => void): voi
     .addOption(lang())
     .option('--no-input', help.new.noInput)
     .action(async (id: string | undefined, flags: NewFlags) =>
-      done(await (await import('./commands/new.js')).newScenario(id, flags)),
+      done(await (await import('./commands/new/new.js')).newScenario(id, flags)),
     );
 
   program
@@ -179,6 +179,6 @@ function addTest(program: Command, done: (code: number) => void): void {
     .addOption(lang())
     .addHelpText('after', exitCodesHelp('run'))
     .action(async (paths: string[], flags: TestFlags) =>
-      done(await (await import('./commands/test.js')).test(paths, flags)),
+      done(await (await import('./commands/test/test.js')).test(paths, flags)),
     );
 }

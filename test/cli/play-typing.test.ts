@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { examplesOf } from '../../src/cli/commands/typed-hints.js';
-import { readStep } from '../../src/cli/commands/typed-step.js';
+import { examplesOf } from '../../src/cli/commands/play/typed-hints.js';
+import { readStep } from '../../src/cli/commands/play/typed-step.js';
 import { cli, inFolder } from '../support/cli.js';
 import { scenarioOf, smallWorld } from '../support/play.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/cli/exit.js';
-import { languageOf, surfaceOf } from '../../src/cli/terminal.js';
+import { languageOf, surfaceOf } from '../../src/cli/terminal/terminal.js';
 
 /** As much of a stream as the decision needs. */
 function stream(part: { isTTY?: boolean; columns?: number; depth?: number }): NodeJS.WriteStream {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Bug } from '../../src/base/assert.js';
-import type { TestFlags } from '../../src/cli/commands/test-flags.js';
-import { runEntries, suiteCodes } from '../../src/cli/commands/test-suite.js';
-import { suiteEntries } from '../../src/cli/suite-files.js';
+import { suiteEntries } from '../../src/cli/commands/test/suite-files.js';
+import type { TestFlags } from '../../src/cli/commands/test/test-flags.js';
+import { runEntries, suiteCodes } from '../../src/cli/commands/test/test-suite.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { worstStatus } from '../../src/report/reporters/reporter.js';
 

@@ -4,7 +4,7 @@ import { visible } from '../../report/text/visible.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
 import { UsageError } from '../exit.js';
 import { standardOutput } from '../output.js';
-import { languageOf, surfaceOf } from '../terminal.js';
+import { languageOf, surfaceOf } from '../terminal/terminal.js';
 
 export interface ExplainFlags {
   readonly lang?: string;

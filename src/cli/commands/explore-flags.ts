@@ -3,7 +3,7 @@ import { parseDuration } from '../../base/time.js';
 import { FAULT_KINDS, type FaultKind } from '../../model/fault.js';
 import { wholeFlag } from '../flag-values.js';
 import { words } from '../words.js';
-import type { LimitFlags } from './run-flags.js';
+import type { LimitFlags } from './run/run-flags.js';
 
 /** The options of `explore`, as the command line gives them. */
 export interface ExploreFlags extends Omit<LimitFlags, 'scenarioTimeout'> {

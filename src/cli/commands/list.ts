@@ -1,7 +1,7 @@
 import { renderCatalogue, renderCatalogueJson } from '../../report/catalogue.js';
 import { standardOutput } from '../output.js';
 import { catalogue } from '../scenario-files.js';
-import { languageOf, surfaceOf } from '../terminal.js';
+import { languageOf, surfaceOf } from '../terminal/terminal.js';
 
 export interface ListFlags {
   readonly format: 'text' | 'json';

@@ -7,7 +7,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { UsageError } from '../exit.js';
 import { filesBeside, type ScenarioFile } from '../scenario-files.js';
 import { writeStderr } from '../stderr.js';
-import { diagnosticPlace } from '../terminal.js';
+import { diagnosticPlace } from '../terminal/terminal.js';
 
 /**
  * A scenario that is ready to run. Warnings go to the standard error and stop nothing.

@@ -5,10 +5,10 @@ import { course } from '../../report/course.js';
 import { exitCodes } from '../exit.js';
 import { leavingInterrupts } from '../interrupt.js';
 import { noProgress, type ProgressFile, progressFile } from '../progress.js';
-import { PromptCancelled } from '../prompt-cancelled.js';
 import { catalogue } from '../scenario-files.js';
-import { type Choice, type Talk, talk } from '../talk.js';
-import { languageOf } from '../terminal.js';
+import { PromptCancelled } from '../terminal/prompt-cancelled.js';
+import { type Choice, type Talk, talk } from '../terminal/talk.js';
+import { languageOf } from '../terminal/terminal.js';
 import { setLanguage, words } from '../words.js';
 
 export interface MenuFlags {

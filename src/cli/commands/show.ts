@@ -2,7 +2,7 @@ import { renderScript } from '../../report/script.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
 import { readScenario } from '../scenario-files.js';
-import { languageOf, surfaceOf } from '../terminal.js';
+import { languageOf, surfaceOf } from '../terminal/terminal.js';
 import { loadOrExplain } from './load.js';
 
 export interface ShowFlags {

@@ -13,7 +13,7 @@ import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
 import { filesBeside, readScenario } from '../scenario-files.js';
 import { scenariosNamed } from '../scenario-paths.js';
-import { diagnosticPlace, languageOf } from '../terminal.js';
+import { diagnosticPlace, languageOf } from '../terminal/terminal.js';
 
 export interface ValidateFlags {
   readonly format: 'text' | 'json';

@@ -1,0 +1,11 @@
+import type { LimitFlags } from '../run/run-flags.js';
+
+/** The options of `compare`, as the command line gives them. */
+export interface CompareFlags extends LimitFlags {
+  readonly format: 'text' | 'json';
+  readonly lang?: string;
+  /** False with `--no-pager`. */
+  readonly pager: boolean;
+  readonly out?: string;
+  readonly postgres?: string;
+}

@@ -1,0 +1,170 @@
+import { resolve } from 'node:path';
+import { turnIfDue } from '../../../base/event-loop.js';
+import { seeded } from '../../../choices/seeded.js';
+import { type Exploration, explore, type Progress } from '../../../explore/explore.js';
+import { tokenOf } from '../../../explore/replay.js';
+import type { Language } from '../../../model/text.js';
+import type { DatabaseServer } from '../../../postgres/ports.js';
+import { renderExplorationJson, type TokenedExploration } from '../../../report/explore/json.js';
+import { renderExplorationMarkdown } from '../../../report/explore/markdown.js';
+import { type ExplorationVerdict, grouped, verdictOf } from '../../../report/explore/summary.js';
+import { renderExploration } from '../../../report/explore/text.js';
+import { shellWord, visible } from '../../../report/text/visible.js';
+import { wordings } from '../../../report/wording/wordings.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { FreeWorld } from '../../../scenario/scenario-text.js';
+import { nearest } from '../../../scenario/yaml/nearest.js';
+import type { Engine } from '../../engine.js';
+import { exitCodes, UsageError } from '../../exit.js';
+import { machine } from '../../host.js';
+import { interruptSignal, onInterrupt, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
+import { fileOutput, type Output, standardOutput } from '../../output.js';
+import type { ScenarioFile } from '../../scenario-files.js';
+import { writeStderr } from '../../stderr.js';
+import { page, pagerPrompt } from '../../terminal/pager.js';
+import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
+import { surfaceOf } from '../../terminal/terminal.js';
+import { words } from '../../words.js';
+import type { ExploreFlags } from '../explore-flags.js';
+import { loadOrExplain } from '../load.js';
+import { explained, NothingPlayed } from '../run-failures.js';
+import { checkVariant } from '../variant.js';
+
+/** Explores the scenario in `file`, with one variant or with two beside each other, and writes what was found. */
+export async function exploreScenario(
+  file: ScenarioFile,
+  flags: ExploreFlags,
+  lang: Language,
+  starting: Promise<Engine>,
+): Promise<number> {
+  const scenario = await withoutSignalHandlers(() => loadOrExplain(file, lang));
+  const world = worldOf(file, scenario, flags);
+  const { crashes = 0, maxFaults } = flags;
+  if (maxFaults !== undefined && crashes > maxFaults) throw new UsageError(words().moreCrashes(crashes, maxFaults));
+  if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
+    throw new UsageError(words().sameFile('--out', '--save'));
+  }
+  const output = flags.out === undefined ? standardOutput(process.stdout) : fileOutput(flags.out, [file.path]);
+  const saved = flags.save === undefined ? null : fileOutput(flags.save, [file.path]);
+  const signal = interruptSignal();
+  try {
+    const engine = await unlessAborted(starting, signal);
+    if (!engine) return signal.reason as number;
+    const { server } = engine;
+    const first = await found(world, server, flags, file, lang, signal);
+    const variant = flags.against;
+    const second = variant === undefined ? null : await found({ ...world, variant }, server, flags, file, lang, signal);
+    const all = [first, ...(second ? [second] : [])];
+    const surface = surfaceOf(process.stdout, process.env, flags.out !== undefined);
+    if (flags.format === 'json') output.put(renderExplorationJson(second ? [first, second] : [first]));
+    else if (flags.format === 'markdown') output.put(renderExplorationMarkdown(all, lang));
+    else
+      await page(
+        renderExploration(all, { ...surface, lang }),
+        output,
+        signal.aborted || saved ? null : pagerPrompt(flags, lang),
+      );
+    await output.finish();
+    const broken = all.find(({ exploration }) => exploration.counterexample) ?? first;
+    if (saved) await save(broken.exploration, saved, flags.save ?? '', lang);
+    return signal.aborted ? (signal.reason as number) : codeOf(all.map(({ exploration }) => verdictOf(exploration)));
+  } catch (error) {
+    if (error instanceof PromptCancelled) return error.code;
+    const told = explained(error, file.name, lang);
+    if (!(told instanceof NothingPlayed)) throw told;
+    writeStderr(`inbox-sim: ${told.message}\n`);
+    return exitCodes.inconclusive;
+  } finally {
+    output.abandon();
+    saved?.abandon();
+  }
+}
+
+/** @throws UsageError where the scenario has no such branch or variant, or a replica, which only time moves on. */
+function worldOf({ text: source }: ScenarioFile, scenario: Scenario, flags: ExploreFlags): FreeWorld {
+  for (const name of [flags.variant, flags.against]) if (name !== undefined) checkVariant(scenario, name);
+  const names = scenario.branches.flatMap(({ name }) => name ?? []);
+  const branch = flags.branch ?? names[0] ?? null;
+  if (branch !== null && !names.includes(branch)) {
+    throw new UsageError(words().noBranch(visible(branch), nearest(branch, names).join(', '), names.join(', ')));
+  }
+  const replica = scenario.databases.find((database) => database.replica !== null);
+  if (replica) throw new UsageError(words().replicaNotExplored(scenario.id, replica.name));
+  return { source, scenario, branch, variant: flags.variant ?? null, processes: flags.processes };
+}
+
+async function found(
+  world: FreeWorld,
+  server: DatabaseServer,
+  flags: ExploreFlags,
+  file: ScenarioFile,
+  lang: Language,
+  signal: AbortSignal,
+): Promise<TokenedExploration> {
+  const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0), budget, sample, seed } = flags;
+  const most = sample ?? ('schedules' in budget ? budget.schedules : null);
+  const progress = progressLine(lang, most);
+  onInterrupt(() => progress.end());
+  const begun = machine.milliseconds();
+  const enough = async ({ played, ...rest }: Progress) => {
+    progress.show({ played, ...rest }, machine.milliseconds() - begun);
+    await turnIfDue();
+    if (signal.aborted) return true;
+    return most === null
+      ? 'milliseconds' in budget && machine.milliseconds() - begun >= budget.milliseconds
+      : played >= most;
+  };
+  const bound = {
+    faults,
+    maxFaults: faults.length === 0 ? 0 : maxFaults,
+    crashes: Math.min(crashes ?? maxFaults, maxFaults),
+  };
+  const chooser = sample === undefined ? undefined : seeded(seed);
+  const exploration = await explore(world, server, { bound, enough, chooser, signal }).finally(() => progress.end());
+  const { counterexample } = exploration;
+  const token = counterexample && tokenOf(world, counterexample);
+  const replay = token && `inbox-sim run ${shellWord(file.wanted)} --replay ${token}`;
+  const own = [...new Set(world.scenario.processes.map(({ variant }) => variant))].join(', ');
+  return { name: world.variant ?? (own || world.scenario.id), exploration, token, replay };
+}
+
+/** Told of on a terminal, and not more often than anybody can read. */
+const progressMilliseconds = 200;
+
+/** `most` schedules will be played at most; null where the time decides. */
+function progressLine(lang: Language, most: number | null) {
+  const { stderr } = process;
+  let told = Number.NEGATIVE_INFINITY;
+  return {
+    show: ({ played, states, breaks }: Progress, milliseconds: number) => {
+      if (!stderr.isTTY || milliseconds - told < progressMilliseconds) return;
+      told = milliseconds;
+      const rate = Math.round((states / Math.max(1, milliseconds)) * 1000);
+      const [done = '', ...others] = [played, states, rate].map((number) => grouped(number, lang));
+      const [known = '', pace = ''] = others;
+      const text = wordings[lang].exploration.progress(
+        most === null ? done : `${done}/${grouped(most, lang)}`,
+        ...([known, pace, breaks] as const),
+      );
+      stderr.write(`\r${text.slice(0, (stderr.columns || 80) - 1)}\u001b[K`);
+    },
+    end: () => {
+      if (told >= 0) stderr.write('\r\u001b[K');
+    },
+  };
+}
+
+async function save({ counterexample }: Exploration, output: Output, name: string, lang: Language): Promise<void> {
+  if (!counterexample) {
+    writeStderr(`inbox-sim: ${words().nothingToSave}\n`);
+    return;
+  }
+  output.put(counterexample.text);
+  await output.finish();
+  writeStderr(`${wordings[lang].exploration.saved(visible(name))}\n`);
+}
+
+function codeOf(verdicts: readonly ExplorationVerdict[]): number {
+  if (verdicts.includes('not-as-meant')) return exitCodes.notAsAnnounced;
+  return verdicts.includes('inconclusive') ? exitCodes.inconclusive : exitCodes.asAnnounced;
+}

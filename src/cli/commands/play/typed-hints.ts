@@ -1,0 +1,86 @@
+import type { NotPlayed } from '../../../explore/by-hand.js';
+import type { Diagnostic } from '../../../model/diagnostic.js';
+import type { Language } from '../../../model/text.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { mostInUnit } from '../../../scenario/unit-operations.js';
+import { nearest } from '../../../scenario/yaml/nearest.js';
+import { words } from '../../words.js';
+import { whyNotPlayed } from '../not-played.js';
+import { processVerbs, sqlKeywords, type Verb, verbs } from './typed-step.js';
+
+type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };
+
+/** Lines to type, with the names of this scenario. They prefer a process that `line` mentions. */
+export function examplesOf({ processes, actors, events, topics, branches, databases }: Scenario, line = ''): Examples {
+  const running = processes.find(({ name }) => line.split(/[\s,:]/).includes(name)) ?? processes[0];
+  const name = (running ?? actors[0])?.name;
+  const [event, topic, group] = [events[0]?.name, topics[0]?.name, branches[0]?.groups[0]?.name];
+  const operation =
+    running && (['produce', 'commit', 'fetch'] as const).find((each) => mostInUnit(running, each) !== 0);
+  const replica = databases.find((each) => each.replica !== null)?.name;
+  return {
+    ...Object.fromEntries(processVerbs.map((verb) => [verb, name && `${verb} ${name}`])),
+    run: running && `run ${name}`,
+    until: operation && `run ${name} until ${operation}`,
+    fault: operation ? `run ${name}, fault: ${operation} lost-reply` : event && `produce ${event}, fault: lost-reply`,
+    produce: event && `produce ${event}`,
+    enqueue: event && `enqueue ${event} as queued`,
+    ack: 'ack queued',
+    nack: 'nack queued',
+    fetch: group && 'fetch',
+    'commit-offset': group && 'commit offset 1 partition 0',
+    seek: group && 'seek 0 partition 0',
+    rebalance: group && `rebalance ${group}`,
+    replay: replica && `replay ${replica}`,
+    'add-partitions': topic && `add-partitions topic: ${topic}, partitions: ${(topics[0]?.partitions ?? 0) + 1}`,
+    'delete-records': topic && `delete-records topic: ${topic}, partition: 0, before: 1`,
+    advance: 'advance 5s',
+    broker: 'broker down',
+    say: 'say "..."',
+  };
+}
+
+/** Why a typed line was refused, and what to type instead. */
+export function explainRefusal(
+  line: string,
+  verb: Verb | null,
+  refusal: NotPlayed,
+  scenario: Scenario,
+  lang: Language,
+): string[] {
+  const { notUnderstood, didYouMean, forExample, seeHelp } = words().sandbox;
+  const isUnknown = verb === null && (/^fault\b/.test(line) || !/^(?:- )?(?:\{|[\w.-]+:)/.test(line));
+  const reasons = isUnknown ? [notUnderstood(line)] : whyNotPlayed(refusal, lang).split('\n');
+  const mentionsFault = /\b(?:fault|lost-|crash-|late-)/.test(line);
+  const corrected = isUnknown ? correctVerb(line, scenario) : correctName(line, refusal.problems);
+  if (corrected !== null) return [...reasons, didYouMean(corrected)];
+  // These messages already say what to do instead.
+  if (refusal.refused || refusal.problems.some(({ code }) => code === 'refused-statement')) return reasons;
+  const examples = examplesOf(scenario, line);
+  const kind = /\b(?:error|delay|late-reply)\b/.exec(line)?.[0];
+  const code = examples.fault?.includes('commit lost') ? '40001' : 'TOPIC_AUTHORIZATION_FAILED';
+  if (kind) examples.fault = examples.fault?.replace('lost-reply', `${kind} ${kind === 'error' ? code : '5s'}`);
+  const example = examples[mentionsFault ? 'fault' : /\buntil\b/.test(line) ? 'until' : (verb ?? 'run')];
+  return [...reasons, ...(example ? [forExample(example)] : []), ...(example && !isUnknown ? [] : [seeHelp])];
+}
+
+function correctVerb(line: string, { processes, events }: Scenario): string | null {
+  if (processes.some(({ name }) => name === line)) return `run ${line}`;
+  if (events.some(({ name }) => name === line)) return `produce ${line}`;
+  const [word = ''] = line.split(/\s/);
+  const known = [...verbs.keys(), ...Object.keys(words().sandbox.commands), ...sqlKeywords];
+  // Any two short words are close to each other; a typo rarely hits the first letter.
+  const [meant] = nearest(
+    word,
+    known.filter((each) => each[0] === word[0]?.toLowerCase()),
+  );
+  return meant ? meant + line.slice(word.length) : null;
+}
+
+function correctName(line: string, [problem]: readonly Diagnostic[]): string | null {
+  if (problem?.code !== 'unknown-name' && problem?.code !== 'unknown-key') return null;
+  const wrong = problem.code === 'unknown-name' ? problem.args.name : problem.args.key;
+  const [meant] = problem.args.nearest;
+  const corrected = line.replaceAll(/[\w.-]+/g, (word) => (word === wrong ? (meant ?? word) : word));
+  return corrected === line ? null : corrected;
+}

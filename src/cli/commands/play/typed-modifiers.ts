@@ -1,0 +1,72 @@
+import { FAULT_KINDS } from '../../../model/fault.js';
+import { STEP_MODIFIERS } from '../../../model/names.js';
+import { allOperations } from '../../../programs/operations.js';
+
+const withColon = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
+const faultKind = FAULT_KINDS.map((kind) => kind.replace('-', '[- ]')).join('|');
+const afterWords = new RegExp(`(?:,\\s*|\\s+)(?=${withColon}|(?:fault|with|as|label)\\s)`, 'g');
+/** `fault` and `label` may be columns, so SQL ends only at something that cannot be SQL. */
+const afterSql = new RegExp(
+  `(?:,\\s*|\\s+)(?=${withColon}|(?:(?:with )?fault|with) (?:\\{|(?:lost|crash|late)-|error \\d|delay \\d))`,
+  'g',
+);
+
+/** Splits `run history, fault: {...}` into its action and one line of YAML for each modifier. */
+export function splitModifiers(line: string, isSql: boolean): [action: string, ...modifiers: string[]] {
+  const parts: string[] = [];
+  let from = 0;
+  for (const { index, 0: gap } of masked(line, isSql).matchAll(isSql ? afterSql : afterWords)) {
+    const part = line.slice(from, index);
+    // A remark is free text, and "with fault" is one modifier.
+    const isInText = /^(?:say|ask)\b/.test(part) && !/^,\s*[a-z-]+:/.test(line.slice(index));
+    if (isInText || part === 'with') continue;
+    parts.push(part);
+    from = index + gap.length;
+  }
+  const [action = '', ...modifiers] = [...parts, line.slice(from)];
+  return [action, ...modifiers.map(modifierYaml)];
+}
+
+/** The line with everything in quotes and brackets replaced by `_`. */
+function masked(line: string, isSql: boolean): string {
+  const quoted = isSql ? /'[^']*'|"[^"]*"|(\$\w*\$).*?\1|--.*/g : /(?<!\w)'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/g;
+  let depth = 0;
+  return line
+    .replaceAll(quoted, (text) => '_'.repeat(text.length))
+    .replaceAll(/./g, (character) => {
+      const shown = depth > 0 ? '_' : character;
+      if ('{[('.includes(character)) depth++;
+      if ('}])'.includes(character)) depth--;
+      return shown;
+    });
+}
+
+function modifierYaml(text: string): string {
+  const [, name, value = ''] = /^([a-z-]+):?\s*(.*)$/s.exec(text.replace(/^with(?: fault)?/, 'fault')) ?? [];
+  return `${name}: ${name === 'fault' ? faultYaml(value) : value}`;
+}
+
+/** Reads `commit lost-reply`, `lost reply on commit 2` and `commit: error 40001`. The scenario's grammar checks the names. */
+function faultYaml(text: string): string {
+  if (text.startsWith('{')) return text.replaceAll(/:(?=\S)/g, ': ');
+  const words = text
+    .replace(new RegExp(`${faultKind}|commit offset`, 'gi'), (name) => name.toLowerCase().replace(' ', '-'))
+    .split(/[\s:=]+/)
+    .filter((word) => !['on', 'at', 'in', ''].includes(word));
+  const at = words.findIndex((word) => (FAULT_KINDS as readonly string[]).includes(word));
+  if (at < 0) return words.length === 2 ? `{ ${words.join(': ')} }` : JSON.stringify(text);
+  const hasDetail = ['error', 'delay', 'late-reply'].includes(words[at] ?? '') && !findOperation(words[at + 1] ?? '');
+  const [kind, detail] = words.splice(at, hasDetail ? 2 : 1);
+  const [operation, occurrence, ...rest] = words;
+  if (rest.length > 0) return JSON.stringify(text);
+  const fields = [
+    detail ? `${kind}: ${detail}` : `kind: ${kind}`,
+    ...(occurrence ? [`occurrence: ${occurrence}`] : []),
+  ];
+  const fault = detail || occurrence ? `{ ${fields.join(', ')} }` : `${kind}`;
+  return operation ? `{ ${findOperation(operation) ?? operation}: ${fault} }` : fault;
+}
+
+export function findOperation(text: string): string | undefined {
+  return allOperations.find((name) => name.toLowerCase() === text.toLowerCase().replace(' ', '-'));
+}

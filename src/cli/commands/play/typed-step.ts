@@ -1,0 +1,132 @@
+import { ACTOR_STEPS, type ActorStep, WORLD_STEPS, type WorldStep } from '../../../model/names.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { guestName } from '../../../scenario/scenario-text.js';
+import { findOperation, splitModifiers } from './typed-modifiers.js';
+
+export type Verb = WorldStep | ActorStep;
+
+export interface TypedStep {
+  /** The line in the scenario language. */
+  readonly yaml: string;
+  /** Null if the line has no known verb; `yaml` is then the line itself. */
+  readonly verb: Verb | null;
+}
+
+/** The partition for an offset that names none; null if it is ambiguous. */
+export type DefaultPartition = (consumer: string) => number | null;
+
+const synonyms: readonly (readonly [Verb, ...string[]])[] = [
+  ['run', 'step', 'process', 'handle'],
+  ['crash', 'kill', 'stop'],
+  ['restart', 'start', 'reboot'],
+  ['freeze', 'pause'],
+  ['thaw', 'resume', 'unfreeze'],
+  ['kill-session', 'disconnect'],
+  ['advance', 'wait', 'sleep'],
+  ['produce', 'send', 'publish'],
+  ['fetch', 'poll', 'consume', 'read'],
+];
+
+export const verbs: ReadonlyMap<string, Verb> = new Map([
+  ...[...WORLD_STEPS, ...ACTOR_STEPS].map((verb) => [verb, verb] as const),
+  ...synonyms.flatMap(([verb, ...others]) => others.map((word) => [word, verb] as const)),
+]);
+
+export const sqlKeywords = [
+  ...['select', 'insert', 'update', 'delete', 'with', 'values', 'table', 'merge', 'truncate', 'begin', 'commit'],
+  ...['rollback', 'savepoint', 'release', 'lock', 'show', 'set', 'explain', 'create', 'alter', 'drop', 'end', 'abort'],
+  ...['do', 'call', 'declare', 'reset', 'analyze', 'vacuum', 'copy', 'grant', 'start transaction'],
+];
+const sqlStart = new RegExp(`^(?:${sqlKeywords.join('|')})(?![\\w:-])`, 'i');
+
+export const processVerbs: readonly Verb[] = [
+  'run',
+  'crash',
+  'restart',
+  'freeze',
+  'thaw',
+  'kill-session',
+  'recreate-slot',
+];
+const consumerVerbs: readonly Verb[] = ['fetch', 'commit-offset', 'seek', 'join', 'leave'];
+
+/** Translates a typed line, `[actor] verb [object][, modifiers]` or SQL, into a step. The scenario's grammar checks the result. */
+export function readStep(typed: string, scenario: Scenario, partitionOf: DefaultPartition): TypedStep {
+  const line = typed.replace(/^-\s+/, '');
+  const [actor, rest] = splitActor(line, scenario);
+  const [verb, text] = splitVerb(rest);
+  if (verb === null && actor === null) return { yaml: line, verb };
+  if (verb === 'say') return { yaml: splitModifiers(`say: ${text}`, false).join('\n'), verb };
+  const [action, ...modifiers] = splitModifiers(` ${text}`, verb === 'sql' || (verb === null && !text.startsWith('{')));
+  const step = (yaml: string) => ({ yaml: [yaml, ...modifiers].join('\n'), verb });
+  if (verb === null) return step(`${actor}:${action}`);
+  if (verb === 'sql') return step(`${actor ?? guestName}: ${JSON.stringify(action.trim())}`);
+  const object = action
+    .trim()
+    .replace(/;$/, '')
+    .replace(/^-9 (?=[a-z][\w.-]*$)/i, '');
+  if (WORLD_STEPS.some((each) => each === verb))
+    return step(worldStep(verb, `${actor ?? ''} ${object}`.trim(), scenario));
+  const name = actor ?? (consumerVerbs.includes(verb) ? guestName : 'publisher');
+  if (object === '' && ['fetch', 'join', 'leave'].includes(verb)) return step(`${name}: ${verb}`);
+  return step(`${name}: { ${verb}: ${operand(verb, object, scenario, partitionOf(name))} }`);
+}
+
+function splitActor(line: string, { processes, actors }: Scenario): [actor: string | null, rest: string] {
+  const [, word = '', colon, rest = ''] = /^([\w.-]+)(?:(:)\s*|\s+)(.+)$/s.exec(line) ?? [];
+  const isName = [...processes, ...actors, { name: guestName }, { name: 'publisher' }].some(
+    ({ name }) => name === word.split('.')[0],
+  );
+  const isVerb = splitVerb(line)[0] !== null;
+  // A producer needs no definition, so any word may be its name.
+  const isActor = colon ? isName || !isVerb || /^\{\s*produce\b/.test(rest) : isName && splitVerb(rest)[0] !== null;
+  return isActor ? [word, rest] : [null, line];
+}
+
+/** Two words come first: `commit offset` and `delete records` are not SQL. */
+function splitVerb(text: string): [verb: Verb | null, rest: string] {
+  const [, first, second, afterTwo = ''] = /^([a-z]+)[\s_-]+([a-z]+)(?![\w-]):?(.*)$/is.exec(text) ?? [];
+  const long = verbs.get(`${first}-${second}`.toLowerCase());
+  if (long) return [long, afterTwo.trim()];
+  if (sqlStart.test(text) || /^fetch\s.*\b(?:from|in)\s+\w+;?$/i.test(text)) return ['sql', text];
+  const [, word = '', afterOne = ''] = /^([a-z]+)(?![\w-]):?(.*)$/is.exec(text) ?? [];
+  const verb = verbs.get(word.toLowerCase());
+  return verb ? [verb, afterOne.trim()] : [null, text];
+}
+
+function worldStep(verb: Verb, object: string, { processes, branches }: Scenario): string {
+  if (object === 'broker' && verb === 'crash') return 'broker: down';
+  if (object === 'broker' && verb === 'restart') return 'broker: up';
+  if (verb === 'advance')
+    return `advance: ${object.replace(/^(\d+)\s*(?:(ms)|(s)(?:ec(?:ond)?s?)?|(m)(?:in(?:ute)?s?)?|(h)(?:ours?)?|(d)(?:ays?)?)$/, '$1$2$3$4$5$6')}`;
+  const [, name, until, occurrence] = /^(?:([\w.-]+),?\s+)?until:?\s+([a-z -]+?)(?:\s+(\d+))?$/i.exec(object) ?? [];
+  if (verb === 'run' && until) {
+    const operation = findOperation(until) ?? until;
+    const place = occurrence ? `{ operation: ${operation}, occurrence: ${occurrence} }` : operation;
+    return `run: { process: ${name ?? onlyName(processes)}, until: ${place} }`;
+  }
+  const candidates = processVerbs.includes(verb) ? processes : verb === 'rebalance' ? (branches[0]?.groups ?? []) : [];
+  return `${verb}: ${withBraces(object) || onlyName(candidates)}`;
+}
+
+function operand(verb: Verb, object: string, { events }: Scenario, defaultPartition: number | null): string {
+  if (verb === 'produce' || verb === 'enqueue') {
+    const [, event, count] = /^(\S+)\s+(?:x\s*)?(\d+)(?: times)?$/.exec(object) ?? [];
+    return count ? `{ event: ${event}, count: ${count} }` : withBraces(object) || onlyName(events);
+  }
+  const named = /,?\s*\(?(?:(?:on|in|from|for)\s+)?partition:?\s+(\d+)\)?,?/;
+  const partition = named.exec(object)?.[1];
+  const [isPlain, number] = /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/.exec(` ${object.replace(named, '')}`) ?? [];
+  if (verb === 'fetch' && isPlain && partition) return `{ ${number ? `max: ${number}, ` : ''}partition: ${partition} }`;
+  if ((verb !== 'commit-offset' && verb !== 'seek') || !number) return withBraces(object);
+  const chosen = partition ?? defaultPartition;
+  return `{ offset: ${number}${chosen === null ? '' : `, partition: ${chosen}`} }`;
+}
+
+function withBraces(object: string): string {
+  return /^[\w-]+:\s/.test(object) ? `{ ${object} }` : object;
+}
+
+function onlyName([only, ...others]: readonly { readonly name: string }[]): string {
+  return only && others.length === 0 ? only.name : '';
+}

@@ -1,0 +1,37 @@
+import type { PlayedByHand } from '../../../explore/by-hand.js';
+import type { Stop } from '../../../explore/stops.js';
+import { isSqlOperation } from '../../../model/names.js';
+import type { Language } from '../../../model/text.js';
+import { faultText } from '../../../report/fault-text.js';
+import { eventsOf, stepsOf } from '../../../report/steps.js';
+import { wordings } from '../../../report/wording/wordings.js';
+import type { Step } from '../../../scenario/scenario.js';
+import type { Place } from '../../../scenario/schedule.js';
+import type { TraceEvent } from '../../../trace/event.js';
+import { words } from '../../words.js';
+
+/** One line for each fault of the step that has not fired before `stop`. */
+export function armedFaults({ faults }: Step, { done }: Stop): string[] {
+  return faults
+    .filter(({ operation, occurrence }) => occurrence > done.filter((name) => name === operation).length)
+    .map((each) => words().stepping.armed(faultText(each.fault).replace(': ', ' '), placeText(each)));
+}
+
+export function unfiredFaults(events: readonly TraceEvent[]): string[] {
+  return eventsOf(events, 'fault-unfired').map((event) =>
+    words().stepping.unfired(event.fault, placeText(event), event.step),
+  );
+}
+
+/** PostgreSQL's own error messages and the faults that never fired, to print below step `number`. */
+export function stepNotes({ run, messages }: PlayedByHand, number: number, lang: Language): string[] {
+  const events = stepsOf(run.trace).find(({ began }) => began.step === number)?.events ?? [];
+  const errors = eventsOf(events, 'operation')
+    .filter(({ name, client, fault }) => client === 'error' && fault?.kind !== 'error' && isSqlOperation(name))
+    .flatMap(({ id }) => messages.get(id) ?? []);
+  return [...new Set(errors.map(wordings[lang].failure.postgresSays)), ...unfiredFaults(events)];
+}
+
+function placeText({ operation, occurrence }: Place): string {
+  return occurrence === 1 ? operation : `${operation} ${occurrence}`;
+}
