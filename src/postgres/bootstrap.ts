@@ -4,19 +4,19 @@ import { captureSql } from './changes/capture.js';
 import { rawPageSql } from './sessions/row-locks.js';
 
 export interface DatabaseRoles {
-  /** Runs the definition and owns what it creates. */
+  /** Runs the definition and owns the objects that it creates. */
   readonly owner: string;
-  /** Runs the sessions: it may read and write rows, and owns nothing. */
+  /** The role of the sessions. It may read and write rows, but owns nothing. */
   readonly session: string;
 }
 
-/** The roles of a scenario's databases. They are there from the start, because making a role is slow. */
+/** One pair of roles for each possible database. They are created up front, because CREATE ROLE is slow. */
 export const databaseRoles: readonly DatabaseRoles[] = Array.from({ length: limits.databases }, (_, index) => ({
   owner: `inbox_sim_owner_${index + 1}`,
   session: `inbox_sim_session_${index + 1}`,
 }));
 
-/** What an owner creates may be used by the sessions of the same database from the start. */
+/** Creates both roles. Default privileges give the session role access to the objects that the owner creates later. */
 export function roleSql({ owner, session }: DatabaseRoles): string {
   const grant = `ALTER DEFAULT PRIVILEGES FOR ROLE ${owner} GRANT`;
   return `CREATE ROLE ${owner} NOLOGIN; CREATE ROLE ${session} NOLOGIN;
@@ -25,7 +25,7 @@ export function roleSql({ owner, session }: DatabaseRoles): string {
     ${grant} USAGE, SELECT, UPDATE ON SEQUENCES TO ${session};`;
 }
 
-/** `now()` and `gen_random_uuid()` of a scenario, in `schema`. */
+/** Creates the deterministic replacements for `now()` and `gen_random_uuid()` in `schema`. */
 export function clockSql(schema: string): string {
   return `CREATE FUNCTION ${schema}.now() RETURNS timestamptz LANGUAGE sql STABLE PARALLEL SAFE
 RETURN coalesce(nullif(current_setting('inbox_sim.now', true), ''), '${isoInstant(scenarioStart)}')::timestamptz;
@@ -36,12 +36,12 @@ RETURN (overlay(overlay(md5(nextval('${schema}.uuid'::regclass)::text) PLACING '
 }
 
 /**
- * What every server holds before any scenario: a schema of ours that stands ahead of `pg_catalog` on the search path.
+ * Prepares a new PGlite: the roles, and the schema `inbox_sim`, which precedes `pg_catalog` on the search path.
  *
- * - `now()` and `gen_random_uuid()` shadow PostgreSQL's own, so that SQL reads the virtual clock and draws the same
- *   UUIDs in every run. The clock is a setting, because a setting is seen by functions and costs no table read.
- * - Sessions run as a role that owns nothing, but a SECURITY DEFINER function lends them its owner. The event trigger
- *   keeps the schema as the definition has left it even so; nobody could switch off the capture behind our back.
+ * - `now()` and `gen_random_uuid()` shadow the built-in functions, so SQL reads the virtual clock and gets the same
+ *   UUIDs in every run. The clock is a setting, because functions can read a setting without a table access.
+ * - The session role owns nothing, but a SECURITY DEFINER function runs with the owner's rights. The event trigger
+ *   rejects DDL there too, so a session cannot change the schema or disable the capture triggers.
  */
 export const bootstrapSql = `
 ${databaseRoles.map(roleSql).join('\n')}
@@ -63,7 +63,10 @@ CREATE EVENT TRIGGER inbox_sim ON ddl_command_start EXECUTE FUNCTION inbox_sim.r
 
 ${rawPageSql}`;
 
-/** The server's settings: small, because it serves one scenario at a time, and UTC, because output must not vary. */
+/**
+ * PGlite's configuration. Buffers are small because it runs one scenario at a time; formats are fixed to keep the
+ * output stable.
+ */
 export const serverSettings = [
   'shared_buffers=4MB',
   'max_prepared_transactions=16',

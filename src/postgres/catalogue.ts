@@ -7,36 +7,36 @@ import { lockingRead } from './sessions/open-transaction.js';
 import { identifier, literal } from './sql/quote.js';
 import { mayChangeSettings } from './sql/setting-words.js';
 
-/** A table of a database; a partition belongs to its root and is none of its own. */
+/** A table of a scenario's database. A partition counts as part of its root table. */
 export interface Table {
   readonly name: string;
-  /** What reads and writes its own rows: those of a partitioned table lie in its partitions, no child's are among them. */
+  /** The FROM item for the table's rows. It includes partitions and excludes inheritance children. */
   readonly source: string;
 }
 
-/** What is known of a database that has been defined. */
+/** A scenario's database in PGlite. */
 export interface DatabaseState {
   readonly definition: string;
   readonly roles: DatabaseRoles;
-  /** Whether it may outlast its scenario, emptied: whether a new one would be just the same. */
+  /** Whether a later scenario may reuse the database: once emptied, it equals a newly created one. */
   mayStand: boolean;
-  /** Nobody can change them any more once they are defined. */
+  /** Fixed once the definition has run. */
   tables: readonly Table[];
-  /** The types of the columns of each table, in the order in which a query shows them. */
+  /** The OIDs of each table's column types, in `SELECT *` order. */
   readonly columnTypes: Map<string, readonly number[]>;
-  /** Whether it only repeats what another one has committed, so that its sessions may not write. */
+  /** True for a replica. */
   readonly readOnly: boolean;
-  /** Whether its functions may change settings, whatever statement calls them. */
+  /** Whether its functions may change settings, in which case any statement may. */
   readonly changesSettings: boolean;
   /** Whether its functions may lock rows. */
   readonly locksRows: boolean;
-  /** Whether it may make up ids that PostgreSQL counts here. */
+  /** Whether it may generate UUIDs, which come from a sequence here. */
   readonly makesIds: boolean;
-  /** Whether something in it may show ids of transactions, or compare them. */
+  /** Whether its definition may expose or compare transaction ids. */
   readonly showsIds: boolean;
 }
 
-/** What the words of `definition` tell, before anything of it is there. */
+/** The state before the definition runs. The flags are cautious guesses from its text. */
 export function newState(definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
   return {
     ...{ definition, roles, readOnly, mayStand: false, tables: [], columnTypes: new Map() },
@@ -47,13 +47,13 @@ export function newState(definition: string, roles: DatabaseRoles, readOnly: boo
   };
 }
 
-/** The rows of a table, in the order of their values. */
+/** The rows of a table, sorted by value. */
 export interface TypedTable {
   readonly table: string;
   readonly result: TypedResult;
 }
 
-/** The rows of `tables`; in the order of their texts where a type has none, such as json. */
+/** Rows are sorted by value, or by their text if a column type, such as json, has no ordering. */
 export function readTables(backend: Backend, tables: readonly Table[]): TypedTable[] {
   if (tables.length === 0) return [];
   const all = tables.map(({ source }) => `SELECT * FROM ${source} t`);
@@ -65,10 +65,7 @@ export function readTables(backend: Backend, tables: readonly Table[]): TypedTab
   });
 }
 
-/**
- * Puts the triggers on the tables of `database` that write every change into `inbox_sim.capture`, and answers the tables
- * in the order in which they were created.
- */
+/** Installs the triggers that record every row change in `inbox_sim.capture`. Returns the tables in creation order. */
 export function captureChanges(backend: Backend, database: string, roles: DatabaseRoles): Table[] {
   const { rows } = backend.runInternal(tablesQuery(database));
   const listed = tellsListed(rows) ? backend.runInternal(listedQuery(database)).rows : [];
@@ -77,24 +74,24 @@ export function captureChanges(backend: Backend, database: string, roles: Databa
   return tables;
 }
 
-/** A definition may have removed its own schema, in a block; it then has no tables. */
+/** Yields NULL, and therefore no tables, if the definition dropped its schema in a DO block. */
 function schemaOf(database: string): string {
   return `to_regnamespace(${literal(identifier(database))})`;
 }
 
-/** Asks for the tables and partitions in the schema `database`, for {@link captureStatements}. */
+/** Selects the tables and partitions of the schema `database`, for {@link captureStatements}. */
 export function tablesQuery(database: string): string {
   return `SELECT relname, relkind, relispartition,
       (SELECT true FROM pg_catalog.pg_attribute WHERE attrelid = c.oid AND attgenerated = 'v' LIMIT 1)
     FROM pg_catalog.pg_class c WHERE relnamespace = ${schemaOf(database)} AND relkind IN ('r', 'p') ORDER BY oid`;
 }
 
-/** Whether the answer to {@link tablesQuery} has a table whose row in a trigger is not what a query shows. */
+/** Whether {@link tablesQuery} found a table that needs `capture_listed`: one with partitions or virtual columns. */
 export function tellsListed(tables: readonly Row[]): boolean {
   return tables.some(([, kind, , virtual]) => kind === 'p' || virtual === 't');
 }
 
-/** Asks for the list of what a query shows, for each table whose row in a trigger is not that. */
+/** Selects the column list to pass to `capture_listed`, for each table that needs it. */
 export function listedQuery(database: string): string {
   return `SELECT c.relname, string_agg(
       CASE a.attgenerated WHEN 'v' THEN pg_get_expr(d.adbin, d.adrelid) ELSE quote_ident(a.attname) END,
@@ -107,9 +104,9 @@ export function listedQuery(database: string): string {
 }
 
 /**
- * The tables of the schema `database`, and the statements that put the triggers of the schema `shared` on them. Nobody may
- * truncate a partition by itself, not even its owner: that removes some rows of its root, and no row trigger would tell
- * which.
+ * Returns the tables of the schema `database` and the statements that attach the trigger functions of the schema
+ * `shared` to them. TRUNCATE is revoked on partitions, even from the owner: it would remove some of the root table's
+ * rows, and no trigger would report which.
  */
 export function captureStatements(
   found: readonly Row[],
@@ -130,7 +127,7 @@ export function captureStatements(
     tables.push({ name, source: kind === 'p' ? target : `ONLY ${target}` });
     const list = columns.get(name);
     const capture = list == null ? 'capture()' : `capture_listed(${literal(name)}, ${literal(list)})`;
-    // The names sort first, so that these triggers see a row before anybody else's triggers write the next one.
+    // Triggers fire in name order. The "!" lets these capture a row before a user's trigger writes the next one.
     statements.push(
       `CREATE TRIGGER "!inbox_sim_rows" AFTER INSERT OR UPDATE OR DELETE ON ${target}
          FOR EACH ROW EXECUTE FUNCTION ${shared}.${capture}`,

@@ -4,21 +4,20 @@ import type { Refusal } from './sql/refusal.js';
 import { splitStatements } from './sql/split.js';
 import { describeDefinition, statementAt } from './sql/statement.js';
 
-/** Why a definition was not taken: PostgreSQL's own error, or something that a definition may not hold. */
+/** Why a definition was rejected: a PostgreSQL error, unsupported SQL, or a BEGIN without an end. */
 export type DefinitionProblem =
   | { readonly kind: 'error'; readonly failure: SqlFailure }
   | { readonly kind: 'refused'; readonly refusal: Refusal }
-  /** It has begun a transaction and not ended it. */
   | { readonly kind: 'transaction-left-open' };
 
-/** The definition of a database is wrong: a mistake of whoever wrote it. */
+/** The scenario's database definition is invalid. This is a user error. */
 export class DefinitionFailed extends Error {
   override readonly name = 'DefinitionFailed';
 
   constructor(
     readonly database: string,
     readonly problem: DefinitionProblem,
-    /** Where the statement stands that failed; null where that cannot be told. */
+    /** The failing statement's place in the definition; null if unknown. */
     readonly statement: Span | null,
   ) {
     super(`the definition of ${database}: ${wordsOf(problem)}`);
@@ -36,21 +35,21 @@ function wordsOf(problem: DefinitionProblem): string {
   }
 }
 
-/** What `definition` may not hold, before PostgreSQL sees it. */
+/** Checks `definition` for unsupported SQL without running it. */
 export function refusalOfDefinition(database: string, definition: string): DefinitionFailed | null {
   const { refusal } = describeDefinition(definition);
   if (!refusal) return null;
   return new DefinitionFailed(database, { kind: 'refused', refusal }, statementAt(definition, refusal.start));
 }
 
-/** What PostgreSQL made of `definition`: so many statements done, an error, a transaction left open. */
+/** The error for a definition that has run; null if it succeeded. `done` counts the completed statements. */
 export function failureOfDefinition(
   database: string,
   definition: string,
   { done, failure, open }: { readonly done: number; readonly failure: SqlFailure | null; readonly open: boolean },
 ): DefinitionFailed | null {
   if (!failure) return open ? new DefinitionFailed(database, { kind: 'transaction-left-open' }, null) : null;
-  // A syntax error anywhere keeps all of it from running, so that a place says more than how far it came.
+  // Prefer the error's position to the count: after a syntax error anywhere in the text, no statement runs at all.
   const failing = splitStatements(definition)[done];
   const statement =
     failure.position === null

@@ -1,91 +1,95 @@
+// The database interfaces that the simulator uses. Two engines implement them: `pglite/` (in process) and `server/` (a
+// real PostgreSQL).
+
 import type { Instant } from '../base/time.js';
 import type { WaitObstacle } from '../model/refusal.js';
 import type { Row, RowChange, SqlFailure, SqlResult, SqlValue } from '../model/sql.js';
 
-/** What a statement came to. */
+/** The reply to a statement, or the notice that it is blocked. */
 export type Answer =
   | { readonly kind: 'done'; readonly result: SqlResult }
   | { readonly kind: 'error'; readonly failure: SqlFailure }
   /**
-   * It waits, directly, for the sessions of these names: each once, in the order in which they were opened. It stays
-   * pending in its session, which takes nothing but `close` until a later call has resumed it.
+   * The statement waits for other sessions. `by` names each direct blocker once, in the order they were opened. Until
+   * another session's call resumes the statement, its session accepts only `cancel` and `close`.
    */
   | { readonly kind: 'blocked'; readonly by: readonly string[] };
 
-/** What a statement of another session came to that had been blocked. */
+/** A statement that was blocked and has now finished. */
 export interface Resumed {
-  /** The very object that the statement was given to. */
+  /** The same object that executed the statement, so callers can compare by identity. */
   readonly session: Session;
   readonly answer: Exclude<Answer, { kind: 'blocked' }>;
-  /** What it committed, in the order in which it was written: of a COMMIT, or of a statement outside a transaction. */
+  /** The changes that it committed, in write order. Only a COMMIT or a statement outside a transaction has any. */
   readonly changes: readonly RowChange[];
   readonly transaction: Executed['transaction'];
 }
 
 export interface Executed {
   readonly answer: Answer;
-  /** What this call committed, in the order in which it was written; empty while a transaction stays open. */
+  /** The changes that this call committed, in write order; empty while a transaction stays open. */
   readonly changes: readonly RowChange[];
   /**
-   * What the server says of the session's transaction after this call: none, open, or open and aborted by an error.
-   * While a statement is blocked, what it was before: a statement outside a transaction waits in none.
+   * The session's transaction status after this call. A blocked statement reports the status from before it was sent,
+   * so one that waits outside a transaction reports `none`.
    */
   readonly transaction: 'none' | 'open' | 'aborted';
   /**
-   * Statements of other sessions that had been blocked and have ended because of this call, or of one another, in the
-   * order in which they ended; where PostgreSQL leaves that open, in the order in which they blocked.
+   * Statements of other sessions that this call unblocked, directly or indirectly, in the order they finished. If
+   * PostgreSQL does not determine that order, they come in the order they blocked.
    */
   readonly resumed: readonly Resumed[];
 }
 
-/** Something that this engine cannot give faithfully and therefore does not give at all. */
+/** The engine cannot reproduce PostgreSQL's behaviour for a request, so it refuses instead of giving a wrong result. */
 export class EngineRefusal extends Error {
   override readonly name = 'EngineRefusal';
 
   constructor(
     readonly reason:
       | 'setting'
-      /** A transaction above READ COMMITTED is open, and its snapshot would be lost while another session speaks. */
+      /** A transaction above READ COMMITTED would lose its snapshot while another session runs. */
       | 'isolation'
-      /** What is deferred until the end of an open transaction would happen before. */
+      /** Parking the open transaction would run its deferred constraints and triggers too early. */
       | 'deferred'
-      /** Something of a transaction would be lost if it went on after another session has spoken: it can only end. */
+      /** The transaction cannot be restored exactly after another session has run, so it can only end. */
       | 'comes-back'
-      /** The transaction cannot be kept while another session speaks. */
+      /** The transaction could not be parked to let another session run. */
       | 'not-parked'
+      /** Too many transactions are parked at once. */
       | 'too-many'
-      /** A statement would have to wait, and would not come to the same then. */
+      /** A statement would have to wait, and its result could differ from a real server's. */
       | 'waits'
-      /** This build of PostgreSQL does not show that it waits. */
+      /** Lock waits cannot be detected in this PGlite build. */
       | 'lock-waits'
-      /** A statement asks for the server's view of its sessions. */
+      /** A statement reads a system view of the server's sessions. */
       | 'views'
-      /** A name is qualified with the session's own database, which a server knows by another name. */
+      /** A name is qualified with the session's own database, whose schema has a different name on a server. */
       | 'own-schema'
-      /** A statement uses what belongs to a session of its own. */
+      /** A statement uses a feature that needs one backend per session. */
       | 'server-only'
-      /** A table cannot be read while a session keeps everybody else from it. */
+      /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
       | 'locked-table'
-      /** Rows cannot be put back on a server. */
+      /** A real server does not support `save` and `restore`. */
       | 'saved-state',
     /**
-     * Names: the session refused, then the one in its way, the setting that it has changed, the words or its database; of a locked
-     * table whoever has locked it.
+     * The refused session, followed by a detail that depends on the reason: the conflicting session, the changed
+     * setting, the offending SQL words or the database. For `locked-table`, the lock holders.
      */
     readonly sessions: readonly string[],
-    /** What in the statement is in the way of a wait, where that is known. */
+    /** The part of the statement that prevents it from waiting, if known. */
     readonly obstacle: WaitObstacle | null = null,
   ) {
     super(`${reason}: ${sessions.join(', ')}`);
   }
 }
 
-/** Something took more than it may. Everything else is refused with the same error until the next reset. */
+/** A limit was exceeded. Every later call fails with the same error until the next reset. */
 export class LimitExceeded extends Error {
   override readonly name = 'LimitExceeded';
 
   constructor(
-    /** The last two are of one answer: they refuse that answer alone, though the statement has taken effect. */
+    /** The two `answer-` limits are the exception: only that call fails, and its statement has still been executed. */
     readonly limit: 'statement-time' | 'scenario-time' | 'memory' | 'answer-rows' | 'answer-bytes',
     readonly value: number,
     readonly unit: 'ms' | 'bytes' | 'rows',
@@ -94,15 +98,15 @@ export class LimitExceeded extends Error {
   }
 }
 
-/** PostgreSQL does not answer any more, or not what it was asked. Nothing that it holds can be trusted until the next reset. */
+/** PostgreSQL stopped replying or sent an unexpected reply. Its state is unreliable until the next reset. */
 export class EngineBroken extends Error {
   override readonly name = 'EngineBroken';
 }
 
 /**
- * A connection to one database. It answers what PostgreSQL answers: an error aborts an open transaction, the next
- * statement is 25P02, COMMIT then has the tag ROLLBACK. Whoever closes a circle of waiting sessions gets 40P01.
- * Every method throws {@link EngineRefusal} for what the engine does not do, {@link LimitExceeded} and {@link EngineBroken}.
+ * A connection to one database. It behaves as in PostgreSQL: an error aborts an open transaction, later statements fail
+ * with 25P02, and COMMIT then returns the tag ROLLBACK. The session that completes a deadlock cycle gets 40P01. Every
+ * method may throw {@link EngineRefusal}, {@link LimitExceeded} or {@link EngineBroken}.
  */
 export interface Session {
   readonly name: string;
@@ -111,18 +115,18 @@ export interface Session {
   execute(statement: string, parameters?: readonly SqlValue[]): Promise<Executed>;
   commit(): Promise<Executed>;
   rollback(): Promise<Executed>;
-  /** Really raises SQLSTATE `code` in the session, so that an open transaction is aborted. */
+  /** Raises SQLSTATE `code` inside PostgreSQL, which aborts an open transaction. */
   raise(code: string): Promise<Executed>;
   /**
-   * The statement that waits ends with this error, as when a time limit of PostgreSQL is over. Answers what it has come to, and
-   * what has gone on because of that.
+   * Fails the blocked statement with this error, as a PostgreSQL timeout would. Returns that statement and the ones
+   * that it unblocked.
    */
   cancel(code: string, message: string): Promise<readonly Resumed[]>;
-  /** The changes of this session's open transaction that nobody else can see yet. */
+  /** The changes of this session's open transaction, which other sessions cannot see yet. */
   uncommitted(): Promise<readonly RowChange[]>;
   /**
-   * The connection ends, whatever it is doing; the server has rolled back what was open when this answers. What waited
-   * for it may have ended then.
+   * Closes the connection, even in mid-statement, and waits for the rollback. Returns the statements that this
+   * unblocked.
    */
   close(): Promise<readonly Resumed[]>;
 }
@@ -130,52 +134,52 @@ export interface Session {
 export interface TableRows {
   readonly table: string;
   readonly columns: readonly string[];
-  /** In the order of their values, column by column; of their texts where a column's type has no order. */
+  /** Sorted by value, column by column, or by their text if a column type has no ordering. */
   readonly rows: readonly Row[];
 }
 
-/** A scenario's database: a schema of its own, whose sessions can see no other and own nothing. */
+/** A scenario's database, implemented as a schema. Its sessions own nothing and cannot access other databases. */
 export interface Database {
   readonly name: string;
-  /** What {@link tables} answered when it had been defined. */
+  /** The result of {@link tables} right after the definition ran. */
   readonly initial: readonly TableRows[];
   session(name: string): Session;
-  /** The committed rows of all tables, as a new session sees them, in the order in which the tables were created. */
+  /** The committed rows of all tables, as a new session sees them. Tables come in creation order. */
   tables(): Promise<readonly TableRows[]>;
 }
 
 /**
- * A database that repeats what another one, its primary, has committed, and takes no writes: a hot standby. Its rows are
- * the primary's of an earlier moment; its sessions ask `pg_last_wal_replay_lsn()` of which, and the primary's
- * `pg_current_wal_lsn()`. Positions count commits, from 1 for the definition.
+ * A hot standby: a read-only database that replays the commits of its primary and may lag behind it. Sessions read the
+ * position with `pg_last_wal_replay_lsn()` on the replica and `pg_current_wal_lsn()` on the primary. Positions count
+ * commits; the definition is commit 1.
  */
 export interface Replica extends Database {
-  /** Repeats the next `count` commits of the primary, each in a transaction of its own. Answers what each has changed. */
+  /** Replays the primary's next `count` commits, one transaction each. Returns the changes of each commit. */
   replay(count: number): Promise<readonly (readonly RowChange[])[]>;
 }
 
-/** All rows and sequences of all databases of a server, to be put back later, and what they have been shown as. */
+/** A restorable copy of the rows and sequences of all databases, with the id numbering at that time. */
 export interface SavedState {
-  /** Numbers for the states of each database's rows, so that a server knows those that it still has. */
+  /** A version number for each database's rows, so that `restore` can skip unchanged databases. */
   readonly versions?: Readonly<Record<string, number>>;
   readonly tables: readonly { readonly database: string; readonly table: string; readonly rows: readonly string[] }[];
   readonly sequences: readonly { readonly name: string; readonly lastValue: string; readonly called: boolean }[];
-  /** How transaction ids and OIDs have been numbered so far; each id with its number. */
+  /** The stable numbers assigned to transaction ids and OIDs so far. */
   readonly numbers: { readonly [kind: string]: readonly (readonly [id: string, number: string])[] };
 }
 
 /** A PostgreSQL server that serves many scenarios, one after another. */
 export interface DatabaseServer {
-  /** @throws DefinitionFailed when PostgreSQL does not take the definition; only a reset removes the database then. */
+  /** @throws DefinitionFailed if the definition is rejected. The partly created database stays until the next reset. */
   createDatabase(name: string, definition: string): Promise<Database>;
-  /** A replica of the database `primary`, at the position of its definition; sessions have written nothing there yet. */
+  /** Creates a replica of the database `primary`. Call it before any session writes to the primary. */
   createReplica(name: string, primary: string): Promise<Replica>;
-  /** What `now()` answers from the next transaction on. */
+  /** Sets the value of `now()`, starting with the next transaction. */
   setClock(now: Instant): void;
   save(): Promise<SavedState>;
-  /** Rolls back every open transaction, and brings back what {@link save} has found. */
+  /** Rolls back every open transaction and restores a state from {@link save}. */
   restore(state: SavedState): Promise<void>;
-  /** Ends every session and removes every database with all that belongs to it. */
+  /** Closes every session and drops every database. */
   reset(): Promise<void>;
   close(): Promise<void>;
 }

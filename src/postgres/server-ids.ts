@@ -1,62 +1,62 @@
 import type { Row, SqlResult } from '../model/sql.js';
 
-/** The types whose values the server counts on from run to run, by their OIDs; each with the type of its arrays. */
+/** The types whose values come from server-wide counters, by type OID. Each is followed by its array type. */
 const kindOfType = new Map<number, 'transaction' | 'object'>([
   // xid, xid8, pg_snapshot and txid_snapshot: one transaction has the same number in all of them.
   ...[28, 1011, 5069, 271, 5038, 5039, 2970, 2949].map((type) => [type, 'transaction'] as const),
-  // oid and oidvector. A regclass and its like show names.
+  // oid and oidvector. The reg* types, such as regclass, print names and need no renumbering.
   ...[26, 1028, 30, 1013].map((type) => [type, 'object'] as const),
 ]);
 
-/** As far as its words tell, a text shows transaction ids, compares them or stores them. */
+/** Matches SQL that may read, compare or store transaction ids. */
 export const aboutIds = /xid|xact|snapshot|xmin|xmax/i;
 
 /** The bounds that an array may begin with, such as `[0:1]=`. */
 const arrayBounds = /^\[[^=]*\]=/;
 
-/** An answer with the types of its columns, as PostgreSQL sends it. */
+/** A result with its column types, before ids are renumbered. */
 export interface TypedResult extends SqlResult {
-  /** The OID of each column's type; of a domain that of its base type. */
+  /** The OID of each column's type; for a domain, that of its base type. */
   readonly types: readonly number[];
 }
 
 /**
- * Numbers transaction ids and OIDs anew, from 1 in the order in which they are shown: what they are depends on everything
- * that the server has done before. Zero says that there is none, and stays. So does a transaction id that the author of the
- * scenario has written, and the others are numbered so that they stay above or below it.
+ * Replaces transaction ids and OIDs with stable numbers, from 1 in order of appearance, because the real values depend
+ * on the server's history. Zero means "no id" and is kept. A transaction id written literally in the scenario is kept
+ * too, and the others are numbered so that they stay above or below it.
  */
 export class ServerIds {
   readonly #numbers = { transaction: new Map<string, string>(), object: new Map<string, string>() };
-  /** The transactions of the scenario have ids from the first to before the second one. */
+  /** The scenario's transaction ids: `first` inclusive, `next()` exclusive. */
   #given: readonly [first: number, next: () => number] = [0, () => Number.POSITIVE_INFINITY];
 
-  /** Numbers that stand in the scenario where it may speak of transaction ids. */
+  /** The numbers that occur in scenario texts which mention transaction ids. */
   readonly #written = new Set<string>();
 
-  /** The next transaction id is the first of the scenario; `next` answers the next one at any time. */
+  /** Starts a scenario. `next` must return the server's next transaction id whenever it is called. */
   begin(next: () => number): void {
     this.#given = [next(), next];
   }
 
-  /** `texts` stand in the scenario: what they say of transaction ids is the author's, and no id of the server's. */
+  /** Records the numbers in scenario texts that mention transaction ids, to tell them from ids the server assigned. */
   follow(...texts: readonly (string | null)[]): void {
     if (!texts.some((text) => aboutIds.test(text ?? ''))) return;
     for (const text of texts) for (const [number] of (text ?? '').matchAll(/\d+/g)) this.#written.add(number);
   }
 
-  /** The next id that is shown is the first. */
+  /** Restarts the numbering at 1. */
   reset(): void {
     this.#numbers.transaction.clear();
     this.#numbers.object.clear();
     this.#written.clear();
   }
 
-  /** The numbers that have been given, as plain data. */
+  /** The numbers assigned so far, as plain data. */
   save(): { readonly [kind: string]: readonly (readonly [id: string, number: string])[] } {
     return { transaction: [...this.#numbers.transaction], object: [...this.#numbers.object] };
   }
 
-  /** What is shown from here on gets the numbers that it would have got when {@link save} was called. */
+  /** Continues the numbering from the point of {@link save}. */
   restore({ transaction = [], object = [] }: ReturnType<ServerIds['save']>): void {
     this.#numbers.transaction.clear();
     this.#numbers.object.clear();
@@ -64,7 +64,7 @@ export class ServerIds {
     for (const [id, number] of object) this.#numbers.object.set(id, number);
   }
 
-  /** An answer as it may be shown; its own rows go with it where they differ, to be handed back to PostgreSQL. */
+  /** If the result has id columns, `own` keeps the original rows, for values that are sent back to PostgreSQL. */
   inResult({ tag, columns, rows, types }: TypedResult): SqlResult {
     return holdsIds(types)
       ? { tag, columns, rows: rows.map((row) => this.inRow(row, types)), own: rows }
@@ -93,7 +93,7 @@ export class ServerIds {
 
   #numberOf(id: number): string {
     const [first, next] = this.#given;
-    // A snapshot names the next id too.
+    // `next()` itself counts as a server id, because a snapshot contains it.
     if ((id < first || id > next()) && this.#written.has(String(id))) return String(id);
     const shown = this.#numbers.transaction;
     const below = [...shown].flatMap(([other, number]) => (Number(other) < id ? [Number(number)] : []));
@@ -108,7 +108,6 @@ function holdsIds(types: readonly number[]): boolean {
   return types.some((type) => kindOfType.has(type));
 }
 
-/** Whether a column of these types shows ids of transactions. */
 export function holdsTransactionIds(types: readonly number[]): boolean {
   return types.some((type) => kindOfType.get(type) === 'transaction');
 }

@@ -2,20 +2,20 @@ import type { SqlValue } from '../model/sql.js';
 import type { AnswerBounds } from './reply-reader.js';
 import { literal } from './sql/quote.js';
 
-/** What a session can be asked. `raise` carries the SQLSTATE in `text`, and may have the message as its parameter. */
+/** A request to a session. For `raise`, `text` is the SQLSTATE and the optional parameter is the message. */
 export interface SessionCall {
   readonly kind: 'begin' | 'execute' | 'commit' | 'rollback' | 'raise';
   readonly text: string;
   readonly parameters: readonly SqlValue[];
 }
 
-/** Something that can be asked, at once or over a network. */
+/** PGlite's synchronous backend or an asynchronous server connection. */
 interface Asked<Reply> {
   script(text: string): Reply;
   statement(text: string, values: readonly SqlValue[], bounds: AnswerBounds): Reply;
 }
 
-/** Asks a backend that has the session's role and search path. */
+/** `backend` must already have the session's role and search path. */
 export function perform<Reply>(
   backend: Asked<Reply>,
   { kind, text, parameters }: SessionCall,

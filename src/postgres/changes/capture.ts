@@ -1,15 +1,19 @@
-/** How values become text in the captured rows, whatever a session has set for its own answers: as `tables()` shows them. */
+/** Pins the output formats, so that captured rows match `tables()` regardless of the session's settings. */
 const plainText = `SET search_path = pg_catalog, pg_temp SET timezone = 'UTC' SET datestyle = 'ISO, MDY'
   SET intervalstyle = 'postgres' SET bytea_output = 'hex' SET extra_float_digits = 1`;
 
 /**
- * `capture` holds the row changes of the transaction that is open. A row trigger on each table writes it inside that very
- * transaction, so it is rolled back with it, to a savepoint too; after a commit it is read and emptied. The cost of a step
- * then follows what changed, not how many rows there are. `capture_listed` does the same for tables whose row in a
- * trigger is not yet the row that a query shows: of a partition, which may have its columns in another order, and of one
- * with virtual generated columns, which a trigger finds empty. Its arguments are the name of the table and the list of
- * what a query shows. What PostgreSQL prepares for a trigger it keeps even when the table is gone; so both leave as much
- * as they can to `write_down`, which is prepared once for all of them.
+ * Creates the table and the trigger functions that capture row changes.
+ *
+ * A trigger on each table writes to `inbox_sim.capture` inside the session's transaction, so a rollback, including one
+ * to a savepoint, also removes the captured rows. The engine reads and empties the table after a commit. The cost of a
+ * step therefore depends on the number of changes, not on the size of the tables.
+ *
+ * - `capture()` records OLD and NEW as text.
+ * - `capture_listed(table, columns)` is for tables whose OLD and NEW differ from `SELECT *`: a partition may order its
+ *   columns differently, and virtual generated columns are null in a trigger.
+ * - `write_down()` does the INSERT for both. PostgreSQL caches a trigger function's plans per trigger and keeps them
+ *   after the table is dropped, whereas this ordinary function is planned only once.
  */
 export const captureSql = `
 CREATE TABLE inbox_sim.capture (

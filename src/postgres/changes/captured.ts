@@ -7,31 +7,31 @@ import type { ServerIds } from '../server-ids.js';
 import { rowChanges } from './row-changes.js';
 import { parseRowText } from './row-text.js';
 
-/** What is read of a captured change. */
+/** The layout of a captured row. Code reads these columns by position. */
 export const captureColumns = 'seq, database, relation, kind, before, after';
 
-/** The row changes that the triggers have written down, each handed on once. */
+/** Reads PGlite's capture table and reports each committed change exactly once. */
 export class Captured {
-  /** The numbers of those that were handed on and are still in the table. */
+  /** The `seq` of each change that has been reported but is still in the table. */
   readonly #handedOn = new Set<string>();
 
   constructor(
     readonly backend: Backend,
     readonly identity: BackendIdentity,
     readonly ids: ServerIds,
-    /** Told of what is handed on as committed. */
+    /** Called with the captured rows of each commit. */
     readonly onCommit: (database: string, captured: readonly Row[]) => void,
   ) {}
 
-  /** What a session of `database` has just committed. Behind COMMIT AND CHAIN the next transaction is open. */
+  /** Returns the changes that a session has just committed. After COMMIT AND CHAIN, `status` is not idle. */
   take(session: string, database: string, state: DatabaseState, status: BackendReply['status']): RowChange[] {
-    // Nothing of ours may spoil the transaction that is open: it may be read-only.
+    // Do not delete inside an open transaction: it may be read-only, and the error would abort it.
     const take = status === 'I' ? 'DELETE FROM inbox_sim.capture RETURNING' : 'SELECT';
     const from = status === 'I' ? '' : ' FROM inbox_sim.capture';
     const statement = this.identity.aside(`${take} ${captureColumns}${from}`);
     let reply = this.backend.script(statement);
     if (reply.failure?.code === '25006') {
-      // The session has made all its transactions read-only, this one of ours too.
+      // The session has made its transactions read-only by default, which applies to this one too.
       reply = this.backend.script(`SET LOCAL transaction_read_only = off; ${statement}`);
     }
     this.identity.check(session, reply.results.at(-3), status);
@@ -43,7 +43,7 @@ export class Captured {
     return this.changes(fresh, database, state);
   }
 
-  /** What the transaction of the session at the backend has written; null where it is aborted and nothing can be read. */
+  /** The captured rows of the backend's current transaction; null if it is aborted and cannot be queried. */
   uncommitted(): Row[] | null {
     const reply = this.backend.script(
       this.identity.aside(`SELECT ${captureColumns} FROM inbox_sim.capture ORDER BY seq`),
@@ -51,21 +51,20 @@ export class Captured {
     return reply.failure ? null : this.fresh(present(reply.results[1], 'captured rows').rows);
   }
 
-  /** Those of `captured` that have not been handed on. */
   fresh(captured: readonly Row[]): Row[] {
     return captured.filter(([seq]) => !this.#handedOn.has(present(seq, 'number')));
   }
 
-  /** `captured` as changes of `database`, in their order. */
+  /** Converts captured rows to changes, in write order and with ids renumbered. */
   changes(captured: readonly Row[], database: string, { columnTypes }: DatabaseState): RowChange[] {
     return rowChanges(captured, database, (row, table) => {
       const types = present(columnTypes.get(table), `columns of ${table}`);
-      // The text of a row without columns is that of a single null.
+      // A row without columns prints as "()", which would parse as one null.
       return types.length === 0 ? [] : this.ids.inRow(parseRowText(row), types);
     });
   }
 
-  /** Nothing is left in the table. */
+  /** Call this when the capture table has been emptied. */
   reset(): void {
     this.#handedOn.clear();
   }

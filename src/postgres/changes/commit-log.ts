@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { Row } from '../../model/sql.js';
 
-/** What one transaction has committed: the captured changes in the order in which they were written. */
+/** The captured rows of one committed transaction, in write order. */
 export interface Commit {
   readonly at: Instant;
   readonly rows: readonly Row[];
@@ -11,11 +11,11 @@ export interface Commit {
 /** The position of a database that has just been defined: its definition counts as its first commit. */
 export const firstPosition = 1;
 
-/** What has been committed to the databases that have replicas, each in commit order. */
+/** The commits of each database that has a replica, in commit order. Replicas replay this log instead of the WAL. */
 export class CommitLog {
   readonly #commits = new Map<string, Commit[]>();
 
-  /** From here on what is committed to `database` is kept. */
+  /** Starts recording the commits of `database`. */
   keep(database: string): void {
     if (!this.#commits.has(database)) this.#commits.set(database, []);
   }
@@ -24,15 +24,15 @@ export class CommitLog {
     return this.#commits.has(database);
   }
 
-  /** Takes note of a commit. One that has written no row is none: it leaves nothing to be repeated. */
+  /** Ignores a commit without row changes, because there is nothing to replay. */
   add(database: string, captured: readonly Row[], at: Instant): void {
     if (captured.length === 0) return;
-    // DELETE returns rows in the order in which they lie on the page.
+    // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
     const rows = captured.toSorted(([first], [second]) => Number(first) - Number(second));
     this.#commits.get(database)?.push({ at, rows });
   }
 
-  /** The position behind the last commit. */
+  /** The position after the last commit. */
   position(database: string): number {
     return firstPosition + this.#of(database).length;
   }

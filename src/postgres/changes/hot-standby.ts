@@ -2,15 +2,15 @@ import type { Executed } from '../ports.js';
 import type { Token } from '../sql/lexer.js';
 import { isWord, splitStatements } from '../sql/split.js';
 
-/** An error that PostgreSQL gives during recovery, and in a transaction that is only read-only does not. */
+/** An error that PostgreSQL raises on a standby, but not in an ordinary read-only transaction. */
 interface Refusal {
   readonly code: string;
   readonly message: string;
-  /** False where PostgreSQL has other objections first, which the statement itself brings up. */
+  /** If false, the statement runs first, because its own errors take precedence. */
   readonly atOnce: boolean;
 }
 
-/** The lock modes that a standby gives: none of them keeps anybody from reading or from replaying. */
+/** The lock modes that a standby allows. None of them blocks reads or replay. */
 const lockModes = [
   ['access', 'share'],
   ['row', 'share'],
@@ -18,9 +18,9 @@ const lockModes = [
 ] as const;
 
 /**
- * Sends `text` in a session of a standby, whose transactions are read-only; `raise` really raises an error in it. What a
- * read-only transaction takes and recovery does not (PostgreSQL documentation, "Hot Standby", "User's Overview") gets the
- * error that a standby gives.
+ * Executes `text` in a replica's session. Such a session only has read-only transactions, and a real standby forbids
+ * more than they do (PostgreSQL documentation, "Hot Standby", "User's Overview"). For those statements, `raise` raises
+ * the standby's error in the session.
  */
 export async function onStandby(
   text: string,
@@ -34,7 +34,7 @@ export async function onStandby(
   return executed.answer.kind === 'done' ? raise(refusal.code, refusal.message) : executed;
 }
 
-/** Why a standby refuses `text`; null where it takes it, or where a read-only transaction refuses it as well. */
+/** The standby's error for `text`; null if a standby accepts it, or if a read-only transaction already rejects it. */
 export function refusedInRecovery(text: string): Refusal | null {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   const [first] = tokens;
@@ -48,14 +48,14 @@ export function refusedInRecovery(text: string): Refusal | null {
   return null;
 }
 
-/** What a transaction may not be during recovery. SET says first that it comes too late. */
+/** A standby rejects READ WRITE and SERIALIZABLE. For SET, the error "must be called before any query" comes first. */
 function refusedMode(tokens: readonly Token[]): Refusal | null {
   const atOnce = !isWord(tokens[0], 'set');
   const writes = tokens.some((token, index) => isWord(token, 'read') && isWord(tokens[index + 1], 'write'));
   const switchesOff =
     tokens.some((token) => isWord(token, 'transaction_read_only')) &&
     tokens.some(({ value }) => /^(off|false|no|0|f)$/i.test(value));
-  // What holds for later transactions is taken, and changes nothing.
+  // A standby accepts new defaults for later transactions.
   if (isWord(tokens[1], 'session') && isWord(tokens[2], 'characteristics')) return null;
   if (writes || switchesOff) {
     return { code: '0A000', message: 'cannot set transaction read-write mode during recovery', atOnce };

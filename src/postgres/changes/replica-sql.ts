@@ -1,3 +1,6 @@
+// The SQL with which both engines simulate a replica. A replica is a second schema, created from the primary's
+// definition, in which captured changes are replayed as DELETE and INSERT statements.
+
 import { present } from '../../base/assert.js';
 import type { Row, SqlValue } from '../../model/sql.js';
 import { identifier, literal } from '../sql/quote.js';
@@ -5,27 +8,26 @@ import { positionFunctions } from '../sql/wall-clock.js';
 import { firstPosition } from './commit-log.js';
 import { parseRowText } from './row-text.js';
 
-/** A table of a replica, as rows are repeated in it. */
 interface RepeatedTable {
   readonly target: string;
-  /** For its own rows alone: those of a partitioned table lie in its partitions. */
+  /** The FROM item for the table's rows. It includes partitions and excludes inheritance children. */
   readonly source: string;
-  /** In the order in which a query shows them. */
+  /** In `SELECT *` order. */
   readonly columns: readonly string[];
-  /** Those that are not generated. */
+  /** The columns that are not generated. */
   readonly stored: readonly string[];
-  /** Of the primary key; empty where there is none. */
+  /** The primary key columns; empty without a primary key. */
   readonly key: readonly string[];
 }
 
-/** The tables of a replica by their names. */
+/** The tables of a replica, by name. */
 export type RepeatedTables = ReadonlyMap<string, RepeatedTable>;
 
-/** Where a database stands: read and set past all transactions, as a position in a log is. */
+/** Holds a database's log position. It is a sequence because sequences, like WAL positions, ignore transactions. */
 export const positionSequence = '!inbox_sim_position';
 const replayedAtSequence = '!inbox_sim_replayed_at';
 
-/** Asks for what {@link repeatedTables} reads of `schema`. */
+/** Selects the rows that {@link parseReplicaTables} expects. */
 export function repeatedTablesQuery(schema: string): string {
   const names = (where: string) => `(SELECT pg_catalog.string_agg(a.attname, pg_catalog.chr(1) ORDER BY a.attnum)
     FROM pg_catalog.pg_attribute a WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped AND ${where})`;
@@ -48,10 +50,9 @@ export function repeatedTables(schema: string, rows: readonly Row[]): RepeatedTa
 }
 
 /**
- * Makes of a schema that has just been defined like its primary one that only repeats: nothing acts by itself in it any
- * more, because the primary's triggers and foreign keys have had their say before. `sessions` is the role of its sessions
- * where that is not the owner. How a sequence stands on a standby depends on how far ahead its primary has logged it, so
- * that nobody is told.
+ * Drops the foreign keys and disables the triggers and rules of a new replica, because they have already acted on the
+ * primary. Also revokes SELECT on its sequences: on a real standby, their values depend on how far ahead the primary
+ * has logged them. `sessionRole` is null if sessions run as the owner.
  */
 export function repeatOnly(schema: string, sessions: string | null): string[] {
   return [
@@ -70,20 +71,19 @@ export function repeatOnly(schema: string, sessions: string | null): string[] {
   ];
 }
 
-/** The rows of a table of the primary, in the order in which they lie there. */
+/** Selects the rows of `table` on the primary, in physical order. */
 export function rowsQuery(table: string, tables: RepeatedTables, primary: string): string {
   const { source, target } = present(tables.get(table), `table ${table}`);
   const own = `${identifier(primary)}.${identifier(table)}`;
   return `SELECT * FROM ${source === target ? own : `ONLY ${own}`}`;
 }
 
-/** What makes `table` hold `rows` and nothing else. */
 export function fill(table: string, rows: readonly Row[], tables: RepeatedTables): string[] {
   const repeated = present(tables.get(table), `table ${table}`);
   return [`DELETE FROM ${repeated.source}`, ...rows.map((row) => insertion(repeated, row))];
 }
 
-/** The transaction that repeats captured changes. */
+/** Builds the transaction that replays one commit. */
 export function repeat(captured: readonly Row[], tables: RepeatedTables): string {
   const statements = captured.flatMap(([, , relation, kind, before, after]) => {
     const table = present(tables.get(relation ?? ''), `table ${relation}`);
@@ -93,14 +93,15 @@ export function repeat(captured: readonly Row[], tables: RepeatedTables): string
       ...(after == null ? [] : [insertion(table, valuesOf(table, after))]),
     ];
   });
-  // A constraint that waits for the end of its statement on the primary has several statements here.
+  // One statement on the primary becomes several here, so a constraint checked at the end of a statement must be
+  // deferred.
   return ['BEGIN', 'SET LOCAL search_path = pg_catalog', 'SET CONSTRAINTS ALL DEFERRED', ...statements, 'COMMIT'].join(
     '; ',
   );
 }
 
 function valuesOf(table: RepeatedTable, text: string): Row {
-  // The text of a row without columns is that of a single null.
+  // A row without columns prints as "()", which would parse as one null.
   return table.columns.length === 0 ? [] : parseRowText(text);
 }
 
@@ -111,7 +112,7 @@ function insertion(table: RepeatedTable, row: Row): string {
     VALUES (${values.join(', ')})`;
 }
 
-/** A condition that holds for the row whose text is `text`, and for one of those that look the same. */
+/** A WHERE condition for the row that prints as `text`. Without a primary key, it picks one of the identical rows. */
 function rowIs(table: RepeatedTable, text: string): string {
   const row = valuesOf(table, text);
   const byKey = table.key.map((column) => `"!".${identifier(column)} = ${constant(valueIn(table, row, column))}`);
@@ -128,7 +129,7 @@ function constant(value: SqlValue): string {
   return value === null ? 'NULL' : literal(value);
 }
 
-/** What a database that gets replicas needs, so that its sessions can ask where its log ends. */
+/** Creates the primary's position and the functions that read it, such as `pg_current_wal_lsn()`. */
 export function primarySql(schema: string): string[] {
   return [
     sequence(schema, positionSequence, firstPosition),
@@ -136,14 +137,14 @@ export function primarySql(schema: string): string[] {
   ];
 }
 
-/** What the sessions of a replica can ask about it, by the names that PostgreSQL has for that. */
+/** Creates the replica's position and its versions of PostgreSQL's recovery information functions. */
 export function standbySql(schema: string, primary: string): string[] {
   const own = identifier(schema);
   return [
     sequence(schema, positionSequence, firstPosition),
     sequence(schema, replayedAtSequence, 0),
     positionFunction(schema, 'pg_last_wal_replay_lsn', schema),
-    // What the primary has committed is on its way no longer than a moment; it is the replay that lags.
+    // The replica receives commits immediately; only replay lags.
     positionFunction(schema, 'pg_last_wal_receive_lsn', primary),
     `CREATE FUNCTION ${own}.pg_is_in_recovery() RETURNS boolean LANGUAGE sql STABLE RETURN true`,
     `CREATE FUNCTION ${own}.pg_last_xact_replay_timestamp() RETURNS timestamptz LANGUAGE sql VOLATILE SECURITY DEFINER
@@ -163,13 +164,13 @@ function sequence(schema: string, name: string, value: number): string {
   return `CREATE SEQUENCE ${identifier(schema)}.${identifier(name)} MINVALUE 0 START ${value}`;
 }
 
-/** A function that answers where `of` stands, as PostgreSQL writes positions in its log. */
+/** Creates a function that returns the position of the schema `source` as a `pg_lsn`. */
 function positionFunction(schema: string, name: string, of: string): string {
   return `CREATE FUNCTION ${identifier(schema)}.${name}() RETURNS pg_lsn LANGUAGE sql VOLATILE SECURITY DEFINER
     RETURN (SELECT '0/0'::pg_lsn + last_value FROM ${identifier(of)}.${identifier(positionSequence)})`;
 }
 
-/** Says where `schema` stands; `replayedAt` is when the last commit that it has replayed was made, in milliseconds. */
+/** `replayedAt` is the time of the last replayed commit, in epoch milliseconds. */
 export function setPosition(schema: string, position: number, replayedAt?: number): string {
   const set = (name: string, value: number) =>
     `pg_catalog.setval(${literal(`${identifier(schema)}.${identifier(name)}`)}, ${value})`;

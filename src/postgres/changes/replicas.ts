@@ -31,10 +31,10 @@ interface Shared {
   stateOf(database: string): DatabaseState;
 }
 
-/** The replicas of a scenario, and how far each has come. */
+/** The replicas of a scenario in PGlite, with their replay positions. */
 export class Replicas {
   readonly #replicas = new Map<string, Repeating>();
-  /** What the sessions of each primary are told of its position. */
+  /** The position that each primary's sessions currently see. */
   readonly #told = new Map<string, number>();
 
   constructor(
@@ -42,7 +42,9 @@ export class Replicas {
     readonly log: CommitLog,
   ) {}
 
-  /** Makes `name` repeat `primary`; `define` runs the primary's definition in it. The backend is the server's own. */
+  /**
+   * Creates the replica `name`; `define` runs the primary's definition in it. The backend must have the server role.
+   */
   create(name: string, primary: string, define: () => void): void {
     const { backend, stateOf } = this.shared;
     if (!this.log.keeps(primary)) {
@@ -50,7 +52,7 @@ export class Replicas {
       this.log.keep(primary);
       this.#told.set(primary, firstPosition);
     }
-    // Nobody else draws other UUIDs because there is a replica.
+    // Restore the UUID sequence afterwards, so that adding a replica does not change the scenario's UUIDs.
     const [[lastValue, called] = []] = backend.runInternal('SELECT last_value, is_called FROM inbox_sim.uuid').rows;
     define();
     backend.runInternal(`SELECT pg_catalog.setval('inbox_sim.uuid', ${lastValue}, '${called}')`);
@@ -63,7 +65,7 @@ export class Replicas {
     this.#replicas.set(name, { primary, tables, position: firstPosition });
   }
 
-  /** Repeats the next `count` commits. The backend is the server's own. */
+  /** Replays the next `count` commits. The backend must have the server role. */
   replay(name: string, count: number): RowChange[][] {
     const { backend, captured, stateOf } = this.shared;
     const replica = present(this.#replicas.get(name), `replica ${name}`);
@@ -75,7 +77,7 @@ export class Replicas {
     });
   }
 
-  /** Tells the sessions of the primaries how far their logs have come; within a transaction only once it is over. */
+  /** Updates `pg_current_wal_lsn()` on each primary. Inside a transaction, the update is left to a later call. */
   tell(isOpen: boolean): void {
     if (isOpen) return;
     const { backend, identity } = this.shared;
@@ -83,7 +85,7 @@ export class Replicas {
       const position = this.log.position(primary);
       if (position === told) continue;
       this.#told.set(primary, position);
-      // The session may have made its transactions read-only, this one of ours too.
+      // The session may have made its transactions read-only by default, which applies to this one too.
       backend.runInternal(`SET LOCAL transaction_read_only = off; ${identity.aside(setPosition(primary, position))}`);
     }
   }

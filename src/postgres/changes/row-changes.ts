@@ -1,13 +1,13 @@
 import { assert, present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
 
-/** What the triggers have written into `inbox_sim.capture`, as changes of `database`; `read` makes a table's row of its text. */
+/** Converts rows of the capture table to changes of `database`, in write order. */
 export function rowChanges(
   captured: readonly Row[],
   database: string,
   read: (text: string, table: string) => Row,
 ): RowChange[] {
-  // DELETE returns rows in the order in which they lie on the page, so the sequence has to order them.
+  // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
   return captured
     .toSorted(([first], [second]) => Number(first) - Number(second))
     .map(([, writtenIn, relation, kind, before, after]) => {

@@ -1,24 +1,24 @@
 import pg from 'pg';
 import { ServerUnavailable } from './unavailable.js';
 
-/** A server and a database on it, with what it takes to log in. */
+/** A parsed `postgres://` URL. */
 export interface ServerAddress {
-  /** Never to be shown. */
+  /** May contain the password. Never print it. */
   readonly connectionString: string;
-  /** Settings that the URL asks for, as `-c name=value` in one string. */
+  /** The URL's `options` parameter: settings in the form `-c name=value`. */
   readonly options: string;
-  /** `host:port/database`, which may be shown. */
+  /** `host:port/database`, which is safe to print. */
   readonly place: string;
-  /** What must not stand in anything that is shown. */
+  /** The password and the user name, to be masked in all output. */
   readonly secrets: readonly string[];
 }
 
-/** Names in a URL that the connections of a run have for themselves. */
+/** URL parameters that the engine controls itself. */
 const ownParameters = ['options', 'application_name', 'fallback_application_name', 'query_timeout', 'client_encoding'];
 
 /**
- * Reads a `postgres://` URL as psql does: what is missing comes from the environment (`PGUSER`, `PGPASSWORD`, ...).
- * @throws ServerUnavailable with the reason `bad-url`, without a word of the URL.
+ * Parses a `postgres://` URL. As in psql, missing parts come from the environment (`PGUSER`, `PGPASSWORD`, ...).
+ * @throws ServerUnavailable with the reason `bad-url` or `certificate`. The error never quotes the URL.
  */
 export function readAddress(url: string): ServerAddress {
   const [base = '', query = ''] = url.trim().split(/\?(.*)/s);
@@ -26,7 +26,7 @@ export function readAddress(url: string): ServerAddress {
   const parameters = new URLSearchParams(query);
   const options = parameters.get('options') ?? '';
   for (const name of ownParameters) parameters.delete(name);
-  // "require" means what it means to psql: encrypted, whoever the server is.
+  // Give sslmode=require its psql meaning: encrypt, but do not verify the server's certificate.
   if (parameters.has('sslmode') && !parameters.has('uselibpqcompat')) parameters.set('uselibpqcompat', 'true');
   const connectionString = `${base}?${parameters}`;
   try {
@@ -34,13 +34,12 @@ export function readAddress(url: string): ServerAddress {
     const secrets = [password, user].filter((secret) => typeof secret === 'string' && secret !== '') as string[];
     return { connectionString, options, place: `${host}:${port}/${database}`, secrets };
   } catch (error) {
-    // The library's own words quote the URL.
+    // Drop the error of `pg`, because it quotes the URL.
     const reason = (error as { code?: unknown }).code === 'ENOENT' ? 'certificate' : 'bad-url';
     throw new ServerUnavailable(reason, '');
   }
 }
 
-/** `text` of the server's, without what nobody may read. */
 export function withoutSecrets(text: string, { secrets }: ServerAddress): string {
   return secrets.reduce((clean, secret) => clean.replaceAll(secret, '***'), text);
 }

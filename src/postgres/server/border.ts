@@ -2,24 +2,25 @@ import { type SqlFailure, textOffset } from '../../model/sql.js';
 import { type Token, tokensOf } from '../sql/lexer.js';
 import { isOperator } from '../sql/split.js';
 
-/** What PostgreSQL says of a name that it does not know: a table, a schema, a function, a type. */
+/** The SQLSTATEs for an undefined table, schema, function and type. */
 const unknownName = ['42P01', '3F000', '42883', '42704'];
 
-/** The names of schemas as a scenario knows them. */
+/** Schema names as the scenario writes them. */
 export interface KnownSchemas {
   readonly own: string;
   readonly others: readonly string[];
 }
 
-/** What an error comes to where a scenario's databases are the schemas: the error as it is there, or nothing of it. */
 export type AtBorder =
   | { readonly kind: 'error'; readonly failure: SqlFailure }
-  /** The statement would have been done: it names its own database, which has another name here. */
+  /**
+   * The statement qualifies a name with its own database. That works in PGlite, but the schema has another name here.
+   */
   | { readonly kind: 'own-name' };
 
 /**
- * On a server the schemas of a run have names that no scenario knows. A name qualified with that of another database is
- * then unknown, where PostgreSQL elsewhere would say that the session may not use it (42501): so that is what is said.
+ * Translates the error for a schema-qualified name into PGlite's. On a server, a run's schemas have prefixed names, so
+ * `other_database.table` is undefined there, whereas PGlite reports "permission denied" (42501).
  */
 export function atBorder(text: string, failure: SqlFailure, { own, others }: KnownSchemas): AtBorder {
   if (!unknownName.includes(failure.code)) return { kind: 'error', failure };
@@ -32,7 +33,7 @@ export function atBorder(text: string, failure: SqlFailure, { own, others }: Kno
   return qualifiers.includes(own) ? { kind: 'own-name' } : { kind: 'error', failure };
 }
 
-/** The names in front of a dot in `text`; only the one that PostgreSQL points at, if it points at one. */
+/** The qualifiers in `text`. If the error points at a token, only that token is considered. */
 function qualifiersIn(text: string, { position }: SqlFailure): string[] {
   const tokens = tokensOf(text).filter(({ kind }) => kind !== 'comment');
   const pointed = position === null ? null : textOffset(text, position);

@@ -21,7 +21,10 @@ type Ended = Omit<Resumed, 'session'>;
 
 const transactions = { I: 'none', T: 'open', E: 'aborted' } as const;
 
-/** Does what the sessions of one scenario are asked, one thing after another; many of them may be in the middle of something. */
+/**
+ * Executes the calls of one scenario's sessions, one call at a time. A call returns once every statement in flight has
+ * finished or is blocked, and reports the statements of other sessions that finished in the meantime.
+ */
 export class Calls {
   /** In the order in which they were opened. */
   readonly sessions: ServerSession[] = [];
@@ -37,7 +40,7 @@ export class Calls {
 
   async call(session: ServerSession, call: SessionCall): Promise<Executed> {
     assert(!session.closed, `session ${session.name} is closed`);
-    assert(session.sent === null, `session ${session.name} waits for another one`);
+    assert(session.sent === null, `session ${session.name} is blocked`);
     const { stop } = this.run;
     const asked = await this.#connected(session);
     const { connection } = asked;
@@ -58,17 +61,18 @@ export class Calls {
   }
 
   async uncommitted(session: ServerSession): Promise<RowChange[]> {
-    assert(session.sent === null, `session ${session.name} waits for another one`);
+    assert(session.sent === null, `session ${session.name} is blocked`);
     return session.connection ? this.#changes(session, await this.#pending(session as ConnectedSession)) : [];
   }
 
-  /** What a session has written in the transaction that it has open, as it was captured. */
+  /** The captured rows of the session's open transaction. */
   async #pending({ connection }: ConnectedSession): Promise<readonly Row[]> {
-    // In an aborted transaction nothing can be read, and nothing of it will ever be seen.
+    // An aborted transaction cannot be queried, so it reports no changes.
     if (connection.status !== 'T') return [];
     const { stop, views, names } = this.run;
     const table = captureTable(names.shared, connection.process.pid);
-    // A question to the session would be its first query, which fixes what a repeatable read sees; so it has to be needed.
+    // Query the session only if its locks show that it has written. Otherwise this could be the transaction's first
+    // query, which would take its REPEATABLE READ snapshot too early.
     const written = await stop.guard(
       views.runInternal(`SELECT FROM pg_catalog.pg_locks WHERE pid = ${connection.process.pid} AND mode = 'RowExclusiveLock'
         AND relation = ${literal(table)}::pg_catalog.regclass`),
@@ -77,9 +81,9 @@ export class Calls {
     return (await stop.guard(connection.runInternal(`SELECT ${captureColumns} FROM ${names.shared}.pending()`))).rows;
   }
 
-  /** The server cancels it with an error of its own, which stands for the one that was asked for. */
+  /** Cancels the blocked statement and replaces the server's cancellation error with `code` and `message`. */
   async cancel(session: ServerSession, code: string, message: string): Promise<Resumed[]> {
-    assert(session.sent && session.connection, `session ${session.name} waits for nobody`);
+    assert(session.sent && session.connection, `session ${session.name} is not blocked`);
     await this.run.stop.guard(cancel(this.run.views, session.connection.process));
     while (!session.sent.ended) await this.run.rest();
     await this.#waits.settle(this.#connectedOnes());
@@ -88,7 +92,7 @@ export class Calls {
       resumed.find((each) => each.session === session),
       'cancelled statement',
     );
-    assert(own.answer.kind === 'error', `${session.name} has been cancelled`);
+    assert(own.answer.kind === 'error', `cancelling ${session.name} raised no error`);
     const failure = { ...own.answer.failure, code, message };
     const cancelled: Resumed = { ...own, answer: { kind: 'error', failure } };
     return [cancelled, ...resumed.filter((each) => each !== own)];
@@ -111,7 +115,7 @@ export class Calls {
     return this.#resumed();
   }
 
-  /** The names of the sessions that keep everybody else from a table of `database`, or are about to. */
+  /** The names of the sessions that hold or await an ACCESS EXCLUSIVE lock on a table of the database. */
   async lockersOf({ schema }: DatabaseState): Promise<string[]> {
     const { views, stop } = this.run;
     const { rows } = await stop.guard(
@@ -169,7 +173,7 @@ export class Calls {
     const sessions = this.#connectedOnes().filter(({ sent }) => sent?.ended);
     for (const session of sessions) {
       const captured = await this.#takeCaptured(session);
-      // What is not committed yet tells the order as well.
+      // Uncommitted changes also show which statement finished first.
       const pending = sessions.length > 1 ? await this.#pending(session) : [];
       ended.push({ session, captured, written: [...captured, ...pending] });
     }
@@ -180,7 +184,7 @@ export class Calls {
     return resumed;
   }
 
-  /** Takes the answer to what the session was asked, and what it has committed. */
+  /** Builds the result of the session's finished statement and frees the session for its next call. */
   async #finish(session: ConnectedSession, captured: readonly Row[]): Promise<Ended> {
     const { call, reply, error } = present(session.sent, 'statement');
     session.sent = null;
@@ -207,8 +211,9 @@ export class Calls {
   }
 
   /**
-   * What a session has committed and was not handed on: the engine's own connection sees nothing else of it. COMMIT AND
-   * CHAIN commits and leaves another transaction open; a block that fails may have committed before.
+   * Removes and returns the session's committed changes; the admin connection cannot see uncommitted ones. There may be
+   * some even after an error, because a DO block can commit before it fails, or with a transaction open, after COMMIT
+   * AND CHAIN.
    */
   async #takeCaptured({ connection, sent }: ConnectedSession): Promise<readonly Row[]> {
     const { results, status } = sent?.reply ?? { results: [], status: 'E' };
@@ -221,7 +226,7 @@ export class Calls {
   #changes({ database }: ServerSession, captured: readonly Row[]): RowChange[] {
     return rowChanges(captured, database.schema, (row, table) => {
       const types = present(database.columnTypes.get(table), `columns of ${table}`);
-      // The text of a row without columns is that of a single null.
+      // A row without columns prints as "()", which would parse as one null.
       return types.length === 0 ? [] : this.run.shown.row(parseRowText(row), types);
     });
   }

@@ -10,29 +10,29 @@ import { reasonOf, ServerUnavailable } from './unavailable.js';
 
 const connectMilliseconds = 10_000;
 
-/** What a connection is opened with; they are what RESET and DISCARD go back to. */
+/** The startup settings of a connection. RESET and DISCARD return to these values. */
 export type Settings = Readonly<Record<string, string>>;
 
-/** The process of the server that serves a connection: its number, and when it has begun, as the server prints it. */
+/** Identifies a connection's backend process. `started` is its `backend_start` as text. */
 export interface ServerProcess {
   readonly pid: number;
   readonly started: string;
 }
 
-/** Something that PostgreSQL's reader of messages can listen to. */
+/** The part of a socket that the protocol parser of `pg` uses. */
 interface Pieces {
   on(event: string, listener: (piece: Uint8Array) => void): unknown;
 }
 
-/** The empty text is a statement, which has no answer. */
+/** The result of an empty statement. */
 const nothing: TypedResult = { tag: '', columns: [], types: [], rows: [] };
 
-/** One connection to a server, which answers one thing after another, each with PostgreSQL's own text. */
+/** A connection to a server. Queries run one at a time, and values stay in PostgreSQL's text format. */
 export class ServerConnection {
   readonly #client: pg.Client;
   readonly #address: ServerAddress;
   readonly #reader: ReplyReader;
-  /** Resolves when the connection is at its end, whoever has ended it. */
+  /** Resolves when either side has closed the connection. */
   readonly ended: Promise<void>;
   #process: ServerProcess = { pid: 0, started: '' };
   #status: TransactionStatus = 'I';
@@ -53,7 +53,7 @@ export class ServerConnection {
     });
     let handOn: (messages: Uint8Array) => void = () => {};
     this.#reader = new ReplyReader(null, (messages) => handOn(messages));
-    // What is read goes through a reader that throws away rows beyond the bounds; the library itself keeps them all.
+    // `pg` would buffer rows of any size, so route the socket through a reader that drops rows beyond the limits.
     const { connection } = this.#client as unknown as { connection: { attachListeners(stream: Pieces): void } };
     const attach = connection.attachListeners.bind(connection);
     connection.attachListeners = (stream) => {
@@ -76,27 +76,27 @@ export class ServerConnection {
   }
 
   /**
-   * Connects under a name that everybody sees who looks at the server.
-   * @throws ServerUnavailable where there is no connection to be had.
+   * Connects; `applicationName` appears in `pg_stat_activity`.
+   * @throws ServerUnavailable if the connection fails.
    */
   static async open(address: ServerAddress, applicationName: string, settings: Settings): Promise<ServerConnection> {
     const connection = new ServerConnection(address, applicationName, settings);
     try {
       await connection.#client.connect();
     } catch (error) {
-      // The library keeps the socket where it has no password, and the server then waits for one for a minute.
+      // If the password is missing, `pg` leaves the socket open, and the server would wait a minute for it.
       connection.leave();
       throw unavailable(error, address);
     }
     const { rows } = await connection.runInternal(
-      // The view pg_stat_activity joins two catalogues that a new connection would have to load.
+      // Faster than the view pg_stat_activity, which joins two catalogues that a new connection would have to load.
       'SELECT pid, backend_start FROM pg_catalog.pg_stat_get_activity(pg_catalog.pg_backend_pid())',
     );
     connection.#process = { pid: Number(rows[0]?.[0]), started: present(rows[0]?.[1], 'start of the process') };
     return connection;
   }
 
-  /** Whether it is at its end, so that nothing can be asked any more. */
+  /** Whether the connection is closed or broken. */
   get lost(): boolean {
     return this.#gone !== null;
   }
@@ -105,20 +105,20 @@ export class ServerConnection {
     return this.#process;
   }
 
-  /** What the server said of the transaction after the last answer. */
+  /** The transaction status after the last reply. */
   get status(): TransactionStatus {
     return this.#status;
   }
 
   /**
-   * How often the server has told that a statement waits for a lock, and that it has looked for a deadlock and found none.
-   * It tells it once or more for each wait, and only where the settings ask for it.
+   * Counts the server's "still waiting for" notices, each of which follows a deadlock check that found no deadlock. The
+   * server sends at least one per lock wait, but only with `lockNoticeSettings`.
    */
   get lockChecks(): number {
     return this.#lockChecks;
   }
 
-  /** Whether the last that the server has told of a lock is such a look, and not that the wait is over. */
+  /** Whether the latest lock notice was "still waiting for", rather than the end of a wait. */
   get isChecked(): boolean {
     return this.#isChecked;
   }
@@ -128,14 +128,14 @@ export class ServerConnection {
     return this.#send(text, null, bounds);
   }
 
-  /** One statement in the extended query protocol; values go and come as text. Without bounds all rows are kept. */
+  /** One statement in the extended query protocol, with values as text. Without `bounds`, all rows are kept. */
   statement(text: string, values: readonly SqlValue[], bounds: AnswerBounds | null = null): Promise<BackendReply> {
     return this.#send(text, values, bounds);
   }
 
   /**
-   * Runs `text` of our own and answers its last result.
-   * @throws ServerUnavailable where the server does not take it: it has no room, or rules of its owner's.
+   * Runs the engine's own SQL and returns the last result.
+   * @throws ServerUnavailable if the server rejects it, for example for lack of disk space or privileges.
    */
   async runInternal(text: string, values?: readonly SqlValue[]): Promise<TypedResult> {
     const { results, failure } = values ? await this.statement(text, values) : await this.script(text);
@@ -145,7 +145,7 @@ export class ServerConnection {
     throw new ServerUnavailable('other', this.#address.place, withoutSecrets(message, this.#address));
   }
 
-  /** Takes leave of the server, which ends the session when it has done what it was asked before. */
+  /** Starts to disconnect; await {@link ended}. The backend exits only after finishing its current statement. */
   leave(): void {
     this.#lose(new Error('closed'));
     this.#client.end().catch(() => {});
@@ -160,7 +160,7 @@ export class ServerConnection {
 
   async #sendNow(text: string, values: readonly SqlValue[] | null, bounds: AnswerBounds | null): Promise<BackendReply> {
     if (this.#gone) throw this.#gone;
-    assert(this.#current === null, 'two questions at once');
+    assert(this.#current === null, 'a query is already in flight');
     this.#reader.nextAnswer(bounds);
     const exchange = new Exchange(text, values);
     this.#current = exchange;
@@ -191,7 +191,7 @@ export class ServerConnection {
   }
 }
 
-/** `settings` as a connection takes them when it begins: a space and a backslash need a backslash. */
+/** Formats `settings` as the startup parameter `options`, in which spaces and backslashes must be escaped. */
 function optionsOf(settings: Settings): string {
   return Object.entries(settings)
     .map(([name, value]) => `-c ${name}=${value.replaceAll(/[\\ ]/g, '\\$&')}`)

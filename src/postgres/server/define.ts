@@ -12,9 +12,8 @@ import { settingsFor, takeRole } from './session-setup.js';
 import { captureTables, readTables } from './tables.js';
 
 /**
- * Makes the schema of `database`, runs its definition in a connection of its own, and has the changes of its tables
- * captured from then on. Answers their rows.
- * @throws DefinitionFailed when PostgreSQL does not take the definition.
+ * Creates the schema of `database`, runs the definition and installs the capture triggers. Returns the initial rows.
+ * @throws DefinitionFailed if the definition is rejected.
  */
 export async function defineDatabase(
   run: RunContext,
@@ -37,7 +36,7 @@ export async function makeSchema({ views, names, stop }: RunContext, database: D
   await stop.guard(views.runInternal(schemaSql(names.shared, database)));
 }
 
-/** The rows of a database that has just been made, by which the types of its columns are known from then on. */
+/** Reads the rows of a new database and records its column types in `database`. */
 export async function readDefined({ views, stop }: RunContext, database: DatabaseState): Promise<TypedTable[]> {
   const read = await stop.guard(readTables(views, database.tables));
   for (const { table, result } of read) database.columnTypes.set(table, result.types);
@@ -51,7 +50,7 @@ function schemaSql(shared: string, { schema, roles }: DatabaseState): string {
     CREATE SCHEMA ${identifier(schema)} AUTHORIZATION ${roles.owner}`;
 }
 
-/** Runs `definition` in a connection of its own, as the owner of `database`. */
+/** Runs `definition` on a separate connection, as the owner of `database`. */
 export async function define(run: RunContext, database: DatabaseState, definition: string): Promise<void> {
   const { address, names, facts, stop, views, bounds, rest } = run;
   const settings = settingsFor({ ...database, readOnly: false }, names.shared, facts, run.now());

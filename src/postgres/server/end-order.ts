@@ -3,21 +3,21 @@ import type { Row } from '../../model/sql.js';
 import type { ServerSession } from './server-session.js';
 import type { Waiter } from './waits.js';
 
-/** What is read of a captured change, in this order. */
+/** The layout of a captured row. Code reads these columns by position. */
 export const captureColumns = 'seq, database, relation, kind, before, after';
 
-/** A statement that had been blocked and has ended. */
+/** A statement that was blocked and has now finished. */
 export interface EndedCall {
   readonly session: ServerSession;
-  /** What it has committed, as it was captured. */
+  /** The captured rows that it committed. */
   readonly captured: readonly Row[];
-  /** The same, and what its transaction has written and not committed. */
+  /** `captured`, plus the uncommitted rows of its transaction. */
   readonly written: readonly Row[];
 }
 
 /**
- * `ended` in the order in which they ended, as far as it can be told: of two that have written the same row, by who came
- * first to it; of others, behind whom they waited for. What is open then goes by the order in which they blocked.
+ * Reconstructs the order in which resumed statements finished. If two wrote the same row, the earlier writer comes
+ * first. Otherwise a statement follows the ones it waited for. Remaining ties go by the order they blocked.
  */
 export function inOrder(ended: readonly EndedCall[]): EndedCall[] {
   const left = ended.toSorted(
@@ -25,7 +25,7 @@ export function inOrder(ended: readonly EndedCall[]): EndedCall[] {
   );
   const ordered: EndedCall[] = [];
   while (left.length > 0) {
-    // Who waited for whom may have been a queue in which others have overtaken; what was written is certain.
+    // Writes take precedence over waits, because a session can overtake others in a lock queue.
     const first = left.filter((one) => !left.some((other) => hasWrittenBefore(other, one)));
     const free = first.find(
       ({ session }) => !first.some((other) => session.waitsFor.includes(other.session as Waiter)),
@@ -40,7 +40,7 @@ function hasWrittenBefore(one: EndedCall, other: EndedCall): boolean {
   return one !== other && meet(one.written, other.written) && lastWritten(one) < lastWritten(other);
 }
 
-/** Whether a row that one of them has found or left is one that the other has found or left. */
+/** Whether one side changed a row version that the other wrote, or truncated a table that the other changed. */
 function meet(one: readonly Row[], other: readonly Row[]): boolean {
   return one.some(([, database, relation, kind, before, after]) =>
     other.some(
@@ -55,7 +55,7 @@ function meet(one: readonly Row[], other: readonly Row[]): boolean {
   );
 }
 
-/** The number of its last change: all changes of all sessions are counted together. */
+/** `seq` comes from one sequence for all sessions, so it orders changes across them. */
 function lastWritten({ written }: EndedCall): number {
   return Math.max(...written.map(([number]) => Number(number)));
 }

@@ -3,7 +3,7 @@ import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
 import type { TransactionStatus } from '../pglite/backend.js';
 import type { TypedResult } from '../server-ids.js';
 
-/** What the library hands to whoever has asked; of the messages only what is read here. */
+/** The part of the low-level connection of `pg` that is used here. */
 interface Wire {
   readonly stream: { cork(): void; uncork(): void };
   query(text: string): void;
@@ -17,18 +17,18 @@ interface Wire {
 }
 
 export interface ExchangeEnd {
-  /** One for each statement that ended well. */
+  /** One for each statement that succeeded. */
   readonly results: readonly TypedResult[];
   readonly failure: SqlFailure | null;
   readonly status: TransactionStatus;
 }
 
 /**
- * Asks one thing of a server and takes the answer apart, in the way in which the library lets others do that (as
- * `pg-cursor` does): nothing is converted, and no tag is lost.
+ * One query and its reply. Like `pg-cursor`, it implements the Submittable interface of `pg`, which calls `submit` and
+ * the `handle...` methods. Unlike an ordinary `pg` query, it keeps values as text and command tags in full.
  */
 export class Exchange {
-  /** Rejects only with what {@link fail} was given. */
+  /** Rejects only through {@link fail}; an SQL error resolves it with a `failure`. */
   readonly complete: Promise<ExchangeEnd>;
   readonly #results: TypedResult[] = [];
   #columns: readonly string[] = [];
@@ -53,7 +53,7 @@ export class Exchange {
     return this.#failure;
   }
 
-  /** No answer will come any more. */
+  /** Call this when the connection is lost. */
   fail(error: Error): void {
     this.#reject(error);
   }
@@ -96,7 +96,7 @@ export class Exchange {
     this.#results.push({ tag: '', columns: [], types: [], rows: [] });
   }
 
-  /** Errors of the connection itself come another way too. */
+  /** Ignores connection errors, which also arrive as the client's `error` event. */
   handleError(error: unknown): void {
     if (!(error instanceof pg.DatabaseError)) return;
     this.#failure ??= {
@@ -107,14 +107,14 @@ export class Exchange {
     };
   }
 
-  /** Nobody here has data for COPY ... FROM STDIN. Waiting for them, the server has overlooked the end of the question. */
+  /** Fails COPY ... FROM STDIN, as there is no data. The server ignores Sync during COPY, so it is sent again. */
   handleCopyInResponse(connection: unknown): void {
     const wire = connection as Wire;
     wire.sendCopyFail('no data');
     if (this.values !== null) wire.sync();
   }
 
-  /** The rows of COPY ... TO STDOUT are no answer of rows. */
+  /** Discards the output of COPY ... TO STDOUT. */
   handleCopyData(): void {}
 
   handlePortalSuspended(): void {}

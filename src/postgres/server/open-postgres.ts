@@ -8,10 +8,10 @@ import { readFacts } from './server-facts.js';
 import { commonSettings } from './settings.js';
 
 /**
- * Connects to the server of `url` (`postgres://user:password@host:port/database`), looks whether a run is possible there,
- * and drops what runs have left that were killed. The user needs the right to create schemas in the database; a superuser
- * gets roles of their own for the sessions.
- * @throws ServerUnavailable with the reason, and without a word of user or password.
+ * Connects to `url` (`postgres://user:password@host:port/database`), checks that the server is usable, and drops the
+ * leftovers of killed runs. The user needs the CREATE privilege on the database. If the user is a superuser, sessions
+ * get separate roles.
+ * @throws ServerUnavailable with the reason. The error never contains the user name or the password.
  */
 export async function openPostgres(url: string, options: ServerOptions): Promise<PostgresServer> {
   const address = readAddress(url);
@@ -25,7 +25,7 @@ async function openServer(address: ServerAddress): Promise<OpenedServer> {
     const facts = await readFacts(views, address.place);
     const { rows } = await views.runInternal('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');
     const run = present(rows[0]?.[0], 'id of the run');
-    // Whoever looks for abandoned runs knows by this that somebody uses it.
+    // Marks the run as alive, so that `dropAbandoned` in another run leaves it alone.
     await views.runInternal(`SET application_name = ${sharedSchema(run)}`);
     await dropAbandoned(views, facts.ownRoles);
     return { views, facts, run };

@@ -23,27 +23,27 @@ import { readTables, TableLocked } from './tables.js';
 import { ServerUnavailable } from './unavailable.js';
 
 export interface ServerOptions {
-  /** Watches the time that statements take. */
+  /** Provides the timers for time limits and polling. */
   readonly host: Host;
-  /** What differs from the usual `limits.engine`. */
+  /** Overrides for `limits.engine`. */
   readonly limits?: Partial<EngineLimits> | undefined;
 }
 
-/** The engine's own connection to a server, and what it has found there. */
+/** The engine's admin connection, and the facts about its server. */
 export interface OpenedServer {
   readonly views: ServerConnection;
   readonly facts: ServerFacts;
-  /** What the run is called on the server: eight hexadecimal digits. */
+  /** The run's id: eight hexadecimal digits. */
   readonly run: string;
 }
 
 const restMilliseconds = 1;
 
 /**
- * A real PostgreSQL, reached by its URL: each session is a connection of its own, so that many may have transactions open,
- * and a statement may have to wait for another session. Everything that a run needs lies in schemas of its own, which are
- * dropped by `reset` and `close`; nothing else on the server is changed. Requests are done one after another, in the order
- * in which they are made. When a limit is reached or the server is lost, everything rejects until a reset.
+ * The engine for a real PostgreSQL server. Each session has its own connection, so transactions overlap and statements
+ * wait for locks natively. A run keeps its objects in separate schemas and roles, which `reset` and `close` drop; it
+ * changes nothing else on the server. Requests run one at a time, in call order. After a time limit is exceeded or the
+ * server is lost, every request rejects until the next reset.
  */
 export class PostgresServer implements DatabaseServer {
   readonly #stop = new Stop();
@@ -55,13 +55,13 @@ export class PostgresServer implements DatabaseServer {
   #opened: OpenedServer;
   #calls: Calls;
   #clock: Instant = scenarioStart;
-  /** The end of all that was asked so far. */
+  /** Resolves when all queued requests have finished. */
   #last: Promise<unknown> = Promise.resolve();
-  /** Whether there is anything on the server that a reset would have to remove. */
+  /** Whether the run has created objects that a reset must drop. */
   #used = false;
   #closing: Promise<void> | null = null;
 
-  /** See {@link openPostgres}. */
+  /** Use `openPostgres` to create one. */
   constructor(
     readonly address: ServerAddress,
     opened: OpenedServer,
@@ -108,7 +108,7 @@ export class PostgresServer implements DatabaseServer {
   }
 
   #enter(name: string, definition: string, readOnly: boolean): DatabaseState {
-    assert(!this.#databases.has(name), `there is a database ${name} already`);
+    assert(!this.#databases.has(name), `database ${name} already exists`);
     assert(this.#databases.size < limits.databases, `more than ${limits.databases} databases`);
     const { names, facts } = this.#calls.run;
     const roles = facts.ownRoles ? names.roles(this.#databases.size + 1) : null;
@@ -136,7 +136,7 @@ export class PostgresServer implements DatabaseServer {
     this.#clock = now;
   }
 
-  /** Refused: rows are put back past foreign keys and triggers, and only a superuser may have them rest. */
+  /** Not supported: restoring rows must bypass foreign keys and triggers, which only a superuser may do. */
   save(): Promise<SavedState> {
     return Promise.reject(new EngineRefusal('saved-state', []));
   }
@@ -145,7 +145,7 @@ export class PostgresServer implements DatabaseServer {
     return Promise.reject(new EngineRefusal('saved-state', []));
   }
 
-  /** @throws ServerUnavailable where the server was lost and is not back. */
+  /** @throws ServerUnavailable if the connection was lost and reconnecting fails. */
   reset(): Promise<void> {
     return this.#next(async () => {
       if (this.#closing) this.#stop.check();
@@ -159,7 +159,7 @@ export class PostgresServer implements DatabaseServer {
     });
   }
 
-  /** Ends every session, whatever it is doing, and drops everything of the run. It may be called at any moment, and again. */
+  /** Terminates every session and drops the run's objects. Safe to call at any time, and more than once. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -168,21 +168,21 @@ export class PostgresServer implements DatabaseServer {
   async #close(): Promise<void> {
     this.#stop.now(new Bug('the database server is closed'));
     await this.#last;
-    // A server that is gone cannot be tidied up; the next run does that.
+    // If the server is unreachable, the next run cleans up instead.
     await this.#cleanUp().catch(() => {});
     const { views } = this.#opened;
     views.leave();
     await views.ended;
   }
 
-  /** One after another, also when one fails. */
+  /** Runs `act` after all earlier requests, even if they failed. */
   #next<T>(act: () => Promise<T>): Promise<T> {
     const result = this.#last.then(act);
     this.#last = result.catch(() => {});
     return result;
   }
 
-  /** Something that a scenario asks for: its time is watched, and nothing is done any more once the server is given up. */
+  /** Queues a scenario's request under the time limits. It rejects if the run has been aborted. */
   #do<T>(act: () => Promise<T>): Promise<T> {
     return this.#next(async () => {
       this.#stop.check();
@@ -215,7 +215,7 @@ export class PostgresServer implements DatabaseServer {
     const calls = this.#calls;
     const ask = <T>(act: () => Promise<T>) =>
       this.#do(() => {
-        assert(calls === this.#calls, `session ${name} has ended with its scenario`);
+        assert(calls === this.#calls, `session ${name} was used after a reset`);
         return act();
       });
     const session: ServerSession = new ServerSession(name, database, {
@@ -237,7 +237,7 @@ export class PostgresServer implements DatabaseServer {
         if (!(error instanceof TableLocked)) throw error;
         const holders = await this.#calls.lockersOf(database);
         if (holders.length > 0) throw new EngineRefusal('locked-table', holders);
-        // The server's own housekeeping locks tables too, for a moment.
+        // No session holds the lock, so it is a brief one, such as autovacuum's. Retry.
         await this.#rest();
       }
     }
@@ -261,7 +261,7 @@ export class PostgresServer implements DatabaseServer {
     return this.#stop.guard(entered);
   }
 
-  /** A limit is reached: nothing else ends a runaway statement. */
+  /** Called when a limit is exceeded. Terminating the backends is the only sure way to stop a runaway statement. */
   #giveUp(error: Error): void {
     this.#stop.now(error);
     this.#endConnections().catch(() => {});
@@ -278,7 +278,7 @@ export class PostgresServer implements DatabaseServer {
     await haveEnded(views, processes, () => this.#rest());
   }
 
-  /** Over another connection, where the engine's own is lost; its run is known there by another name from then on. */
+  /** Reconnects first if the admin connection is lost. That assigns a new run id, so the old one is read beforehand. */
   async #cleanUp(): Promise<void> {
     const { run } = this.#opened;
     if (this.#opened.views.lost) this.#opened = await this.open();

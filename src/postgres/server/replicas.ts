@@ -28,14 +28,14 @@ interface Repeating {
   position: number;
 }
 
-/** The replicas of a scenario, and how far each has come. The engine's own connection repeats what was committed. */
+/** The replicas of a scenario on a server, with their replay positions. The admin connection replays the commits. */
 export class Replicas {
   readonly #log = new CommitLog();
   readonly #replicas = new Map<string, Repeating>();
 
   constructor(readonly run: RunContext) {}
 
-  /** Makes `replica` repeat `primary`, whose rows it holds from the start. */
+  /** Creates `replica` as a copy of `primary` and returns its initial rows. */
   async create(replica: DatabaseState, primary: DatabaseState): Promise<TypedTable[]> {
     const { run } = this;
     const { name, schema, roles } = replica;
@@ -44,7 +44,7 @@ export class Replicas {
       this.#log.keep(primary.name);
     }
     await makeSchema(run, replica);
-    // Nobody else draws other UUIDs because there is a replica.
+    // Restore the UUID sequence afterwards, so that adding a replica does not change the scenario's UUIDs.
     const uuid = `${run.names.shared}.uuid`;
     const [[lastValue, called] = []] = (await this.#own(`SELECT last_value, is_called FROM ${uuid}`)).rows;
     await define(run, replica, primary.definition);
@@ -67,7 +67,7 @@ export class Replicas {
     return readDefined(run, replica);
   }
 
-  /** Takes note of what a session of `database` has committed, and tells its sessions how far its log has come. */
+  /** Logs a commit and advances `pg_current_wal_lsn()`, if the database has a replica. */
   async committed({ name, schema }: DatabaseState, captured: readonly Row[]): Promise<void> {
     if (!this.#log.keeps(name) || captured.length === 0) return;
     this.#log.add(name, captured, this.run.now());
@@ -89,7 +89,7 @@ export class Replicas {
   #changes({ schema, columnTypes }: DatabaseState, captured: readonly Row[]): RowChange[] {
     return rowChanges(captured, schema, (row, table) => {
       const types = present(columnTypes.get(table), `columns of ${table}`);
-      // The text of a row without columns is that of a single null.
+      // A row without columns prints as "()", which would parse as one null.
       return types.length === 0 ? [] : this.run.shown.row(parseRowText(row), types);
     });
   }

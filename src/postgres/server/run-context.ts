@@ -9,7 +9,10 @@ import type { ServerFacts } from './server-facts.js';
 import type { Shown } from './shown.js';
 import type { Stop } from './stop.js';
 
-/** Asks the server how far its transaction ids are, where one of `texts`, which stand in the scenario, may show them. */
+/**
+ * If one of the scenario's `texts` mentions transaction ids, gives the normaliser its literals and the server's next
+ * id.
+ */
 export async function followIds(
   { stop, views, shown }: RunContext,
   ...texts: readonly (string | null)[]
@@ -22,21 +25,21 @@ export async function followIds(
   shown.setNextId(Number(rows[0]?.[0]));
 }
 
-/** What everybody needs who does something for a run. */
+/** The state and services that the parts of the server engine share during a scenario. */
 export interface RunContext {
   readonly address: ServerAddress;
   readonly facts: ServerFacts;
   readonly names: RunNames;
   readonly shown: Shown;
-  /** The engine's own connection, for the server's views, for clean-up and for reading tables. */
+  /** The engine's own connection, which reads system views and tables, and cleans up. */
   readonly views: ServerConnection;
   readonly host: Host;
   readonly stop: Stop;
   readonly bounds: EngineLimits;
   /** The virtual clock. */
   now(): Instant;
-  /** A little time, before something is looked at again. */
+  /** Sleeps briefly between two polls. */
   rest(): Promise<void>;
-  /** Waits for a connection; it is ended with the run, whatever happens. */
+  /** Awaits a new connection and registers it, so that clean-up closes it even after an abort. */
   connect(opening: Promise<ServerConnection>): Promise<ServerConnection>;
 }

@@ -1,29 +1,29 @@
 import type { DatabaseRoles } from '../bootstrap.js';
 
-/** The longest name that PostgreSQL keeps whole. */
+/** PostgreSQL truncates longer identifiers. */
 const nameBytes = 63;
 
-/** By this comment a schema of a run is known from one that somebody else has called alike. */
+/** Marks a run's schema, so that clean-up never drops a user's schema with a similar name. */
 export const schemaComment = 'inbox-sim: a run, dropped when it ends';
 
-/** What the schemas and roles of all runs are called, as patterns of PostgreSQL; the parentheses hold the id of the run. */
+/** PostgreSQL regular expressions for the shared schema and the roles of any run. The group captures the run's id. */
 export const schemaPattern = '^inbox_sim_([0-9a-f]{8})$';
 export const rolePattern = '^inbox_sim_(?:owner|session)_[0-9]+_([0-9a-f]{8})$';
 
-/** The schema of a run that holds what all its databases share. */
+/** The schema for the objects that all databases of a run share. */
 export function sharedSchema(run: string): string {
   return `inbox_sim_${run}`;
 }
 
 /**
- * What a run calls its schemas and roles on a server that has others. Whoever looks at an answer knows them by the names
- * that they have where the whole server belongs to the run: `shop`, `inbox_sim`, `inbox_sim_session_1`.
+ * Names a run's schemas and roles. The names contain the run's id, because several runs may share a server. Output uses
+ * the names that PGlite has instead: `shop`, `inbox_sim`, `inbox_sim_session_1`.
  */
 export class RunNames {
   readonly #schemas = new Map<string, string>();
 
   constructor(
-    /** Eight hexadecimal digits. */
+    /** The run's id: eight hexadecimal digits. */
     readonly run: string,
   ) {}
 
@@ -31,7 +31,7 @@ export class RunNames {
     return sharedSchema(this.run);
   }
 
-  /** The schema of `database`. */
+  /** Assigns the name on first use. A name that is too long is truncated and numbered to keep it unique. */
   schemaOf(database: string): string {
     const known = this.#schemas.get(database);
     if (known !== undefined) return known;
@@ -41,17 +41,17 @@ export class RunNames {
     return schema;
   }
 
-  /** The roles of the database of this number, which counts from 1. */
+  /** `number` counts the databases from 1. */
   roles(number: number): DatabaseRoles {
     return { owner: `inbox_sim_owner_${number}_${this.run}`, session: `inbox_sim_session_${number}_${this.run}` };
   }
 
-  /** The databases that have been named. */
+  /** The databases that have been assigned a schema. */
   get databases(): readonly string[] {
     return [...this.#schemas.keys()];
   }
 
-  /** `text` of the server's with the names as they are shown. */
+  /** Replaces the run's schema and role names in `text` with the scenario's. */
   shown(text: string): string {
     if (!text.includes(this.run)) return text;
     const cut = [...this.#schemas].filter(([database, schema]) => schema !== `${this.shared}_${database}`);

@@ -3,19 +3,17 @@ import { captureSql } from '../changes/capture.js';
 import { literal } from '../sql/quote.js';
 import { schemaComment } from './run-names.js';
 
-/** Functions that would leave something behind outside of all schemas. */
+/** These create large objects, which belong to no schema and would survive clean-up. */
 const refusedFunctions = ['lo_create(oid)', 'lo_creat(integer)', 'lo_from_bytea(oid, bytea)'];
 
 /**
- * What a run needs before any database: the schema of the same name as PGlite's, called `schema` here, with the same
- * functions. Two things differ.
+ * Creates a run's shared schema, the counterpart of `inbox_sim` in PGlite. There are two differences:
  *
- * - Each session writes its changes into a table of its own, `capture_<process id>`: many sessions have transactions open
- *   at once, and what a serializable one reads or writes of a table that others write too would count against it. All
- *   changes are counted together, by `written`, so that it can be told who came first to a row. `pending` lets a session
- *   read its own, before they are committed.
- * - Nothing outside these schemas may be changed on somebody else's server; so what PGlite has taken away from everybody
- *   is shadowed here, as `now()` is.
+ * - Each session has its own capture table, `capture_<pid>`, because a shared table would cause false serialization
+ *   failures between concurrent transactions. The sequence `written` numbers the changes of all sessions, which shows
+ *   who wrote a row first. `pending()` returns a session's uncommitted changes.
+ * - The engine must not change anything outside its schemas on the user's server. Functions that are revoked in PGlite
+ *   are therefore shadowed here, as `now()` is.
  */
 export function runSchemaSql(schema: string): string {
   const refuse = refusedFunctions.map(
@@ -44,7 +42,7 @@ END $$;
 ${refuse.join('')}`;
 }
 
-/** The table of the changes of the session that the process `pid` serves. */
+/** The capture table of the session whose backend is `pid`. */
 export function captureTable(schema: string, pid: number): string {
   return `${schema}.capture_${pid}`;
 }

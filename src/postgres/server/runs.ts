@@ -3,7 +3,7 @@ import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, ServerProcess } from './connection.js';
 import { rolePattern, schemaComment, schemaPattern, sharedSchema } from './run-names.js';
 
-/** Removes the schemas of a run with all that is in them, and its roles with all that they have outside. */
+/** Drops a run's schemas and, if `withRoles`, its roles and everything they own. */
 export async function dropRun(views: ServerConnection, run: string, withRoles: boolean): Promise<void> {
   const shared = literal(sharedSchema(run));
   const schemas = await views.runInternal(
@@ -22,9 +22,8 @@ export async function dropRun(views: ServerConnection, run: string, withRoles: b
 }
 
 /**
- * Drops what runs have left whose program was killed. A run is in use as long as the server has any connection under its
- * name, and it has one before it has a schema; where that cannot be seen, because the connection may be another user's,
- * the schema is not ours to drop either.
+ * Drops the leftovers of killed runs. A run is alive while any connection has its `application_name`, which it sets
+ * before creating a schema. Schemas of other users are skipped, because their connections may not be visible.
  */
 export async function dropAbandoned(views: ServerConnection, withRoles: boolean): Promise<void> {
   const roles = `UNION SELECT substring(rolname FROM ${literal(rolePattern)}) FROM pg_catalog.pg_roles
@@ -39,22 +38,22 @@ export async function dropAbandoned(views: ServerConnection, withRoles: boolean)
        SELECT FROM pg_catalog.pg_stat_activity WHERE starts_with(application_name, 'inbox_sim_' || run))`,
   );
   for (const [run] of rows) {
-    // Another run may be at it, and roles may own something in another database of the server: then they stay.
+    // Ignore failures: another run may be cleaning up too, or a role may own objects in another database.
     await dropRun(views, present(run, 'run'), withRoles).catch(() => {});
   }
 }
 
-/** Tells `processes` of the server to end, whatever they are doing; their transactions are rolled back. */
+/** Signals the backends to exit and roll back, even in mid-statement. Does not wait for them. */
 export async function terminate(views: ServerConnection, processes: readonly ServerProcess[]): Promise<void> {
   if (processes.length > 0) await views.runInternal(`SELECT pg_catalog.pg_terminate_backend(pid) ${among(processes)}`);
 }
 
-/** Cancels the statement that `process` is at; its session stays. */
+/** Cancels the backend's current statement and keeps its session. */
 export async function cancel(views: ServerConnection, process: ServerProcess): Promise<void> {
   await views.runInternal(`SELECT pg_catalog.pg_cancel_backend(pid) ${among([process])}`);
 }
 
-/** Comes back when `processes` have ended, and have given back their locks before. */
+/** Polls until the backends have exited, and so have released their locks. */
 export async function haveEnded(
   views: ServerConnection,
   processes: readonly ServerProcess[],
@@ -64,7 +63,7 @@ export async function haveEnded(
   while ((await views.runInternal(`SELECT pid ${among(processes)}`)).rows.length > 0) await rest();
 }
 
-/** The number of a process alone may by now be that of another. */
+/** Matches the start time too, because a pid may have been reused. */
 function among(processes: readonly ServerProcess[]): string {
   const these = processes.map(({ pid, started }) => `(${pid}, ${literal(started)}::pg_catalog.timestamptz)`).join(', ');
   return `FROM pg_catalog.pg_stat_get_activity(NULL) WHERE (pid, backend_start) IN (${these})`;

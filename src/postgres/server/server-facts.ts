@@ -4,31 +4,31 @@ import type { ServerConnection } from './connection.js';
 import { guardedSettings, watchfulSettings } from './settings.js';
 import { oldestVersion, ServerUnavailable } from './unavailable.js';
 
-/** What a server is, and what the user of the URL may do on it. */
+/** The server's version and configuration, and the privileges of the URL's user. */
 export interface ServerFacts {
   /** As the server prints it, such as `18.4`. */
   readonly version: string;
   readonly majorVersion: number;
-  /** How texts are sorted unless a query says it, such as `C`, `en_US.utf8` or `en-US`; on PGlite it is `C`. */
+  /** The database's default collation, such as `C`, `en_US.utf8` or `en-US`. PGlite uses `C`. */
   readonly collation: string;
   /**
-   * Whether sessions get roles of their own, as on PGlite: for that the user has to be a superuser. Without, sessions are
-   * the user's own, who owns what the definition creates: dynamic SQL may then change the schema, and policies of row
-   * security do not apply.
+   * Whether sessions get separate roles, as in PGlite. That requires a superuser. Otherwise they run as the URL's user,
+   * who owns the tables: dynamic SQL can then change the schema, and row security policies do not apply.
    */
   readonly ownRoles: boolean;
   /**
-   * Whether the victim of a deadlock is always whoever closes the circle: for that sessions tell when they have looked for
-   * one, and a superuser may have them do that, or whoever was granted SET on four settings. Without, it is nearly always so.
+   * Whether backends report their deadlock checks. That requires a superuser, or the SET privilege on
+   * `privilegedSettings`. With the reports, the deadlock victim is always the session that completes the cycle; without
+   * them, nearly always.
    */
   readonly toldChecks: boolean;
-  /** Whether a session whose program was killed ends soon, even while it waits or works. */
+  /** Whether a backend soon notices that its client was killed, even while it waits or runs a statement. */
   readonly watchful: boolean;
-  /** After how many milliseconds of waiting a session looks for a deadlock, unless it is told otherwise. */
+  /** The server's default `deadlock_timeout`. */
   readonly deadlockMilliseconds: number;
 }
 
-/** @throws ServerUnavailable where a run is not possible. */
+/** @throws ServerUnavailable if the server is too old or a standby, or the user may not create schemas. */
 export async function readFacts(views: ServerConnection, place: string): Promise<ServerFacts> {
   const [number, version] = await answer(
     views,

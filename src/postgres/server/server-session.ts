@@ -12,29 +12,29 @@ import type { Sent, Waiter } from './waits.js';
 /** A scenario's database on a server. */
 export interface DatabaseState {
   readonly name: string;
-  /** The schema, as an identifier in quotes needs it. */
+  /** The schema's name on the server, unquoted. */
   readonly schema: string;
   readonly definition: string;
-  /** Whether it only repeats what another one has committed, so that its sessions may not write. */
+  /** True for a replica. */
   readonly readOnly: boolean;
-  /** Null where the user may make no roles: sessions are then the user's own, and own what the definition has created. */
+  /** Null unless the URL's user is a superuser. Sessions then run as that user, who also owns the tables. */
   readonly roles: DatabaseRoles | null;
   tables: readonly ServerTable[];
-  /** The types of the columns of each table, in the order in which a query shows them. */
+  /** The OIDs of each table's column types, in `SELECT *` order. */
   readonly columnTypes: Map<string, readonly number[]>;
 }
 
-/** A statement under way, and what came of it. */
+/** A call in flight, and its reply once it arrives. */
 export interface SentCall extends Sent {
   readonly call: SessionCall;
   reply: BackendReply | null;
   /** Why no reply came. */
   error: Error | null;
-  /** The number of the statement among all that blocked; null while it has not blocked. */
+  /** The statement's position in the order of blocking; null if it has not blocked. */
   blocked: number | null;
 }
 
-/** Does what the sessions of a server are asked. */
+/** Executes the calls of a {@link ServerSession}. */
 export interface SessionWorker {
   call(session: ServerSession, call: SessionCall): Promise<Executed>;
   uncommitted(session: ServerSession): Promise<readonly RowChange[]>;
@@ -42,17 +42,17 @@ export interface SessionWorker {
   close(session: ServerSession): Promise<readonly Resumed[]>;
 }
 
-/** A session that has a connection of its own, from the first thing on that it is asked. */
+/** A session on a server. Its connection is opened by the first call. */
 export class ServerSession implements Session {
   connection: ServerConnection | null = null;
   sent: SentCall | null = null;
   waitsFor: readonly Waiter[] = [];
   closed = false;
-  /** Whether role and search path are what the session was given. */
+  /** False if the role and search path may have changed and must be set again. */
   settled = false;
-  /** What the connection's clock says. */
+  /** The virtual time last set on the connection. */
   clock: Instant | null = null;
-  /** What the settings were when the session was given them. */
+  /** The expected values of the protected settings. */
   settings: Row = [];
 
   constructor(
@@ -98,7 +98,7 @@ export class ServerSession implements Session {
   }
 }
 
-/** Whether `call` ends a transaction, as far as its words tell. */
+/** Judges an `execute` call by the first keyword of its statement. */
 export function endsTransaction({ kind, text }: SessionCall): boolean {
   return kind === 'commit' || kind === 'rollback' || /^\s*(?:commit|end|rollback|abort)\b/i.test(text);
 }

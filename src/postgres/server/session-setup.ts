@@ -8,7 +8,7 @@ import type { ServerFacts } from './server-facts.js';
 import type { DatabaseState, ServerSession } from './server-session.js';
 import { commonSettings, newerSettings, sessionSettings, tellingSettings, watchfulSettings } from './settings.js';
 
-/** The settings that are looked at after each statement, the first ones in the order in which `settingChanged` has them. */
+/** The settings checked after each statement. The first five must be in the order that `findChangedSetting` expects. */
 const shownSettings = [
   ...['search_path', '"inbox_sim.now"', 'TimeZone', 'DateStyle', 'IntervalStyle'],
   ...['session_authorization', 'role'],
@@ -20,7 +20,7 @@ function searchPath(shared: string, { schema }: DatabaseState): string {
   return `${identifier(schema)}, ${shared}, pg_catalog`;
 }
 
-/** What a connection that works in `database` is opened with. */
+/** The startup settings for a connection to `database`. */
 export function settingsFor(database: DatabaseState, shared: string, facts: ServerFacts, now: Instant): Settings {
   return {
     ...commonSettings,
@@ -32,12 +32,12 @@ export function settingsFor(database: DatabaseState, shared: string, facts: Serv
   };
 }
 
-/** Makes whoever speaks in a connection the role that it was given. */
+/** Switches the session user to `role`, or to the URL's user if it is null. */
 export function takeRole(role: string | null): string {
   return role === null ? 'SET SESSION AUTHORIZATION DEFAULT' : `SET SESSION AUTHORIZATION ${identifier(role)}`;
 }
 
-/** Gives a session its role, and remembers what its settings are then, as the server prints them. */
+/** Sets a new session's role and search path, and records its settings for later comparison. */
 export async function begin(
   session: ServerSession,
   connection: ServerConnection,
@@ -50,7 +50,7 @@ export async function begin(
   session.clock = now;
 }
 
-/** Sets right between two transactions what the session has changed, and its clock. */
+/** Between transactions, restores the role and search path if needed and updates the clock. */
 export async function renew(
   session: ServerSession,
   connection: ServerConnection,
@@ -68,9 +68,9 @@ export async function renew(
 }
 
 /**
- * Looks at what a statement has done to the settings: role and search path are set right where its words say that they may
- * be wrong now, and dynamic SQL that has changed them, the clock or how the session prints is not let go on.
- * @throws EngineRefusal with the setting that is not what it was.
+ * Checks the protected settings after a statement. After an explicit SET, RESET or DISCARD, the role and search path
+ * are set again. Any remaining change to them, the clock or the output formats, as by dynamic SQL, is refused.
+ * @throws EngineRefusal naming the changed setting.
  */
 export async function check(
   session: ServerSession,
@@ -98,11 +98,11 @@ function belongings({ database }: ServerSession, shared: string): string {
   return `SET search_path = ${searchPath(shared, database)}; ${takeRole(database.roles?.session ?? null)}`;
 }
 
-/** The settings as they are; null in an aborted transaction, where nothing can be asked. SHOW is no query: it takes no snapshot. */
+/** Returns null in an aborted transaction. Uses SHOW because, unlike SELECT, it takes no snapshot. */
 async function look(connection: ServerConnection): Promise<Row | null> {
   if (connection.status === 'E') return null;
   const { results, failure } = await connection.script(shownSettings.map((name) => `SHOW ${name}`).join('; '));
-  // A setting of ours that has been removed altogether is a changed one too.
+  // SHOW fails if a custom setting has been removed, which counts as a change.
   if (failure) return shownSettings.map(() => null);
   return results.map(({ rows }) => rows[0]?.[0] ?? null);
 }

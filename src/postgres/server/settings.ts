@@ -1,7 +1,7 @@
 import { type Instant, isoInstant } from '../../base/time.js';
 import type { Settings } from './connection.js';
 
-/** A server's answers are those of PGlite only where it is set as PGlite is, whatever its owner has set. */
+/** Overrides the server's configuration, so that its replies match PGlite's. */
 export const commonSettings: Settings = {
   client_encoding: 'UTF8',
   TimeZone: 'UTC',
@@ -25,19 +25,19 @@ export const commonSettings: Settings = {
   search_path: 'pg_catalog',
 };
 
-/** PostgreSQL 17 and newer would end a transaction that is open for long. */
+/** Disables a timeout that exists only since PostgreSQL 17. */
 export const newerSettings: Settings = { transaction_timeout: '0' };
 
-/** Has the server look now and then whether its client is still there; not every system lets it see that. */
+/** Makes a backend check regularly that its client is still connected. Not every operating system supports this. */
 export const watchfulSettings: Settings = { client_connection_check_interval: '1s' };
 
-/** For these of {@link tellingSettings} a user needs a right that only some have. */
+/** The {@link lockNoticeSettings} that require a superuser or the SET privilege. */
 export const guardedSettings = ['deadlock_timeout', 'log_lock_waits', 'log_min_messages', 'lc_messages'];
 
 /**
- * A session looks for a deadlock as soon as it waits, and tells when it has found none. So whoever waits already has
- * looked before anybody else goes on, and the victim is whoever closes the circle. What it tells is for us alone: it stays
- * out of the server's log, and in English.
+ * Makes a backend check for a deadlock as soon as it waits, and send a notice if it finds none. The engine awaits that
+ * notice before the next statement, so the victim is always the session that completes the cycle. The notices are in
+ * English, for matching, and stay out of the server's log.
  */
 export const tellingSettings: Settings = {
   deadlock_timeout: '1ms',
@@ -47,7 +47,6 @@ export const tellingSettings: Settings = {
   client_min_messages: 'log',
 };
 
-/** What a session knows its database and the clock by. */
 export function sessionSettings(searchPath: string, now: Instant): Settings {
   return { search_path: searchPath, 'inbox_sim.now': isoInstant(now) };
 }

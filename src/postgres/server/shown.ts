@@ -2,26 +2,26 @@ import type { Row, SqlFailure, SqlResult } from '../../model/sql.js';
 import { ServerIds, type TypedResult } from '../server-ids.js';
 import type { RunNames } from './run-names.js';
 
-/** What PostgreSQL answers, without what differs from run to run: ids are numbered anew, and names are those of the scenario. */
+/** Makes a server's replies the same in every run: renumbers ids and restores the scenario's schema and role names. */
 export class Shown {
   readonly #ids = new ServerIds();
   #nextId = 0;
 
   constructor(readonly names: RunNames) {}
 
-  /** See {@link ServerIds.follow}. */
+  /** See {@link ServerIds.recordLiterals}. */
   follow(...texts: readonly (string | null)[]): void {
     this.#ids.follow(...texts);
   }
 
-  /** The server would give this id to the next transaction. The first one that is told is the first of the run. */
+  /** Records the server's next transaction id. The first call marks the start of the scenario's ids. */
   setNextId(id: number): void {
     const isFirst = this.#nextId === 0;
     this.#nextId = id;
     if (isFirst) this.#ids.begin(() => this.#nextId);
   }
 
-  /** An answer as it may be shown; its own rows go with it where they differ, to be handed back to PostgreSQL. */
+  /** If the rows may have changed, `own` keeps the originals, for values that are sent back to PostgreSQL. */
   result(typed: TypedResult): SqlResult {
     const numbered = this.#ids.inResult(typed);
     const rows = numbered.rows.map((row) => this.#named(row));
@@ -38,7 +38,7 @@ export class Shown {
     return { ...failure, message: this.names.shown(failure.message) };
   }
 
-  /** The very row where there is nothing to change. */
+  /** Returns the same array if nothing changes; {@link result} relies on that. */
   #named(row: Row): Row {
     const { run } = this.names;
     if (!row.some((value) => value?.includes(run))) return row;

@@ -1,19 +1,18 @@
-/** Lets whoever waits for something go when it has become pointless to wait. */
+/** Aborts a run by rejecting every guarded promise. Unlike an AbortController, it can be reset. */
 export class Stop {
   readonly #waiting = new Set<(error: Error) => void>();
   #error: Error | null = null;
 
-  /** Why nothing goes on; null while all does. */
+  /** The reason for the abort; null if there was none. */
   get error(): Error | null {
     return this.#error;
   }
 
-  /** @throws what {@link now} was given, if it was. */
   check(): void {
     if (this.#error) throw this.#error;
   }
 
-  /** What `promise` comes to, unless everything is stopped before. */
+  /** Settles like `promise`, or rejects as soon as the run is aborted. */
   guard<T>(promise: Promise<T>): Promise<T> {
     if (this.#error) {
       promise.catch(() => {});
@@ -32,7 +31,6 @@ export class Stop {
     this.#waiting.clear();
   }
 
-  /** From here on everything goes on. */
   forget(): void {
     this.#error = null;
   }

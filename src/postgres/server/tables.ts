@@ -5,24 +5,20 @@ import type { TypedResult } from '../server-ids.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection } from './connection.js';
 
-/** A table of a database, and how its rows are sorted. */
 export interface ServerTable extends Table {
-  /** As the end of a query; empty for a table without columns. */
+  /** The ORDER BY clause; empty for a table without columns. */
   readonly order: string;
 }
 
-/** Some session keeps others from even reading a table, as after a TRUNCATE. */
+/** A table cannot be read because of an ACCESS EXCLUSIVE lock, as after an uncommitted TRUNCATE. */
 export class TableLocked extends Error {
   override readonly name = 'TableLocked';
 }
 
-/** For a column whose type has no order, such as json. */
+/** The fallback if a column type, such as json, has no ordering. */
 const orderOfTexts = 'ORDER BY t::text COLLATE "C"';
 
-/**
- * Has the changes of the tables in `schema` captured from here on by the functions of the schema `shared`. Answers the
- * tables in the order in which they were created.
- */
+/** Attaches the capture triggers of the schema `shared` to the tables of `schema`. Returns them in creation order. */
 export async function captureTables(
   views: ServerConnection,
   shared: string,
@@ -43,14 +39,14 @@ export async function captureTables(
   return ordered;
 }
 
-/** Asks for the columns of all tables in `schema`, and which of them hold texts. */
+/** Selects the columns of all tables in `schema`, and whether each has a collation. */
 function columnsQuery(schema: string): string {
   return `SELECT c.relname, a.attname, a.attcollation <> 0 FROM pg_catalog.pg_class c
     JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
     WHERE c.relnamespace = to_regnamespace(${literal(identifier(schema))}) AND c.relkind IN ('r', 'p') ORDER BY a.attnum`;
 }
 
-/** A server may sort texts as its country does; here they are sorted by their bytes. */
+/** Sorts text by bytes, as PGlite does, regardless of the server's locale. */
 function orderOf(columns: readonly TypedResult['rows'][number][]): string {
   const keys = columns.map(
     ([, name, isText]) => `t.${identifier(present(name, 'column'))}${isText === 't' ? ' COLLATE "C"' : ''}`,
@@ -63,8 +59,8 @@ function queryOf({ source, order }: ServerTable): string {
 }
 
 /**
- * The committed rows of `tables`, all of one moment.
- * @throws TableLocked at once where that would have to wait for a session.
+ * Reads the committed rows of `tables` from one snapshot.
+ * @throws TableLocked instead of waiting for a lock.
  */
 export async function readTables(views: ServerConnection, tables: readonly ServerTable[]): Promise<TypedTable[]> {
   if (tables.length === 0) return [];
@@ -82,7 +78,7 @@ export async function readTables(views: ServerConnection, tables: readonly Serve
   if (failure.code === '55P03') throw new TableLocked(failure.message);
   const failing = results.length - 2;
   if (failing < 0 || tables[failing]?.order === orderOfTexts) throw new Error(failure.message);
-  // The type of a column has an order, and one of the types that it is made of has none.
+  // An array or composite type may contain a type without an ordering, which shows only now. Sort by text instead.
   return readTables(
     views,
     tables.map((table, index) => (index === failing ? { ...table, order: orderOfTexts } : table)),

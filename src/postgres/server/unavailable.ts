@@ -1,21 +1,20 @@
-/** Why a server cannot be used, or not any more. */
 export type UnavailableReason =
-  /** The text is no `postgres://` URL, or has something in it that cannot be used. */
+  /** The text is not a valid `postgres://` URL. */
   | 'bad-url'
   | 'no-host'
   | 'refused'
   | 'timeout'
   | 'unreachable'
   | 'password'
-  /** The server lets this user in from here in no way (`pg_hba.conf`), or the user may not log in. */
+  /** `pg_hba.conf` rejects this user from this host, or the user may not log in. */
   | 'not-allowed'
   | 'no-database'
-  /** The server has no rule for this user without encryption, and may have one with it. */
+  /** `pg_hba.conf` has no entry for an unencrypted connection; an encrypted one may work. */
   | 'tls-required'
-  /** The URL wants an encrypted connection, and the server gives none. */
+  /** The URL requires TLS, but the server does not offer it. */
   | 'no-tls'
   | 'certificate'
-  /** All connections are taken that the server, the database or the user may have. */
+  /** The connection limit of the server, the database or the user has been reached. */
   | 'connections'
   | 'starting'
   /** `detail` is the version. */
@@ -25,21 +24,23 @@ export type UnavailableReason =
   | 'no-right'
   /** The connection was lost in the middle of a run. */
   | 'gone'
-  /** `detail` says what the server says. */
+  /** `detail` is the server's message. */
   | 'other';
 
-/** The oldest server that will do, because it is the oldest that is still maintained; all is checked with it and with 18. */
+/**
+ * The oldest supported major version: the oldest that PostgreSQL still maintains. The engine is tested with it and 18.
+ */
 export const oldestVersion = 15;
 
-/** A server that cannot be used. It never holds the URL, nor the user or the password in it. */
+/** The server cannot be used. The error never contains the URL, the user name or the password. */
 export class ServerUnavailable extends Error {
   override readonly name = 'ServerUnavailable';
 
   constructor(
     readonly reason: UnavailableReason,
-    /** `host:port/database`; empty where the URL cannot be read. */
+    /** `host:port/database`; empty if the URL cannot be parsed. */
     readonly place: string,
-    /** The version, or the server's own words; null where the reason says all. */
+    /** The server's version or message; null if the reason needs no detail. */
     readonly detail: string | null = null,
   ) {
     super(`${place}: ${reason}${detail === null ? '' : ` (${detail})`}`);
@@ -68,18 +69,18 @@ const byCode: Readonly<Record<string, UnavailableReason>> = {
   '57P03': 'starting',
 };
 
-/** What the client library says where no code does. */
+/** For errors of `pg` that have no code. */
 const byMessage: readonly (readonly [RegExp, UnavailableReason])[] = [
   [/does not support SSL|establishing an SSL connection/, 'no-tls'],
   [/client password must be|SASL/, 'password'],
   [/timeout expired/, 'timeout'],
 ];
 
-/** Why a connection could not be made. A host of several addresses fails with an error for each. */
+/** Classifies a connection error. A host with several addresses yields one error for each; the first decides. */
 export function reasonOf(error: unknown): UnavailableReason {
   if (error instanceof AggregateError && error.errors.length > 0) return reasonOf(error.errors[0]);
   const { code, message = '' } = error as { code?: unknown; message?: string };
-  // The server says it in words alone: it has no rule for a connection like this, without encryption.
+  // Only the message distinguishes missing encryption from other 28000 errors.
   if (code === '28000' && /no pg_hba\.conf entry .*no encryption/.test(message)) return 'tls-required';
   const known = typeof code === 'string' ? byCode[code] : undefined;
   return known ?? byMessage.find(([pattern]) => pattern.test(message))?.[1] ?? 'other';

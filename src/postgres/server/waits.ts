@@ -1,48 +1,49 @@
 import type { ServerConnection } from './connection.js';
 import type { RunContext } from './run-context.js';
 
-/** How long to rest before each look: most statements have their answer before the first one. */
+/** The pause before each poll. Most statements finish before the first poll. */
 const firstRestMilliseconds = 5;
 const longestRestMilliseconds = 10;
 
-/** A server that does not tell its checks has made them when this has passed beyond its own time. */
+/** Without lock notices, a deadlock check is assumed to be done this long after `deadlock_timeout`. */
 const checkMarginMilliseconds = 100;
 
-/** Longer than this nobody waits to be told of a check: a scenario may have switched off the telling. */
+/** The longest wait for a lock notice, because a scenario may have turned the notices off. */
 const untoldMilliseconds = 1000;
 
-/** A statement that has been sent to the server and whose answer has not been looked at. */
+/** A statement that has been sent and whose reply has not been processed yet. */
 export interface Sent {
-  /** The server's answer has come. */
+  /** The reply has arrived, or the connection has failed. */
   ended: boolean;
-  /** What {@link ServerConnection.lockChecks} was before the wait that may come now. */
+  /** The value of {@link ServerConnection.deadlockChecks} before the statement's next wait. */
   checksBefore: number;
-  /** When the wait began that has been recognised, as the server's clock says; null while there is none. */
+  /** When the last detected wait began, by the server's clock; null if there was none. */
   since: string | null;
 }
 
-/** A session as far as waiting goes. */
+/** The part of a session that wait detection needs. */
 export interface Waiter {
   readonly connection: ServerConnection;
-  /** Null for a session that has nothing under way. */
+  /** Null if no statement is in flight. */
   readonly sent: Sent | null;
-  /** The sessions that it waits for, as far as it is known to wait. */
+  /** The sessions last seen blocking this one. */
   waitsFor: readonly Waiter[];
 }
 
-/** One look at a session that waits. */
+/** A session's wait, as seen by one poll. */
 interface Wait {
-  /** The server's clock when the wait began, in its own text. */
+  /** When the wait began, as the server prints it. */
   readonly since: string;
   readonly milliseconds: number;
-  /** Whether it is a wait in which the session looks for a deadlock. */
+  /** True for a lock wait. A wait for a safe snapshot has no deadlock check. */
   readonly checks: boolean;
   readonly waitsFor: readonly Waiter[];
 }
 
 /**
- * Who waits for a lock, in one look at all of them: where all that run are found waiting at one moment, nobody is left to
- * change that. A row without `waitstart` has only just begun. Whoever waits until his snapshot is safe waits for no lock.
+ * Finds all waiting backends in one query: if every running statement waits at the same moment, none can unblock
+ * another. A lock without `waitstart` has only just been requested and is skipped. A SERIALIZABLE READ ONLY DEFERRABLE
+ * transaction waits for a safe snapshot rather than a lock, hence the UNION.
  */
 const waitsQuery = `WITH waiting AS MATERIALIZED (
     SELECT pid, min(waitstart) AS since FROM pg_catalog.pg_locks
@@ -55,20 +56,20 @@ const waitsQuery = `WITH waiting AS MATERIALIZED (
   )
   SELECT pid, since, extract(epoch FROM clock_timestamp() - since) * 1000, array_to_string(by, ' '), checks FROM found`;
 
-/** Tells from the server's own views what the statements that were sent have come to: an end, or a wait for others. */
+/** Tells a blocked statement from a slow one by polling the server's system views. */
 export class Waits {
   #wake: () => void = () => {};
 
   constructor(readonly run: Pick<RunContext, 'views' | 'host' | 'stop' | 'facts'>) {}
 
-  /** An answer has come. */
+  /** Call this when a reply arrives, to cut the current pause short. */
   wake(): void {
     this.#wake();
   }
 
   /**
-   * Comes back when each of `sessions` that has something under way has its answer, or waits for another one of them and
-   * has looked for a deadlock. A wait for anybody else goes on like work does, until it is over or a limit is reached.
+   * Resolves when every statement in flight has either finished, or is blocked by another of `sessions` and has passed
+   * its deadlock check. A statement blocked from outside counts as running until it finishes or exceeds a limit.
    */
   async settle(sessions: readonly Waiter[]): Promise<void> {
     for (let round = 1; ; round++) {
@@ -88,8 +89,8 @@ export class Waits {
   }
 
   /**
-   * To be asked before a session sends something: where it makes others wait that have not looked for a deadlock yet, one
-   * of them would be the victim, and not the one that closes the circle.
+   * Call this before `session` sends a statement. Without lock notices, it sleeps until the sessions that it blocks
+   * have run their deadlock checks. Otherwise one of them could become the victim of a cycle that `session` completes.
    */
   async beforeSending(session: Waiter, sessions: readonly Waiter[]): Promise<void> {
     if (this.run.facts.toldChecks) return;
@@ -108,7 +109,6 @@ export class Waits {
     }
   }
 
-  /** Rests for a little; an answer ends it. */
   #rest(round: number): Promise<void> {
     return new Promise((resolve) => {
       const cancel = this.run.host.later(Math.min(firstRestMilliseconds + round - 1, longestRestMilliseconds), resolve);
@@ -135,11 +135,11 @@ export class Waits {
     return found;
   }
 
-  /** Whether `session` will go on waiting until another session does something. */
+  /** Whether `session` will keep waiting until another session acts. */
   #stands(session: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
     const wait = waits.get(session);
     const { sent, connection } = session;
-    // In a circle one of them is about to get 40P01.
+    // In a cycle, one of the sessions is about to get 40P01.
     if (!wait || !sent || reaches(session, session, waits)) return false;
     if (!this.run.facts.toldChecks || !wait.checks || sent.since === wait.since) return true;
     const isChecked = connection.isChecked && connection.lockChecks > sent.checksBefore;
@@ -147,7 +147,6 @@ export class Waits {
   }
 }
 
-/** From here on `session` is known to wait, and for whom. */
 function accept(session: Waiter, { since, waitsFor }: Wait): void {
   const { sent, connection } = session;
   session.waitsFor = waitsFor;
@@ -156,7 +155,7 @@ function accept(session: Waiter, { since, waitsFor }: Wait): void {
   sent.checksBefore = connection.lockChecks;
 }
 
-/** Whether `from` waits for `to`, directly or by way of others. */
+/** Whether `from` waits for `to`, directly or indirectly. */
 function reaches(from: Waiter, to: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
   const seen = new Set<Waiter>();
   const open = [...(waits.get(from)?.waitsFor ?? [])];

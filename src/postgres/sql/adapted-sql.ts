@@ -1,17 +1,14 @@
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
 
-/**
- * SQL for a database whose tables lie in the schema "public" is run here in a schema that has the name of the database. What
- * is left out becomes blanks, so that every place in the text stays where it was.
- */
+// Adapts SQL written for the schema "public", such as a dump, to run in the schema of a scenario's database. Removed
+// text becomes spaces, so error positions still match the original.
 
-/** Whether a definition names the schema "public". */
 export function namesPublic(definition: string): boolean {
   return /\bpublic"?\s*\./i.test(definition);
 }
 
-/** The same statements without the name of the schema "public" before other names. */
+/** Removes the qualifier `public.` from names. */
 export function withoutPublic(text: string): string {
   if (!namesPublic(text)) return text;
   return blanked(
@@ -20,7 +17,7 @@ export function withoutPublic(text: string): string {
   );
 }
 
-/** The definition of a database as `pg_dump` writes it, without what concerns the server, its roles and its schemas. */
+/** Removes the parts of `pg_dump` output that concern the server, its roles and its schemas. */
 export function adaptedDefinition(definition: string): string {
   const text = definition.replace(/^\\(?:restrict|unrestrict|connect)\b.*$/gm, blanks);
   const spans = splitStatements(text).flatMap((statement) =>
@@ -44,7 +41,7 @@ function blanks(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
 
-/** Whether a scenario has nothing that a statement of a dump could concern. */
+/** Whether a dump statement only sets up the search path, owners, privileges, the schema "public" or plpgsql. */
 function isOfServer({ tokens }: StatementTokens): boolean {
   const [first, second, third] = tokens;
   if (isWord(first, 'select')) {
@@ -64,7 +61,7 @@ function isOfServer({ tokens }: StatementTokens): boolean {
 
 const besidePublic = [',', 'pg_catalog', 'pg_temp', '$user'];
 
-/** `SET search_path = public, pg_catalog`, by itself or in the definition of a function. */
+/** Finds `SET search_path = public, pg_catalog`, as a statement or as a clause of a function. */
 function searchPaths(tokens: readonly Token[]): Span[] {
   return tokens.flatMap((token, index) => {
     if (!isWord(token, 'set') || tokens[index + 1]?.value !== 'search_path') return [];
@@ -82,7 +79,7 @@ function isPublicOrNone(token: Token | undefined): boolean {
 
 const sequenceFunctions = ['nextval', 'setval', 'currval', 'to_regclass', 'pg_get_serial_sequence'];
 
-/** `public.` before a name: in the statement, in the body of a function, and in the text that names a sequence. */
+/** Finds `public.` before a name: in the statement, in a function body, or in a string such as nextval's argument. */
 function publicNames(tokens: readonly Token[]): Span[] {
   return tokens.flatMap((token, index): Span[] => {
     const next = tokens[index + 1];

@@ -3,21 +3,21 @@ import { isOperator, isWord, splitStatements } from './split.js';
 
 export interface DefinedTable extends Span {
   readonly name: string;
-  /** In their order; null where they cannot be known from the text alone, as with LIKE, INHERITS or a query. */
+  /** In declaration order; null if the text does not list them all, as with LIKE, INHERITS or AS SELECT. */
   readonly columns: readonly string[] | null;
 }
 
 export interface DefinedTables {
-  /** In the order in which they are created; partitions belong to their root and are not among them. */
+  /** In creation order, without partitions. */
   readonly tables: readonly DefinedTable[];
-  /** False where a statement may create or remove tables in a way that only running it shows. */
+  /** False if a statement, such as DO, may create or drop tables in a way that the text does not show. */
   readonly complete: boolean;
 }
 
-/** Words that begin a part of CREATE TABLE which is no column. */
+/** Keywords that begin a table constraint rather than a column. */
 const noColumns = ['constraint', 'primary', 'unique', 'check', 'foreign', 'exclude'];
 
-/** The tables that the definition of a database creates, read without PostgreSQL. */
+/** Finds the tables that a database definition creates, without running it. */
 export function tablesOf(definition: string): DefinedTables {
   const tables = new Map<string, DefinedTable>();
   let complete = true;
@@ -37,7 +37,7 @@ export function tablesOf(definition: string): DefinedTables {
   return { tables: [...tables.values()], complete };
 }
 
-/** A name, perhaps behind that of a schema, at `at`; `next` is behind it. */
+/** Reads a name at `at`, skipping any schema qualifier. `next` is the index after the name. */
 function nameAt(tokens: readonly Token[], at: number): { token: Token; next: number } | null {
   let last = at;
   while (isName(tokens[last]) && isOperator(tokens[last + 1], '.')) last += 2;
@@ -49,7 +49,7 @@ function isName(token: Token | undefined): token is Token {
   return token?.kind === 'word' || token?.kind === 'identifier';
 }
 
-/** Behind IF EXISTS, IF NOT EXISTS and ONLY, which may stand at `at`. */
+/** Skips IF EXISTS, IF NOT EXISTS and ONLY. */
 function behindIf(tokens: readonly Token[], at: number): number {
   let next = at;
   while (isWord(tokens[next], 'if', 'not', 'exists', 'only')) next++;
@@ -94,7 +94,9 @@ function droppedTables(tokens: readonly Token[]): string[] {
   return names;
 }
 
-/** Follows ALTER TABLE as far as it can; false where a table may have another name or another root afterwards. */
+/**
+ * Applies ALTER TABLE to `tables`. Returns false for RENAME TO, DETACH or an unreadable name, which it cannot track.
+ */
 function alter(tokens: readonly Token[], tables: Map<string, DefinedTable>): boolean {
   const altered = nameAt(tokens, behindIf(tokens, 2));
   if (!altered) return false;

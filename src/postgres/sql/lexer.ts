@@ -1,4 +1,4 @@
-/** A piece of a text, in UTF-16 units from 0; `end` is behind its last one. */
+/** A range of a text in UTF-16 code units, counted from 0; `end` is exclusive. */
 export interface Span {
   readonly start: number;
   readonly end: number;
@@ -16,23 +16,23 @@ export type TokenKind =
   | 'number'
   /** `$1`. */
   | 'parameter'
-  /** `${name.path}` outside quotes, which is no SQL: the scenario language makes a parameter of it. */
+  /** `${name.path}` outside quotes. This is not SQL: the scenario language turns it into a parameter. */
   | 'expression'
   | 'comment'
   | 'operator'
-  /** A character that begins nothing in SQL. */
+  /** A character that starts no SQL token. */
   | 'other';
 
 export interface Token extends Span {
   readonly kind: TokenKind;
-  /** As it is written, quotes included. */
+  /** The source text, including quotes. */
   readonly text: string;
   /**
-   * What it means: a word in small letters, a quoted name or constant without its quotes. Escapes of `E'...'` and
-   * `U&'...'` stay as they are written.
+   * The normalised text: a word in lower case, a quoted name or constant without its quotes. Escapes in `E'...'` and
+   * `U&'...'` are not decoded.
    */
   readonly value: string;
-  /** False for a quote or a comment that never ends. */
+  /** False for an unterminated quote or comment. */
   readonly closed: boolean;
 }
 
@@ -47,14 +47,14 @@ const dollarTag = /\$(?:[A-Za-z_\u0080-\uffff][A-Za-z0-9_\u0080-\uffff]*)?\$/y;
 const quotePrefix = /(?:[eE]|[bBxXnN]|[uU]&)?'|(?:[uU]&)?"/y;
 const operatorCharacters = '+-*/<>=~!@#%^&|`?';
 
-/** Reads SQL as PostgreSQL's scanner does; comments are tokens too, white space is none. It never fails. */
+/** Tokenises SQL as PostgreSQL's scanner does, but keeps comments as tokens. Never throws, even on invalid SQL. */
 export function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;
   while (at < text.length) {
     at = matchAt(space, text, at)?.end ?? at;
     if (at >= text.length) break;
-    // A rest and a spread here would take most of the time.
+    // The fields are copied by name, because rest and spread would dominate the run time.
     const { kind, value, closed, end } = scan(text, at);
     tokens.push({ kind, text: text.slice(at, end), value, closed, start: at, end });
     at = end;

@@ -1,7 +1,7 @@
 import type { Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
 
-/** Functions that depend on their arguments alone, or on the clock that stands still. */
+/** "Plain" functions depend only on their arguments, the virtual clock or the deterministic UUID sequence. */
 const plainFunctions = [
   ...['now', 'gen_random_uuid', 'coalesce', 'nullif', 'greatest', 'least', 'lower', 'upper', 'length', 'concat', 'md5'],
   ...['abs', 'round', 'to_jsonb', 'to_json', 'jsonb_build_object', 'json_build_object', 'jsonb_build_array', 'left'],
@@ -9,13 +9,13 @@ const plainFunctions = [
   ...['hashtext', 'hashtextextended'],
 ];
 
-/** Functions of several rows, which depend on these alone. */
+/** Aggregate, window and set-returning functions that depend only on their input. */
 const aggregates = [
   ...['count', 'sum', 'min', 'max', 'avg', 'bool_and', 'bool_or', 'every', 'string_agg', 'array_agg', 'json_agg'],
   ...['jsonb_agg', 'row_number', 'rank', 'lag', 'lead', 'generate_series', 'unnest', 'jsonb_array_elements'],
 ];
 
-/** Words before a parenthesis that call nothing: of the grammar, and types with a length. */
+/** Keywords and type names that may precede a parenthesis without being a function call. */
 const beforeParenthesis = [
   ...['values', 'conflict', 'in', 'and', 'or', 'not', 'where', 'set', 'any', 'all', 'some', 'returning', 'as', 'row'],
   ...['array', 'case', 'when', 'then', 'else', 'is', 'like', 'between', 'cast', 'by', 'limit', 'from', 'select'],
@@ -23,7 +23,7 @@ const beforeParenthesis = [
   ...['exists', 'filter', 'over', 'using', 'on', 'join', 'lateral', 'having'],
 ];
 
-/** Words with which a statement looks at more than the rows of its one table. */
+/** Keywords that make a statement depend on more than single rows of one table. */
 const beyond = [
   'select',
   'with',
@@ -39,8 +39,8 @@ const beyond = [
 ];
 
 /**
- * Whether every call from `start` on is of a plain function, and nothing looks beyond the table; of a query of its own, whether
- * nothing locks rows.
+ * Whether the tokens from `start` on call only plain functions and stay within one table. With `isQuery`, joins,
+ * subqueries and aggregates are allowed, but row locks such as FOR UPDATE are not.
  */
 export function isPlain(tokens: readonly Token[], start: number, isQuery = false): boolean {
   return tokens.every((token, index) => {
@@ -53,7 +53,7 @@ export function isPlain(tokens: readonly Token[], start: number, isQuery = false
   });
 }
 
-/** Whether a parenthesis behind `name` begins no call, or that of a plain function. */
+/** Whether `name` followed by a parenthesis is either a call of a plain function or not a call at all. */
 export function isPlainCall(name: Token | undefined): boolean {
   if (name?.kind === 'word') return plainFunctions.includes(name.value) || beforeParenthesis.includes(name.value);
   return name?.kind !== 'identifier';

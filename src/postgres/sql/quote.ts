@@ -1,9 +1,9 @@
-/** `name` as an SQL identifier, whatever characters it has. */
+/** Quotes `name` as an SQL identifier. */
 export function identifier(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }
 
-/** `text` as an SQL string constant. */
+/** Quotes `text` as an SQL string constant. */
 export function literal(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }

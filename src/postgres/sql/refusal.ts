@@ -1,3 +1,6 @@
+// Detects unsupported SQL before it runs: statements that would outlive the scenario, reach outside its database or
+// make runs differ.
+
 import type { RefusalCode } from '../../model/refusal.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord, type StatementTokens } from './split.js';
@@ -5,11 +8,11 @@ import { isCastAway } from './transaction-ids.js';
 
 export interface Refusal extends Span {
   readonly code: RefusalCode;
-  /** The words of the statement that it is refused for, such as `CREATE TABLE` or `pg_sleep`. */
+  /** The offending words, such as `CREATE TABLE` or `pg_sleep`. */
   readonly words: string;
 }
 
-/** Where a statement stands: in a step of a scenario or in the definition of a database. */
+/** Where a statement occurs: in a scenario step or in a database definition. */
 export type Place = 'step' | 'definition';
 
 const byFirstWord: Readonly<Record<string, RefusalCode>> = {
@@ -21,7 +24,7 @@ const byFirstWord: Readonly<Record<string, RefusalCode>> = {
 
 const schemaWords = ['create', 'alter', 'drop', 'comment', 'grant', 'revoke', 'refresh', 'security', 'import'];
 
-/** What CREATE, ALTER and DROP are refused for wherever they stand. */
+/** Kinds of object that cannot be created, altered or dropped, even in a definition. */
 const byObject: Readonly<Record<string, RefusalCode>> = {
   ...{
     role: 'role',
@@ -44,15 +47,15 @@ const fileFunctions = [
   ...['pg_ls_tmpdir', 'pg_ls_archive_statusdir', 'pg_file_write', 'lo_import', 'lo_export'],
 ];
 
-/** They answer a transaction id as a bigint, which no type tells from any other number. */
+/** These expose transaction ids as bigint, which looks like any other number and cannot be renumbered. */
 const transactionIdFunctions = [
   ...['txid_current', 'txid_current_if_assigned', 'txid_snapshot_xmin', 'txid_snapshot_xmax', 'txid_snapshot_xip'],
   'txid_current_snapshot',
 ];
-/** They answer one as a type of its own, by which it is numbered anew; what these may be cast to keeps that type. */
+/** These return an id type, which can be renumbered. They are refused only if the result is cast to another type. */
 const typedIdFunctions = ['pg_current_xact_id', 'pg_current_xact_id_if_assigned', 'pg_current_snapshot'];
 
-/** Functions that are refused wherever they are called, also in the body of a block. */
+/** Functions that are refused everywhere, including DO blocks and function bodies. */
 const byFunction = new Map<string, RefusalCode>([
   ...[...lockFunctions, 'pg_try_advisory_lock', 'pg_try_advisory_lock_shared'].map(pairWith('session-lock')),
   ...fileFunctions.map(pairWith('server-file')),
@@ -68,12 +71,12 @@ function pairWith(code: RefusalCode): (name: string) => [string, RefusalCode] {
   return (name) => [name, code];
 }
 
-/** Why `statement` is refused at `place`; null when it is not. */
+/** Why `statement` is refused at `place`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
 export function refusalOf(statement: StatementTokens, place: Place): Refusal | null {
   return leading(statement.tokens, place) ?? (place === 'step' ? selectInto(statement.tokens) : null);
 }
 
-/** Calls of functions that are refused, and what changes the role from within a block. */
+/** Finds the first call of a refused function, or a SESSION AUTHORIZATION inside a block. */
 export function refusedCallIn(tokens: readonly Token[]): Refusal | null {
   for (const [index, token] of tokens.entries()) {
     const next = tokens[index + 1];
@@ -87,7 +90,7 @@ export function refusedCallIn(tokens: readonly Token[]): Refusal | null {
   return null;
 }
 
-/** Why the call whose name stands at `index` is refused. */
+/** Why the call of the function at `index` is refused, if it is. */
 function callCode(name: string, tokens: readonly Token[], index: number): RefusalCode | undefined {
   if (name === 'set_config') return settingCode(tokens.slice(index + 2, index + 2 + followedTokens));
   if (typedIdFunctions.includes(name) && isOperator(tokens[index + 2], ')') && isCastAway(tokens, index, index + 3)) {
@@ -133,7 +136,10 @@ function schemaChange(tokens: readonly Token[], place: Place): Refusal | null {
   return place === 'step' ? refuse('schema-change', words) : null;
 }
 
-/** SET LOCAL, SET TRANSACTION and SET CONSTRAINTS end with the transaction; a definition's settings end with it. */
+/**
+ * A step may use SET LOCAL, SET TRANSACTION and SET CONSTRAINTS, which end with the transaction. A definition may also
+ * use plain SET, because its settings are discarded afterwards.
+ */
 function setting(tokens: readonly Token[], place: Place): Refusal | null {
   const [first, second] = tokens;
   const at = isWord(second, 'local', 'session') && !isWord(tokens[2], 'authorization') ? 2 : 1;
@@ -148,10 +154,10 @@ function setting(tokens: readonly Token[], place: Place): Refusal | null {
   return ends || place === 'definition' ? null : refuse('session-setting', until(2));
 }
 
-/** Arguments that go on for longer are not followed: calls within calls would be read again and again. */
+/** Caps the scan of an argument list; otherwise nested calls would take quadratic time. */
 const followedTokens = 1000;
 
-/** `set_config(name, value, is_local)`: `rest` begins behind the parenthesis. */
+/** Checks `set_config(name, value, is_local)`. `rest` starts after the opening parenthesis. */
 function settingCode(rest: readonly Token[]): RefusalCode | undefined {
   const name = rest[0]?.kind === 'string' ? rest[0].value.toLowerCase() : '';
   if (name === 'role' || name === 'session_authorization') return 'role';
@@ -169,7 +175,7 @@ function selectInto(tokens: readonly Token[]): Refusal | null {
 }
 
 function refuse(code: RefusalCode, tokens: readonly Token[]): Refusal {
-  // What is written with an underscore is a name of somebody's, not a keyword.
+  // Keywords are printed in upper case. A word with an underscore is a name and keeps its spelling.
   const words = tokens.map(({ kind, text }) => (kind === 'word' && !text.includes('_') ? text.toUpperCase() : text));
   return { code, words: words.join(' '), start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 };
 }

@@ -1,21 +1,23 @@
-/** What may stand between two words. */
+// Quick, cautious tests for SQL that changes settings. They match the raw text, so they also see into function bodies.
+
+/** White space or a comment. */
 const gap = String.raw`(?:\s|--[^\n]*\n|/\*[\s\S]*?\*/)`;
 const set = String.raw`\b(?:re)?set${gap}+(?:(?:local|session)${gap}+)?`;
 
-/** Runs what nobody has read before, or makes the session the owner of the whole server. */
+/** SQL that could do anything: it runs dynamic SQL or may become the superuser. */
 const anything = [
   String.raw`\bexecute\b(?!${gap}+(?:on|function|procedure)\b)`,
   String.raw`\bsession(?:_|${gap}+)authorization\b`,
   String.raw`\bts_stat\b|\bts_rewrite\b|_to_xml`,
 ];
 
-/** Sets a setting whose name has a dot, or may have one. */
+/** SQL that may set a custom setting, that is, one with a dot in its name. */
 const custom = [
   String.raw`${set}(?:u&|[^\s;=,()'*/-]+${gap}*\.)`,
   String.raw`\bset_config\b(?!${gap}*\(${gap}*'\w+'${gap}*,)`,
 ];
 
-/** Lasts outside the schemas of the databases. */
+/** SQL that changes roles or privileges, which outlive the schemas of the databases. */
 const outside = [
   String.raw`\balter${gap}+(?:role|user)\b`,
   String.raw`\bdefault${gap}+privileges\b|\b(?:drop|reassign)${gap}+owned\b`,
@@ -30,14 +32,14 @@ const indelible = new RegExp([...anything, ...custom, ...outside].join('|'), 'i'
 const changing = new RegExp([...anything, ...custom, ...known].join('|'), 'i');
 
 /**
- * Whether `text`, a statement or a definition, may leave in the server what no reset removes; in doubt it may. A setting
- * whose name has a dot, for one, reads as empty from then on for as long as the backend lives, where a new server has none.
+ * Whether a statement or definition may leave state that a reset cannot remove; true if in doubt. For example, a custom
+ * setting that was once set reads as empty for the life of the backend, but is undefined on a new server.
  */
 export function isIndelible(text: string): boolean {
   return indelible.test(text);
 }
 
-/** Whether `text` may change what a session knows its database and the clock by, or how it prints; in doubt it may. */
+/** Whether `text` may change the role, the search path, the clock or the output formats; true if in doubt. */
 export function mayChangeSettings(text: string): boolean {
   return changing.test(text);
 }

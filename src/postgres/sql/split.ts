@@ -1,16 +1,16 @@
 import { type Span, type Token, tokensOf } from './lexer.js';
 
-/** One statement of a text, without the semicolon; its tokens without comments. There is at least one. */
+/** The tokens of one statement, without comments and the final semicolon. Never empty. */
 export interface StatementTokens extends Span {
   readonly tokens: readonly Token[];
 }
 
-/** Texts that are asked for again and again: a program sends the same few statements. */
+/** Caching pays because programs send the same few statements over and over. */
 const split = new Map<string, readonly StatementTokens[]>();
 const keptTexts = 200;
 const keptChars = 2000;
 
-/** The statements of `text`, as PostgreSQL divides it; empty ones are none. */
+/** Splits `text` into statements as PostgreSQL does, dropping empty ones. */
 export function splitStatements(text: string): readonly StatementTokens[] {
   const known = split.get(text);
   if (known) return known;
@@ -40,7 +40,7 @@ function statementsOf(text: string): StatementTokens[] {
     }
     if (isOperator(token, '(')) parentheses++;
     if (isOperator(token, ')')) parentheses = Math.max(0, parentheses - 1);
-    // The body of a function in SQL, BEGIN ATOMIC ... END, has semicolons of its own.
+    // A semicolon inside a BEGIN ATOMIC ... END function body does not end the statement.
     if (token.kind === 'word' && createsRoutine(tokens)) {
       if (token.value === 'atomic' && tokens.at(-1)?.value === 'begin') blocks++;
       else if (token.value === 'case' && blocks > 0) blocks++;
@@ -63,7 +63,7 @@ export function isOperator(token: Token | undefined, value: string): boolean {
   return token?.kind === 'operator' && token.value === value;
 }
 
-/** Whether `token` is the word `value`, in whatever letters; a quoted name is none. */
+/** Whether `token` is an unquoted word among `values`, ignoring its case. Pass `values` in lower case. */
 export function isWord(token: Token | undefined, ...values: readonly string[]): boolean {
   return token?.kind === 'word' && values.includes(token.value);
 }

@@ -5,7 +5,7 @@ import { unrepeatableIn } from './wall-clock.js';
 
 export type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' | 'serializable';
 
-/** What a statement does to the transaction; everything else is a `query`. */
+/** The kinds of transaction control statement. Every other non-empty statement is a `query`. */
 export type StatementKind =
   | 'empty'
   | 'begin'
@@ -17,28 +17,28 @@ export type StatementKind =
   | 'query';
 
 export interface StatementDescription {
-  /** How many statements the text holds; a step takes exactly one. */
+  /** The number of statements in the text; a step requires exactly one. */
   readonly count: number;
-  /** Of the first statement. */
+  /** The kind of the first statement. */
   readonly kind: StatementKind;
-  /** Of a `begin` that names one. */
+  /** The level that a `begin` specifies, if any. */
   readonly isolation: IsolationLevel | null;
   /** COMMIT AND CHAIN and ROLLBACK AND CHAIN open the next transaction at once. */
   readonly chain: boolean;
-  /** Where the second statement begins; null when there is none. */
+  /** The second statement, if there is one. */
   readonly second: Span | null;
-  /** The first thing that is not taken here; null when all is. */
+  /** The first unsupported construct, if any. */
   readonly refusal: Refusal | null;
-  /** Words that read the wall clock, chance or the backend's identity. */
+  /** Tokens that read the wall clock, random numbers or the backend's identity. */
   readonly unrepeatable: readonly Span[];
 }
 
-/** Reads a statement of a step without asking PostgreSQL, which then judges what this cannot know. */
+/** Analyses the SQL of a step from its tokens alone. Syntax and names are left for PostgreSQL to check. */
 export function describeStatement(text: string): StatementDescription {
   return describe(text, 'step');
 }
 
-/** Whether a statement only asks for rows, as far as its words tell: nothing in it or in its WITH writes. */
+/** Whether the statement is a SELECT, VALUES or TABLE without a data-modifying WITH. Functions are not inspected. */
 export function isQuery(text: string): boolean {
   const tokens = (splitStatements(text)[0]?.tokens ?? []).filter(
     (token, index, all) => !isOperator(token, '(') || all.slice(0, index).some((before) => !isOperator(before, '(')),
@@ -54,7 +54,7 @@ export function isQuery(text: string): boolean {
   return !writes && isWord(behindWith(tokens), 'select', 'values', 'table');
 }
 
-/** The word with which the statement behind a WITH begins: the first of its kind outside of all parentheses. */
+/** The keyword that starts the main statement after a WITH clause. */
 function behindWith(tokens: readonly Token[]): Token | undefined {
   let depth = 0;
   return tokens.find((token) => {
@@ -64,7 +64,7 @@ function behindWith(tokens: readonly Token[]): Token | undefined {
   });
 }
 
-/** The same for the definition of a database, which may hold many statements. */
+/** Like {@link describeStatement}, for a database definition, which may have many statements. */
 export function describeDefinition(text: string): Pick<StatementDescription, 'count' | 'refusal' | 'unrepeatable'> {
   return describe(text, 'definition');
 }
@@ -117,7 +117,7 @@ function isolationOf(tokens: readonly Token[]): IsolationLevel | null {
   return both === 'read uncommitted' || both === 'read committed' || both === 'repeatable read' ? both : null;
 }
 
-/** The tokens of the bodies that a statement carries in quotes: of DO, and of the functions that it creates. */
+/** The tokens inside the quoted body of a DO block or a function definition. */
 function blockTokens({ tokens }: StatementTokens): Token[] {
   if (!isWord(tokens[0], 'do', 'create')) return [];
   const bodies = tokens.filter(

@@ -1,12 +1,12 @@
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
 
-/** Values of these types are known for ids, and numbered anew when they are printed. */
+/** The types that are recognised as transaction ids and renumbered for output. */
 const idTypes = ['xid', 'xid8', 'pg_snapshot'];
 
 /**
- * Whether what stands from `index` to before `end` is cast to a type that hides ids: `x::text`, `CAST(x AS text)`, also behind the
- * name of its table.
+ * Whether the expression from `index` up to `end` (exclusive) is cast to a type other than an id type, so that it
+ * cannot be renumbered: `x::text`, `t.x::text`, `CAST(x AS text)`.
  */
 export function isCastAway(tokens: readonly Token[], index: number, end: number): boolean {
   const [cast, first, second] = tokens.slice(end, end + 3);
@@ -17,7 +17,7 @@ export function isCastAway(tokens: readonly Token[], index: number, end: number)
   return !isWord(type, ...idTypes);
 }
 
-/** The names of the columns of a schema that hold ids, as far as its words tell. */
+/** The names of the columns that a definition declares with an id type. */
 export function idColumnsIn(definition: readonly Token[]): string[] {
   const tokens = definition.filter(({ kind }) => kind !== 'comment');
   return tokens.flatMap((token, index) => {
@@ -27,7 +27,7 @@ export function idColumnsIn(definition: readonly Token[]): string[] {
   });
 }
 
-/** Where a statement casts one of `columns` to a type that hides that it is an id. */
+/** Finds the places where a statement casts one of `columns` to a type other than an id type. */
 export function plainIdsIn(statement: readonly Token[], columns: ReadonlySet<string>): Span[] {
   const tokens = statement.filter(({ kind }) => kind !== 'comment');
   return tokens.filter(

@@ -1,24 +1,25 @@
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
 
-/** Words that need no parentheses. */
+/** Clock functions that are written without parentheses. */
 const clockWords = ['current_timestamp', 'current_date', 'current_time', 'localtimestamp', 'localtime'];
 
-/** By these a primary tells how far its log has come: counted from its definition on where it has a replica. */
+/** These return a primary's WAL position. In a database with a replica, they are replaced by a count of commits. */
 export const positionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_insert_lsn', 'pg_current_wal_flush_lsn'];
 
-/** What differs from run to run. PostgreSQL's own `now()` and `gen_random_uuid()` are hidden unless somebody names them. */
+/** Functions whose results differ between runs. */
 const clockFunctions = new Set([
   ...['clock_timestamp', 'statement_timestamp', 'transaction_timestamp', 'timeofday', 'pg_postmaster_start_time'],
   ...['pg_conf_load_time', 'random', 'random_normal', 'uuidv4', 'uuidv7', 'pg_backend_pid'],
   ...positionFunctions,
 ]);
+/** These have deterministic replacements, so they differ between runs only if qualified with `pg_catalog`. */
 const hiddenFunctions = new Set(['now', 'gen_random_uuid']);
 
 const clockConstants = /^\s*(?:now|today|tomorrow|yesterday)\s*$/i;
 const timeTypes = ['timestamp', 'timestamptz', 'date', 'time', 'timetz'];
 
-/** Words of a statement that read the wall clock, chance or the backend's identity, so that two runs would differ. */
+/** Finds tokens that make two runs differ: they read the wall clock, random numbers or the backend's identity. */
 export function unrepeatableIn(tokens: readonly Token[]): Span[] {
   return tokens.filter((_, index) => isUnrepeatable(tokens, index)).map(({ start, end }) => ({ start, end }));
 }
@@ -38,7 +39,7 @@ function isUnrepeatable(tokens: readonly Token[], index: number): boolean {
   return hiddenFunctions.has(token.value) && isOperator(previous, '.') && tokens[index - 2]?.value === 'pg_catalog';
 }
 
-/** Whoever looks for the end of an argument looks no further, so that no text takes long to read. */
+/** Caps the search for the end of an argument, to keep the scan linear. */
 const longestArgumentTokens = 200;
 
 /** `age(x)` counts from today, `age(x, y)` does not. */
