@@ -2,7 +2,7 @@ import { present } from '../base/assert.js';
 import type { Row } from '../model/sql.js';
 import type { DatabaseRoles } from './bootstrap.js';
 import type { Backend } from './pglite/backend.js';
-import { aboutIds, type TypedResult } from './server-ids.js';
+import { type TypedResult, transactionIdPattern } from './server-ids.js';
 import { lockingRead } from './sessions/open-transaction.js';
 import { identifier, literal } from './sql/quote.js';
 import { mayChangeSettings } from './sql/setting-words.js';
@@ -43,7 +43,7 @@ export function newState(definition: string, roles: DatabaseRoles, readOnly: boo
     changesSettings: mayChangeSettings(definition),
     locksRows: lockingRead.test(definition),
     makesIds: /uuid/i.test(definition),
-    showsIds: aboutIds.test(definition),
+    showsIds: transactionIdPattern.test(definition),
   };
 }
 
@@ -68,8 +68,8 @@ export function readTables(backend: Backend, tables: readonly Table[]): TypedTab
 /** Installs the triggers that record every row change in `inbox_sim.capture`. Returns the tables in creation order. */
 export function captureChanges(backend: Backend, database: string, roles: DatabaseRoles): Table[] {
   const { rows } = backend.runInternal(tablesQuery(database));
-  const listed = tellsListed(rows) ? backend.runInternal(listedQuery(database)).rows : [];
-  const { tables, statements } = captureStatements(rows, listed, { database, shared: 'inbox_sim', roles });
+  const columnLists = needsColumnLists(rows) ? backend.runInternal(columnListsQuery(database)).rows : [];
+  const { tables, statements } = captureStatements(rows, columnLists, { database, shared: 'inbox_sim', roles });
   if (statements.length > 0) backend.runInternal(statements.join('; '));
   return tables;
 }
@@ -87,12 +87,12 @@ export function tablesQuery(database: string): string {
 }
 
 /** Whether {@link tablesQuery} found a table that needs `capture_listed`: one with partitions or virtual columns. */
-export function tellsListed(tables: readonly Row[]): boolean {
+export function needsColumnLists(tables: readonly Row[]): boolean {
   return tables.some(([, kind, , virtual]) => kind === 'p' || virtual === 't');
 }
 
 /** Selects the column list to pass to `capture_listed`, for each table that needs it. */
-export function listedQuery(database: string): string {
+export function columnListsQuery(database: string): string {
   return `SELECT c.relname, string_agg(
       CASE a.attgenerated WHEN 'v' THEN pg_get_expr(d.adbin, d.adrelid) ELSE quote_ident(a.attname) END,
       ', ' ORDER BY a.attnum)
@@ -109,14 +109,14 @@ export function listedQuery(database: string): string {
  * rows, and no trigger would report which.
  */
 export function captureStatements(
-  found: readonly Row[],
-  listed: readonly Row[],
+  relations: readonly Row[],
+  columnLists: readonly Row[],
   { database, shared, roles }: { database: string; shared: string; roles: DatabaseRoles },
 ): { tables: Table[]; statements: string[] } {
-  const columns = new Map(listed.map(([name, list]) => [name, list]));
+  const columns = new Map(columnLists.map(([name, list]) => [name, list]));
   const tables: Table[] = [];
   const statements: string[] = [];
-  for (const [relation = null, kind, isPartition] of found) {
+  for (const [relation = null, kind, isPartition] of relations) {
     const name = present(relation, 'table name');
     const target = `${identifier(database)}.${identifier(name)}`;
     if (isPartition === 't') {

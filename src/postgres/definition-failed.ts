@@ -20,11 +20,11 @@ export class DefinitionFailed extends Error {
     /** The failing statement's place in the definition; null if unknown. */
     readonly statement: Span | null,
   ) {
-    super(`the definition of ${database}: ${wordsOf(problem)}`);
+    super(`the definition of ${database}: ${describeProblem(problem)}`);
   }
 }
 
-function wordsOf(problem: DefinitionProblem): string {
+function describeProblem(problem: DefinitionProblem): string {
   switch (problem.kind) {
     case 'error':
       return `${problem.failure.code}: ${problem.failure.message}`;

@@ -9,7 +9,7 @@ const kindOfType = new Map<number, 'transaction' | 'object'>([
 ]);
 
 /** Matches SQL that may read, compare or store transaction ids. */
-export const aboutIds = /xid|xact|snapshot|xmin|xmax/i;
+export const transactionIdPattern = /xid|xact|snapshot|xmin|xmax/i;
 
 /** The bounds that an array may begin with, such as `[0:1]=`. */
 const arrayBounds = /^\[[^=]*\]=/;
@@ -28,27 +28,27 @@ export interface TypedResult extends SqlResult {
 export class ServerIds {
   readonly #numbers = { transaction: new Map<string, string>(), object: new Map<string, string>() };
   /** The scenario's transaction ids: `first` inclusive, `next()` exclusive. */
-  #given: readonly [first: number, next: () => number] = [0, () => Number.POSITIVE_INFINITY];
+  #idRange: readonly [first: number, next: () => number] = [0, () => Number.POSITIVE_INFINITY];
 
   /** The numbers that occur in scenario texts which mention transaction ids. */
-  readonly #written = new Set<string>();
+  readonly #literals = new Set<string>();
 
   /** Starts a scenario. `next` must return the server's next transaction id whenever it is called. */
   begin(next: () => number): void {
-    this.#given = [next(), next];
+    this.#idRange = [next(), next];
   }
 
   /** Records the numbers in scenario texts that mention transaction ids, to tell them from ids the server assigned. */
   follow(...texts: readonly (string | null)[]): void {
-    if (!texts.some((text) => aboutIds.test(text ?? ''))) return;
-    for (const text of texts) for (const [number] of (text ?? '').matchAll(/\d+/g)) this.#written.add(number);
+    if (!texts.some((text) => transactionIdPattern.test(text ?? ''))) return;
+    for (const text of texts) for (const [number] of (text ?? '').matchAll(/\d+/g)) this.#literals.add(number);
   }
 
   /** Restarts the numbering at 1. */
   reset(): void {
     this.#numbers.transaction.clear();
     this.#numbers.object.clear();
-    this.#written.clear();
+    this.#literals.clear();
   }
 
   /** The numbers assigned so far, as plain data. */
@@ -75,11 +75,11 @@ export class ServerIds {
     if (!holdsIds(types)) return row;
     return row.map((value, index) => {
       const kind = kindOfType.get(types[index] ?? 0);
-      return value === null || kind === undefined ? value : this.#inText(value, kind);
+      return value === null || kind === undefined ? value : this.#renumberText(value, kind);
     });
   }
 
-  #inText(text: string, kind: 'transaction' | 'object'): string {
+  #renumberText(text: string, kind: 'transaction' | 'object'): string {
     const numbers = this.#numbers[kind];
     const [bounds = ''] = arrayBounds.exec(text) ?? [];
     const renumbered = text.slice(bounds.length).replaceAll(/\d+/g, (id) => {
@@ -92,12 +92,12 @@ export class ServerIds {
   }
 
   #numberOf(id: number): string {
-    const [first, next] = this.#given;
+    const [first, next] = this.#idRange;
     // `next()` itself counts as a server id, because a snapshot contains it.
-    if ((id < first || id > next()) && this.#written.has(String(id))) return String(id);
-    const shown = this.#numbers.transaction;
-    const below = [...shown].flatMap(([other, number]) => (Number(other) < id ? [Number(number)] : []));
-    const taken = new Set(shown.values());
+    if ((id < first || id > next()) && this.#literals.has(String(id))) return String(id);
+    const assigned = this.#numbers.transaction;
+    const below = [...assigned].flatMap(([other, number]) => (Number(other) < id ? [Number(number)] : []));
+    const taken = new Set(assigned.values());
     let number = below.reduce((most, each) => Math.max(most, each), 0) + 1;
     while (taken.has(String(number))) number++;
     return String(number);

@@ -10,14 +10,14 @@ export interface SessionCall {
 }
 
 /** PGlite's synchronous backend or an asynchronous server connection. */
-interface Asked<Reply> {
+interface SqlRunner<Reply> {
   script(text: string): Reply;
   statement(text: string, values: readonly SqlValue[], bounds: AnswerBounds): Reply;
 }
 
 /** `backend` must already have the session's role and search path. */
 export function perform<Reply>(
-  backend: Asked<Reply>,
+  backend: SqlRunner<Reply>,
   { kind, text, parameters }: SessionCall,
   bounds: AnswerBounds,
 ): Reply {

@@ -6,46 +6,46 @@ import { identifier, literal } from './sql/quote.js';
 export const serverRole = 'postgres';
 
 /** Settings that a session must not change: the search path and the clock, followed by the output formats. */
-const settings = ['search_path', 'inbox_sim.now', 'TimeZone', 'DateStyle', 'IntervalStyle'];
-const settingsAlways = 2;
+const protectedSettings = ['search_path', 'inbox_sim.now', 'TimeZone', 'DateStyle', 'IntervalStyle'];
+const alwaysCheckedCount = 2;
 
 /**
  * Switches the session user, which also locks the session into `role`: SET ROLE checks the session user's memberships,
  * and a session role has none. RESET and DEFAULT do nothing, because PGlite's backend never had a login.
  */
 export function authorize(role: string): string {
-  return setting('session_authorization', role);
+  return setConfig('session_authorization', role);
 }
 
 /** Sets a session's search path and role. */
 export function belongings(database: string, role: string): string {
-  return `${setting('search_path', `${identifier(database)}, inbox_sim, pg_catalog`)}, ${authorize(role)}`;
+  return `${setConfig('search_path', `${identifier(database)}, inbox_sim, pg_catalog`)}, ${authorize(role)}`;
 }
 
 /** Makes later transactions read-only, as on a standby, or writable again. */
 export function readOnlyFromNow(readOnly: boolean): string {
-  return setting('default_transaction_read_only', readOnly ? 'on' : 'off');
+  return setConfig('default_transaction_read_only', readOnly ? 'on' : 'off');
 }
 
 export function clock(instant: string): string {
-  return setting('inbox_sim.now', instant);
+  return setConfig('inbox_sim.now', instant);
 }
 
 /** Returns a select-list item, because one SELECT that changes several settings is faster than several SETs. */
-function setting(name: string, value: string): string {
+function setConfig(name: string, value: string): string {
   return `pg_catalog.set_config('${name}', ${literal(value)}, false)`;
 }
 
 /** Select-list items that read the protected settings. Put them last, where {@link settingsIn} expects them. */
-export const allSettings = settings.map((name) => `pg_catalog.current_setting('${name}', true)`).join(', ');
+export const allSettings = protectedSettings.map((name) => `pg_catalog.current_setting('${name}', true)`).join(', ');
 
 export function settingsIn(result: SqlResult | undefined): Row {
-  return present(result?.rows[0], 'settings').slice(-settings.length);
+  return present(result?.rows[0], 'settings').slice(-protectedSettings.length);
 }
 
 /** The name of the first protected setting that has changed; null if none has. */
 export function settingChanged(before: Row, now: Row, status: 'I' | 'T' | 'E'): string | null {
   // Inside a transaction, SET LOCAL may change the output formats.
-  const checked = status === 'I' ? settings : settings.slice(0, settingsAlways);
+  const checked = status === 'I' ? protectedSettings : protectedSettings.slice(0, alwaysCheckedCount);
   return checked.find((_, index) => (before[index] || null) !== (now[index] || null)) ?? null;
 }

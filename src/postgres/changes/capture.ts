@@ -1,5 +1,5 @@
 /** Pins the output formats, so that captured rows match `tables()` regardless of the session's settings. */
-const plainText = `SET search_path = pg_catalog, pg_temp SET timezone = 'UTC' SET datestyle = 'ISO, MDY'
+const fixedFormats = `SET search_path = pg_catalog, pg_temp SET timezone = 'UTC' SET datestyle = 'ISO, MDY'
   SET intervalstyle = 'postgres' SET bytea_output = 'hex' SET extra_float_digits = 1`;
 
 /**
@@ -27,14 +27,14 @@ BEGIN
   RETURN true;
 END $$;
 
-CREATE FUNCTION inbox_sim.capture() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER ${plainText} AS $$
+CREATE FUNCTION inbox_sim.capture() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER ${fixedFormats} AS $$
 DECLARE
   done boolean := inbox_sim.write_down(TG_TABLE_SCHEMA, TG_TABLE_NAME, TG_OP, OLD::text, NEW::text);
 BEGIN
   RETURN NULL;
 END $$;
 
-CREATE FUNCTION inbox_sim.capture_listed() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER ${plainText} AS $$
+CREATE FUNCTION inbox_sim.capture_listed() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER ${fixedFormats} AS $$
 DECLARE
   query text := format('SELECT ROW(%s)::text FROM (SELECT ($1).*) AS s', TG_ARGV[1]);
   before text;

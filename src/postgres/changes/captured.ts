@@ -4,7 +4,7 @@ import type { DatabaseState } from '../catalogue.js';
 import type { Backend, BackendReply } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { ServerIds } from '../server-ids.js';
-import { rowChanges } from './row-changes.js';
+import { toRowChanges } from './row-changes.js';
 import { parseRowText } from './row-text.js';
 
 /** The layout of a captured row. Code reads these columns by position. */
@@ -13,7 +13,7 @@ export const captureColumns = 'seq, database, relation, kind, before, after';
 /** Reads PGlite's capture table and reports each committed change exactly once. */
 export class Captured {
   /** The `seq` of each change that has been reported but is still in the table. */
-  readonly #handedOn = new Set<string>();
+  readonly #reported = new Set<string>();
 
   constructor(
     readonly backend: Backend,
@@ -37,8 +37,8 @@ export class Captured {
     this.identity.check(session, reply.results.at(-3), status);
     const { rows } = present(reply.results.at(-2), 'captured rows');
     const fresh = this.fresh(rows);
-    if (status === 'I') for (const [seq] of rows) this.#handedOn.delete(present(seq, 'number'));
-    else for (const [seq] of fresh) this.#handedOn.add(present(seq, 'number'));
+    if (status === 'I') for (const [seq] of rows) this.#reported.delete(present(seq, 'number'));
+    else for (const [seq] of fresh) this.#reported.add(present(seq, 'number'));
     this.onCommit(database, fresh);
     return this.changes(fresh, database, state);
   }
@@ -52,12 +52,12 @@ export class Captured {
   }
 
   fresh(captured: readonly Row[]): Row[] {
-    return captured.filter(([seq]) => !this.#handedOn.has(present(seq, 'number')));
+    return captured.filter(([seq]) => !this.#reported.has(present(seq, 'number')));
   }
 
   /** Converts captured rows to changes, in write order and with ids renumbered. */
   changes(captured: readonly Row[], database: string, { columnTypes }: DatabaseState): RowChange[] {
-    return rowChanges(captured, database, (row, table) => {
+    return toRowChanges(captured, database, (row, table) => {
       const types = present(columnTypes.get(table), `columns of ${table}`);
       // A row without columns prints as "()", which would parse as one null.
       return types.length === 0 ? [] : this.ids.inRow(parseRowText(row), types);
@@ -66,6 +66,6 @@ export class Captured {
 
   /** Call this when the capture table has been emptied. */
   reset(): void {
-    this.#handedOn.clear();
+    this.#reported.clear();
   }
 }

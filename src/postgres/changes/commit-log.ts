@@ -16,11 +16,11 @@ export class CommitLog {
   readonly #commits = new Map<string, Commit[]>();
 
   /** Starts recording the commits of `database`. */
-  keep(database: string): void {
+  track(database: string): void {
     if (!this.#commits.has(database)) this.#commits.set(database, []);
   }
 
-  keeps(database: string): boolean {
+  isTracked(database: string): boolean {
     return this.#commits.has(database);
   }
 
@@ -34,19 +34,19 @@ export class CommitLog {
 
   /** The position after the last commit. */
   position(database: string): number {
-    return firstPosition + this.#of(database).length;
+    return firstPosition + this.#commitsOf(database).length;
   }
 
   /** The `count` commits that follow `position`. */
   after(database: string, position: number, count: number): readonly Commit[] {
-    return this.#of(database).slice(position - firstPosition, position - firstPosition + count);
+    return this.#commitsOf(database).slice(position - firstPosition, position - firstPosition + count);
   }
 
   reset(): void {
     this.#commits.clear();
   }
 
-  #of(database: string): readonly Commit[] {
+  #commitsOf(database: string): readonly Commit[] {
     return present(this.#commits.get(database), `commits of ${database}`);
   }
 }

@@ -3,15 +3,15 @@ import type { Token } from '../sql/lexer.js';
 import { isWord, splitStatements } from '../sql/split.js';
 
 /** An error that PostgreSQL raises on a standby, but not in an ordinary read-only transaction. */
-interface Refusal {
+interface StandbyError {
   readonly code: string;
   readonly message: string;
   /** If false, the statement runs first, because its own errors take precedence. */
-  readonly atOnce: boolean;
+  readonly immediate: boolean;
 }
 
 /** The lock modes that a standby allows. None of them blocks reads or replay. */
-const lockModes = [
+const allowedLockModes = [
   ['access', 'share'],
   ['row', 'share'],
   ['row', 'exclusive'],
@@ -27,30 +27,30 @@ export async function onStandby(
   send: () => Promise<Executed>,
   raise: (code: string, message: string) => Promise<Executed>,
 ): Promise<Executed> {
-  const refusal = refusedInRecovery(text);
-  if (!refusal) return send();
-  if (refusal.atOnce) return raise(refusal.code, refusal.message);
+  const error = standbyErrorOf(text);
+  if (!error) return send();
+  if (error.immediate) return raise(error.code, error.message);
   const executed = await send();
-  return executed.answer.kind === 'done' ? raise(refusal.code, refusal.message) : executed;
+  return executed.answer.kind === 'done' ? raise(error.code, error.message) : executed;
 }
 
 /** The standby's error for `text`; null if a standby accepts it, or if a read-only transaction already rejects it. */
-export function refusedInRecovery(text: string): Refusal | null {
+export function standbyErrorOf(text: string): StandbyError | null {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   const [first] = tokens;
-  if (isWord(first, 'begin', 'start', 'set')) return refusedMode(tokens);
-  if (isWord(first, 'lock') && !locksLightly(tokens)) {
-    return { code: '25006', message: 'cannot execute LOCK TABLE during recovery', atOnce: true };
+  if (isWord(first, 'begin', 'start', 'set')) return checkTransactionMode(tokens);
+  if (isWord(first, 'lock') && !hasAllowedLockMode(tokens)) {
+    return { code: '25006', message: 'cannot execute LOCK TABLE during recovery', immediate: true };
   }
   if (tokens.some((token) => isWord(token, 'pg_current_xact_id'))) {
-    return { code: '25006', message: 'cannot execute pg_current_xact_id() during recovery', atOnce: true };
+    return { code: '25006', message: 'cannot execute pg_current_xact_id() during recovery', immediate: true };
   }
   return null;
 }
 
 /** A standby rejects READ WRITE and SERIALIZABLE. For SET, the error "must be called before any query" comes first. */
-function refusedMode(tokens: readonly Token[]): Refusal | null {
-  const atOnce = !isWord(tokens[0], 'set');
+function checkTransactionMode(tokens: readonly Token[]): StandbyError | null {
+  const immediate = !isWord(tokens[0], 'set');
   const writes = tokens.some((token, index) => isWord(token, 'read') && isWord(tokens[index + 1], 'write'));
   const switchesOff =
     tokens.some((token) => isWord(token, 'transaction_read_only')) &&
@@ -58,13 +58,13 @@ function refusedMode(tokens: readonly Token[]): Refusal | null {
   // A standby accepts new defaults for later transactions.
   if (isWord(tokens[1], 'session') && isWord(tokens[2], 'characteristics')) return null;
   if (writes || switchesOff) {
-    return { code: '0A000', message: 'cannot set transaction read-write mode during recovery', atOnce };
+    return { code: '0A000', message: 'cannot set transaction read-write mode during recovery', immediate };
   }
   if (!tokens.some(({ value }) => /^serializable$/i.test(value))) return null;
-  return { code: '0A000', message: 'cannot use serializable mode in a hot standby', atOnce };
+  return { code: '0A000', message: 'cannot use serializable mode in a hot standby', immediate };
 }
 
-function locksLightly(tokens: readonly Token[]): boolean {
+function hasAllowedLockMode(tokens: readonly Token[]): boolean {
   const at = tokens.findLastIndex((token) => isWord(token, 'in'));
-  return at >= 0 && lockModes.some((mode) => mode.every((word, index) => isWord(tokens[at + 1 + index], word)));
+  return at >= 0 && allowedLockModes.some((mode) => mode.every((word, index) => isWord(tokens[at + 1 + index], word)));
 }

@@ -8,7 +8,7 @@ import { positionFunctions } from '../sql/wall-clock.js';
 import { firstPosition } from './commit-log.js';
 import { parseRowText } from './row-text.js';
 
-interface RepeatedTable {
+interface ReplicaTable {
   readonly target: string;
   /** The FROM item for the table's rows. It includes partitions and excludes inheritance children. */
   readonly source: string;
@@ -21,14 +21,14 @@ interface RepeatedTable {
 }
 
 /** The tables of a replica, by name. */
-export type RepeatedTables = ReadonlyMap<string, RepeatedTable>;
+export type ReplicaTables = ReadonlyMap<string, ReplicaTable>;
 
 /** Holds a database's log position. It is a sequence because sequences, like WAL positions, ignore transactions. */
 export const positionSequence = '!inbox_sim_position';
 const replayedAtSequence = '!inbox_sim_replayed_at';
 
 /** Selects the rows that {@link parseReplicaTables} expects. */
-export function repeatedTablesQuery(schema: string): string {
+export function replicaTablesQuery(schema: string): string {
   const names = (where: string) => `(SELECT pg_catalog.string_agg(a.attname, pg_catalog.chr(1) ORDER BY a.attnum)
     FROM pg_catalog.pg_attribute a WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped AND ${where})`;
   return `SELECT c.relname, c.relkind, ${names('true')}, ${names("a.attgenerated = ''")}, ${names(`a.attnum = ANY (
@@ -37,7 +37,7 @@ export function repeatedTablesQuery(schema: string): string {
       AND NOT c.relispartition ORDER BY c.oid`;
 }
 
-export function repeatedTables(schema: string, rows: readonly Row[]): RepeatedTables {
+export function parseReplicaTables(schema: string, rows: readonly Row[]): ReplicaTables {
   const list = (names: SqlValue | undefined) => (names == null ? [] : names.split('\u0001'));
   return new Map(
     rows.map(([found, kind, columns, stored, key]) => {
@@ -54,7 +54,7 @@ export function repeatedTables(schema: string, rows: readonly Row[]): RepeatedTa
  * primary. Also revokes SELECT on its sequences: on a real standby, their values depend on how far ahead the primary
  * has logged them. `sessionRole` is null if sessions run as the owner.
  */
-export function repeatOnly(schema: string, sessions: string | null): string[] {
+export function makePassiveSql(schema: string, sessionRole: string | null): string[] {
   return [
     `DO $inbox_sim$ DECLARE statement text; BEGIN
       FOR statement IN
@@ -67,30 +67,30 @@ export function repeatOnly(schema: string, sessions: string | null): string[] {
         WHERE c.relnamespace = ${namespace(schema)} AND c.relkind IN ('r', 'p')
       LOOP EXECUTE statement; END LOOP;
     END $inbox_sim$`,
-    `REVOKE SELECT ON ALL SEQUENCES IN SCHEMA ${identifier(schema)} FROM ${sessions === null ? 'CURRENT_USER' : identifier(sessions)}`,
+    `REVOKE SELECT ON ALL SEQUENCES IN SCHEMA ${identifier(schema)} FROM ${sessionRole === null ? 'CURRENT_USER' : identifier(sessionRole)}`,
   ];
 }
 
 /** Selects the rows of `table` on the primary, in physical order. */
-export function rowsQuery(table: string, tables: RepeatedTables, primary: string): string {
+export function primaryRowsQuery(table: string, tables: ReplicaTables, primary: string): string {
   const { source, target } = present(tables.get(table), `table ${table}`);
-  const own = `${identifier(primary)}.${identifier(table)}`;
-  return `SELECT * FROM ${source === target ? own : `ONLY ${own}`}`;
+  const quoted = `${identifier(primary)}.${identifier(table)}`;
+  return `SELECT * FROM ${source === target ? quoted : `ONLY ${quoted}`}`;
 }
 
-export function fill(table: string, rows: readonly Row[], tables: RepeatedTables): string[] {
-  const repeated = present(tables.get(table), `table ${table}`);
-  return [`DELETE FROM ${repeated.source}`, ...rows.map((row) => insertion(repeated, row))];
+export function replaceRowsSql(table: string, rows: readonly Row[], tables: ReplicaTables): string[] {
+  const replicaTable = present(tables.get(table), `table ${table}`);
+  return [`DELETE FROM ${replicaTable.source}`, ...rows.map((row) => insertSql(replicaTable, row))];
 }
 
 /** Builds the transaction that replays one commit. */
-export function repeat(captured: readonly Row[], tables: RepeatedTables): string {
+export function replaySql(captured: readonly Row[], tables: ReplicaTables): string {
   const statements = captured.flatMap(([, , relation, kind, before, after]) => {
     const table = present(tables.get(relation ?? ''), `table ${relation}`);
     if (kind === 'TRUNCATE') return [`DELETE FROM ${table.source}`];
     return [
-      ...(before == null ? [] : [`DELETE FROM ${table.source} "!" WHERE ${rowIs(table, before)}`]),
-      ...(after == null ? [] : [insertion(table, valuesOf(table, after))]),
+      ...(before == null ? [] : [`DELETE FROM ${table.source} "!" WHERE ${rowCondition(table, before)}`]),
+      ...(after == null ? [] : [insertSql(table, valuesOf(table, after))]),
     ];
   });
   // One statement on the primary becomes several here, so a constraint checked at the end of a statement must be
@@ -100,12 +100,12 @@ export function repeat(captured: readonly Row[], tables: RepeatedTables): string
   );
 }
 
-function valuesOf(table: RepeatedTable, text: string): Row {
+function valuesOf(table: ReplicaTable, text: string): Row {
   // A row without columns prints as "()", which would parse as one null.
   return table.columns.length === 0 ? [] : parseRowText(text);
 }
 
-function insertion(table: RepeatedTable, row: Row): string {
+function insertSql(table: ReplicaTable, row: Row): string {
   if (table.stored.length === 0) return `INSERT INTO ${table.target} DEFAULT VALUES`;
   const values = table.stored.map((column) => constant(valueIn(table, row, column)));
   return `INSERT INTO ${table.target} (${table.stored.map(identifier).join(', ')}) OVERRIDING SYSTEM VALUE
@@ -113,7 +113,7 @@ function insertion(table: RepeatedTable, row: Row): string {
 }
 
 /** A WHERE condition for the row that prints as `text`. Without a primary key, it picks one of the identical rows. */
-function rowIs(table: RepeatedTable, text: string): string {
+function rowCondition(table: ReplicaTable, text: string): string {
   const row = valuesOf(table, text);
   const byKey = table.key.map((column) => `"!".${identifier(column)} = ${constant(valueIn(table, row, column))}`);
   if (byKey.length > 0) return byKey.join(' AND ');
@@ -121,7 +121,7 @@ function rowIs(table: RepeatedTable, text: string): string {
     WHERE "?"::text = ${literal(text)} LIMIT 1)`;
 }
 
-function valueIn(table: RepeatedTable, row: Row, column: string): SqlValue {
+function valueIn(table: ReplicaTable, row: Row, column: string): SqlValue {
   return row[table.columns.indexOf(column)] ?? null;
 }
 
@@ -132,26 +132,26 @@ function constant(value: SqlValue): string {
 /** Creates the primary's position and the functions that read it, such as `pg_current_wal_lsn()`. */
 export function primarySql(schema: string): string[] {
   return [
-    sequence(schema, positionSequence, firstPosition),
+    createSequenceSql(schema, positionSequence, firstPosition),
     ...positionFunctions.map((name) => positionFunction(schema, name, schema)),
   ];
 }
 
 /** Creates the replica's position and its versions of PostgreSQL's recovery information functions. */
 export function standbySql(schema: string, primary: string): string[] {
-  const own = identifier(schema);
+  const quoted = identifier(schema);
   return [
-    sequence(schema, positionSequence, firstPosition),
-    sequence(schema, replayedAtSequence, 0),
+    createSequenceSql(schema, positionSequence, firstPosition),
+    createSequenceSql(schema, replayedAtSequence, 0),
     positionFunction(schema, 'pg_last_wal_replay_lsn', schema),
     // The replica receives commits immediately; only replay lags.
     positionFunction(schema, 'pg_last_wal_receive_lsn', primary),
-    `CREATE FUNCTION ${own}.pg_is_in_recovery() RETURNS boolean LANGUAGE sql STABLE RETURN true`,
-    `CREATE FUNCTION ${own}.pg_last_xact_replay_timestamp() RETURNS timestamptz LANGUAGE sql VOLATILE SECURITY DEFINER
+    `CREATE FUNCTION ${quoted}.pg_is_in_recovery() RETURNS boolean LANGUAGE sql STABLE RETURN true`,
+    `CREATE FUNCTION ${quoted}.pg_last_xact_replay_timestamp() RETURNS timestamptz LANGUAGE sql VOLATILE SECURITY DEFINER
      RETURN (SELECT CASE WHEN last_value > 0 THEN pg_catalog.to_timestamp(last_value / 1000.0) END
-             FROM ${own}.${identifier(replayedAtSequence)})`,
+             FROM ${quoted}.${identifier(replayedAtSequence)})`,
     ...positionFunctions.map(
-      (name) => `CREATE FUNCTION ${own}.${name}() RETURNS pg_lsn LANGUAGE plpgsql AS $$
+      (name) => `CREATE FUNCTION ${quoted}.${name}() RETURNS pg_lsn LANGUAGE plpgsql AS $$
 BEGIN
   RAISE EXCEPTION USING ERRCODE = '55000', MESSAGE = 'recovery is in progress',
     HINT = 'WAL control functions cannot be executed during recovery.';
@@ -160,18 +160,18 @@ END $$`,
   ];
 }
 
-function sequence(schema: string, name: string, value: number): string {
+function createSequenceSql(schema: string, name: string, value: number): string {
   return `CREATE SEQUENCE ${identifier(schema)}.${identifier(name)} MINVALUE 0 START ${value}`;
 }
 
 /** Creates a function that returns the position of the schema `source` as a `pg_lsn`. */
-function positionFunction(schema: string, name: string, of: string): string {
+function positionFunction(schema: string, name: string, source: string): string {
   return `CREATE FUNCTION ${identifier(schema)}.${name}() RETURNS pg_lsn LANGUAGE sql VOLATILE SECURITY DEFINER
-    RETURN (SELECT '0/0'::pg_lsn + last_value FROM ${identifier(of)}.${identifier(positionSequence)})`;
+    RETURN (SELECT '0/0'::pg_lsn + last_value FROM ${identifier(source)}.${identifier(positionSequence)})`;
 }
 
 /** `replayedAt` is the time of the last replayed commit, in epoch milliseconds. */
-export function setPosition(schema: string, position: number, replayedAt?: number): string {
+export function setPositionSql(schema: string, position: number, replayedAt?: number): string {
   const set = (name: string, value: number) =>
     `pg_catalog.setval(${literal(`${identifier(schema)}.${identifier(name)}`)}, ${value})`;
   const at = replayedAt === undefined ? [] : [set(replayedAtSequence, replayedAt)];

@@ -14,7 +14,13 @@ export interface ServerAddress {
 }
 
 /** URL parameters that the engine controls itself. */
-const ownParameters = ['options', 'application_name', 'fallback_application_name', 'query_timeout', 'client_encoding'];
+const reservedParameters = [
+  'options',
+  'application_name',
+  'fallback_application_name',
+  'query_timeout',
+  'client_encoding',
+];
 
 /**
  * Parses a `postgres://` URL. As in psql, missing parts come from the environment (`PGUSER`, `PGPASSWORD`, ...).
@@ -25,7 +31,7 @@ export function readAddress(url: string): ServerAddress {
   if (!/^postgres(?:ql)?:\/\//.test(base)) throw new ServerUnavailable('bad-url', '');
   const parameters = new URLSearchParams(query);
   const options = parameters.get('options') ?? '';
-  for (const name of ownParameters) parameters.delete(name);
+  for (const name of reservedParameters) parameters.delete(name);
   // Give sslmode=require its psql meaning: encrypt, but do not verify the server's certificate.
   if (parameters.has('sslmode') && !parameters.has('uselibpqcompat')) parameters.set('uselibpqcompat', 'true');
   const connectionString = `${base}?${parameters}`;

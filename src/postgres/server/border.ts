@@ -3,7 +3,7 @@ import { type Token, tokensOf } from '../sql/lexer.js';
 import { isOperator } from '../sql/split.js';
 
 /** The SQLSTATEs for an undefined table, schema, function and type. */
-const unknownName = ['42P01', '3F000', '42883', '42704'];
+const undefinedNameCodes = ['42P01', '3F000', '42883', '42704'];
 
 /** Schema names as the scenario writes them. */
 export interface KnownSchemas {
@@ -11,7 +11,7 @@ export interface KnownSchemas {
   readonly others: readonly string[];
 }
 
-export type AtBorder =
+export type TranslatedError =
   | { readonly kind: 'error'; readonly failure: SqlFailure }
   /**
    * The statement qualifies a name with its own database. That works in PGlite, but the schema has another name here.
@@ -22,8 +22,8 @@ export type AtBorder =
  * Translates the error for a schema-qualified name into PGlite's. On a server, a run's schemas have prefixed names, so
  * `other_database.table` is undefined there, whereas PGlite reports "permission denied" (42501).
  */
-export function atBorder(text: string, failure: SqlFailure, { own, others }: KnownSchemas): AtBorder {
-  if (!unknownName.includes(failure.code)) return { kind: 'error', failure };
+export function atBorder(text: string, failure: SqlFailure, { own, others }: KnownSchemas): TranslatedError {
+  if (!undefinedNameCodes.includes(failure.code)) return { kind: 'error', failure };
   const qualifiers = qualifiersIn(text, failure);
   const other = qualifiers.find((name) => others.includes(name));
   if (other !== undefined) {
@@ -36,11 +36,11 @@ export function atBorder(text: string, failure: SqlFailure, { own, others }: Kno
 /** The qualifiers in `text`. If the error points at a token, only that token is considered. */
 function qualifiersIn(text: string, { position }: SqlFailure): string[] {
   const tokens = tokensOf(text).filter(({ kind }) => kind !== 'comment');
-  const pointed = position === null ? null : textOffset(text, position);
-  const here = pointed === null ? -1 : tokens.findIndex(({ start }) => start === pointed);
+  const errorOffset = position === null ? null : textOffset(text, position);
+  const errorIndex = errorOffset === null ? -1 : tokens.findIndex(({ start }) => start === errorOffset);
   return tokens.flatMap((_, index) => {
     const name = qualifierAt(tokens, index);
-    return name !== null && (here < 0 || here === index) ? [name] : [];
+    return name !== null && (errorIndex < 0 || errorIndex === index) ? [name] : [];
   });
 }
 

@@ -20,12 +20,12 @@ export interface ServerProcess {
 }
 
 /** The part of a socket that the protocol parser of `pg` uses. */
-interface Pieces {
-  on(event: string, listener: (piece: Uint8Array) => void): unknown;
+interface ByteStream {
+  on(event: string, listener: (chunk: Uint8Array) => void): unknown;
 }
 
 /** The result of an empty statement. */
-const nothing: TypedResult = { tag: '', columns: [], types: [], rows: [] };
+const emptyResult: TypedResult = { tag: '', columns: [], types: [], rows: [] };
 
 /** A connection to a server. Queries run one at a time, and values stay in PostgreSQL's text format. */
 export class ServerConnection {
@@ -36,11 +36,11 @@ export class ServerConnection {
   readonly ended: Promise<void>;
   #process: ServerProcess = { pid: 0, started: '' };
   #status: TransactionStatus = 'I';
-  #lockChecks = 0;
-  #isChecked = false;
+  #deadlockChecks = 0;
+  #isStillWaiting = false;
   #current: Exchange | null = null;
-  #gone: ServerUnavailable | null = null;
-  #last: Promise<unknown> = Promise.resolve();
+  #lostError: ServerUnavailable | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
 
   private constructor(address: ServerAddress, applicationName: string, settings: Settings) {
     this.#address = address;
@@ -51,25 +51,25 @@ export class ServerConnection {
       connectionTimeoutMillis: connectMilliseconds,
       keepAlive: true,
     });
-    let handOn: (messages: Uint8Array) => void = () => {};
-    this.#reader = new ReplyReader(null, (messages) => handOn(messages));
+    let forward: (messages: Uint8Array) => void = () => {};
+    this.#reader = new ReplyReader(null, (messages) => forward(messages));
     // `pg` would buffer rows of any size, so route the socket through a reader that drops rows beyond the limits.
-    const { connection } = this.#client as unknown as { connection: { attachListeners(stream: Pieces): void } };
+    const { connection } = this.#client as unknown as { connection: { attachListeners(stream: ByteStream): void } };
     const attach = connection.attachListeners.bind(connection);
     connection.attachListeners = (stream) => {
       attach({
         on: (event, listener) => {
-          if (event === 'data') handOn = listener;
+          if (event === 'data') forward = listener;
           else stream.on(event, listener);
         },
       });
-      stream.on('data', (piece) => this.#reader.read(piece));
+      stream.on('data', (chunk) => this.#reader.read(chunk));
     };
-    this.#client.on('error', (error) => this.#lose(error));
-    this.#client.on('notice', ({ routine, message }) => this.#hear(routine, message));
+    this.#client.on('error', (error) => this.#markLost(error));
+    this.#client.on('notice', ({ routine, message }) => this.#onNotice(routine, message));
     this.ended = new Promise((resolve) => {
       this.#client.on('end', () => {
-        this.#lose(new Error('the connection has ended'));
+        this.#markLost(new Error('the connection has ended'));
         resolve();
       });
     });
@@ -85,8 +85,8 @@ export class ServerConnection {
       await connection.#client.connect();
     } catch (error) {
       // If the password is missing, `pg` leaves the socket open, and the server would wait a minute for it.
-      connection.leave();
-      throw unavailable(error, address);
+      connection.close();
+      throw toUnavailable(error, address);
     }
     const { rows } = await connection.runInternal(
       // Faster than the view pg_stat_activity, which joins two catalogues that a new connection would have to load.
@@ -98,7 +98,7 @@ export class ServerConnection {
 
   /** Whether the connection is closed or broken. */
   get lost(): boolean {
-    return this.#gone !== null;
+    return this.#lostError !== null;
   }
 
   get process(): ServerProcess {
@@ -114,13 +114,13 @@ export class ServerConnection {
    * Counts the server's "still waiting for" notices, each of which follows a deadlock check that found no deadlock. The
    * server sends at least one per lock wait, but only with `lockNoticeSettings`.
    */
-  get lockChecks(): number {
-    return this.#lockChecks;
+  get deadlockChecks(): number {
+    return this.#deadlockChecks;
   }
 
   /** Whether the latest lock notice was "still waiting for", rather than the end of a wait. */
-  get isChecked(): boolean {
-    return this.#isChecked;
+  get isStillWaiting(): boolean {
+    return this.#isStillWaiting;
   }
 
   /** One or more statements without parameters, in the simple query protocol. */
@@ -139,27 +139,27 @@ export class ServerConnection {
    */
   async runInternal(text: string, values?: readonly SqlValue[]): Promise<TypedResult> {
     const { results, failure } = values ? await this.statement(text, values) : await this.script(text);
-    if (!failure) return results.at(-1) ?? nothing;
+    if (!failure) return results.at(-1) ?? emptyResult;
     const { code, message } = failure;
     if (code.startsWith('42') && code !== '42501') throw new Bug(`PostgreSQL answered ${code}: ${message}`);
     throw new ServerUnavailable('other', this.#address.place, withoutSecrets(message, this.#address));
   }
 
   /** Starts to disconnect; await {@link ended}. The backend exits only after finishing its current statement. */
-  leave(): void {
-    this.#lose(new Error('closed'));
+  close(): void {
+    this.#markLost(new Error('closed'));
     this.#client.end().catch(() => {});
   }
 
   async #send(text: string, values: readonly SqlValue[] | null, bounds: AnswerBounds | null): Promise<BackendReply> {
-    const before = this.#last;
+    const before = this.#queue;
     const reply = before.then(() => this.#sendNow(text, values, bounds));
-    this.#last = reply.catch(() => {});
+    this.#queue = reply.catch(() => {});
     return reply;
   }
 
   async #sendNow(text: string, values: readonly SqlValue[] | null, bounds: AnswerBounds | null): Promise<BackendReply> {
-    if (this.#gone) throw this.#gone;
+    if (this.#lostError) throw this.#lostError;
     assert(this.#current === null, 'a query is already in flight');
     this.#reader.nextAnswer(bounds);
     const exchange = new Exchange(text, values);
@@ -174,20 +174,20 @@ export class ServerConnection {
     }
   }
 
-  #hear(routine: string | undefined, message: string | undefined): void {
+  #onNotice(routine: string | undefined, message: string | undefined): void {
     if (routine !== 'ProcSleep') return;
-    this.#isChecked = message?.includes('still waiting for') ?? false;
-    if (this.#isChecked) this.#lockChecks++;
+    this.#isStillWaiting = message?.includes('still waiting for') ?? false;
+    if (this.#isStillWaiting) this.#deadlockChecks++;
   }
 
-  #lose(error: unknown): void {
-    const said = this.#current?.failure?.message ?? (error as { message?: string }).message ?? null;
-    this.#gone ??= new ServerUnavailable(
+  #markLost(error: unknown): void {
+    const message = this.#current?.failure?.message ?? (error as { message?: string }).message ?? null;
+    this.#lostError ??= new ServerUnavailable(
       'gone',
       this.#address.place,
-      said === null ? null : withoutSecrets(said, this.#address),
+      message === null ? null : withoutSecrets(message, this.#address),
     );
-    this.#current?.fail(this.#gone);
+    this.#current?.fail(this.#lostError);
   }
 }
 
@@ -198,7 +198,7 @@ function optionsOf(settings: Settings): string {
     .join(' ');
 }
 
-function unavailable(error: unknown, address: ServerAddress): ServerUnavailable {
+function toUnavailable(error: unknown, address: ServerAddress): ServerUnavailable {
   const reason = reasonOf(error);
   const { message = '' } = error as { message?: string };
   return new ServerUnavailable(

@@ -4,11 +4,11 @@ import type { TypedTable } from '../catalogue.js';
 import { type DefinitionFailed, failureOfDefinition, refusalOfDefinition } from '../definition-failed.js';
 import { identifier } from '../sql/quote.js';
 import { atBorder } from './border.js';
+import { waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
 import type { RunContext } from './run-context.js';
-import { haveEnded } from './runs.js';
-import type { DatabaseState } from './server-session.js';
-import { settingsFor, takeRole } from './session-setup.js';
+import type { ServerDatabase } from './server-session.js';
+import { setRoleSql, settingsFor } from './session-setup.js';
 import { captureTables, readTables } from './tables.js';
 
 /**
@@ -17,33 +17,33 @@ import { captureTables, readTables } from './tables.js';
  */
 export async function defineDatabase(
   run: RunContext,
-  database: DatabaseState,
+  database: ServerDatabase,
   definition: string,
 ): Promise<TypedTable[]> {
-  const { views, names, stop } = run;
+  const { admin, names, aborter } = run;
   const { schema, roles, name } = database;
-  await makeSchema(run, database);
+  await createSchema(run, database);
   const refused = refusalOfDefinition(name, definition);
   if (refused) throw refused;
-  await define(run, database, definition);
-  const [[user = ''] = []] = (await stop.guard(views.runInternal('SELECT current_user'))).rows as string[][];
+  await runDefinition(run, database, definition);
+  const [[user = ''] = []] = (await aborter.guard(admin.runInternal('SELECT current_user'))).rows as string[][];
   const owners = roles ?? { owner: user, session: user };
-  database.tables = await stop.guard(captureTables(views, names.shared, schema, owners));
-  return readDefined(run, database);
+  database.tables = await aborter.guard(captureTables(admin, names.shared, schema, owners));
+  return readInitialRows(run, database);
 }
 
-export async function makeSchema({ views, names, stop }: RunContext, database: DatabaseState): Promise<void> {
-  await stop.guard(views.runInternal(schemaSql(names.shared, database)));
+export async function createSchema({ admin, names, aborter }: RunContext, database: ServerDatabase): Promise<void> {
+  await aborter.guard(admin.runInternal(schemaSql(names.shared, database)));
 }
 
 /** Reads the rows of a new database and records its column types in `database`. */
-export async function readDefined({ views, stop }: RunContext, database: DatabaseState): Promise<TypedTable[]> {
-  const read = await stop.guard(readTables(views, database.tables));
+export async function readInitialRows({ admin, aborter }: RunContext, database: ServerDatabase): Promise<TypedTable[]> {
+  const read = await aborter.guard(readTables(admin, database.tables));
   for (const { table, result } of read) database.columnTypes.set(table, result.types);
   return read;
 }
 
-function schemaSql(shared: string, { schema, roles }: DatabaseState): string {
+function schemaSql(shared: string, { schema, roles }: ServerDatabase): string {
   if (!roles) return `CREATE SCHEMA ${identifier(schema)}`;
   return `${roleSql(roles)}
     GRANT USAGE ON SCHEMA ${shared} TO ${roles.owner}, ${roles.session};
@@ -51,26 +51,31 @@ function schemaSql(shared: string, { schema, roles }: DatabaseState): string {
 }
 
 /** Runs `definition` on a separate connection, as the owner of `database`. */
-export async function define(run: RunContext, database: DatabaseState, definition: string): Promise<void> {
-  const { address, names, facts, stop, views, bounds, rest } = run;
+export async function runDefinition(run: RunContext, database: ServerDatabase, definition: string): Promise<void> {
+  const { address, names, facts, aborter, admin, bounds, pause } = run;
   const settings = settingsFor({ ...database, readOnly: false }, names.shared, facts, run.now());
   const connection = await run.connect(ServerConnection.open(address, `${names.shared} definition`, settings));
-  await stop.guard(connection.runInternal(takeRole(database.roles?.owner ?? null)));
-  const { results, failure, status } = await stop.guard(connection.script(definition, bounds));
-  connection.leave();
-  await stop.guard(connection.ended);
-  await stop.guard(haveEnded(views, [connection.process], rest));
-  const outcome = { done: results.length, failure: failure && shown(run, database, definition, failure) };
+  await aborter.guard(connection.runInternal(setRoleSql(database.roles?.owner ?? null)));
+  const { results, failure, status } = await aborter.guard(connection.script(definition, bounds));
+  connection.close();
+  await aborter.guard(connection.ended);
+  await aborter.guard(waitForExit(admin, [connection.process], pause));
+  const result = { done: results.length, failure: failure && translateFailure(run, database, definition, failure) };
   const failed: DefinitionFailed | null = failureOfDefinition(database.name, definition, {
-    ...outcome,
+    ...result,
     open: status !== 'I',
   });
   if (failed) throw failed;
 }
 
-function shown(run: RunContext, { name }: DatabaseState, definition: string, failure: SqlFailure): SqlFailure {
+function translateFailure(
+  run: RunContext,
+  { name }: ServerDatabase,
+  definition: string,
+  failure: SqlFailure,
+): SqlFailure {
   const others = [...run.names.databases.filter((other) => other !== name), 'inbox_sim'];
-  const met = atBorder(definition, failure, { own: name, others });
-  if (met.kind === 'error') return run.shown.failure(met.failure);
+  const translated = atBorder(definition, failure, { own: name, others });
+  if (translated.kind === 'error') return run.normaliser.failure(translated.failure);
   return { ...failure, message: `on a server the database ${name} has another name: leave out "${name}."` };
 }

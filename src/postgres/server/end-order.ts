@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
 import type { ServerSession } from './server-session.js';
-import type { Waiter } from './waits.js';
+import type { Waiter } from './wait-detector.js';
 
 /** The layout of a captured row. Code reads these columns by position. */
 export const captureColumns = 'seq, database, relation, kind, before, after';
@@ -20,28 +20,28 @@ export interface EndedCall {
  * first. Otherwise a statement follows the ones it waited for. Remaining ties go by the order they blocked.
  */
 export function inOrder(ended: readonly EndedCall[]): EndedCall[] {
-  const left = ended.toSorted(
+  const remaining = ended.toSorted(
     ({ session: one }, { session: other }) => (one.sent?.blocked ?? 0) - (other.sent?.blocked ?? 0),
   );
   const ordered: EndedCall[] = [];
-  while (left.length > 0) {
+  while (remaining.length > 0) {
     // Writes take precedence over waits, because a session can overtake others in a lock queue.
-    const first = left.filter((one) => !left.some((other) => hasWrittenBefore(other, one)));
-    const free = first.find(
-      ({ session }) => !first.some((other) => session.waitsFor.includes(other.session as Waiter)),
+    const candidates = remaining.filter((one) => !remaining.some((other) => hasWrittenBefore(other, one)));
+    const unblocked = candidates.find(
+      ({ session }) => !candidates.some((other) => session.waitsFor.includes(other.session as Waiter)),
     );
-    const next = left.indexOf(present(free ?? first[0], 'first to end'));
-    ordered.push(...left.splice(next, 1));
+    const next = remaining.indexOf(present(unblocked ?? candidates[0], 'first to end'));
+    ordered.push(...remaining.splice(next, 1));
   }
   return ordered;
 }
 
 function hasWrittenBefore(one: EndedCall, other: EndedCall): boolean {
-  return one !== other && meet(one.written, other.written) && lastWritten(one) < lastWritten(other);
+  return one !== other && touchSameRow(one.written, other.written) && lastSeqOf(one) < lastSeqOf(other);
 }
 
 /** Whether one side changed a row version that the other wrote, or truncated a table that the other changed. */
-function meet(one: readonly Row[], other: readonly Row[]): boolean {
+function touchSameRow(one: readonly Row[], other: readonly Row[]): boolean {
   return one.some(([, database, relation, kind, before, after]) =>
     other.some(
       (row) =>
@@ -56,6 +56,6 @@ function meet(one: readonly Row[], other: readonly Row[]): boolean {
 }
 
 /** `seq` comes from one sequence for all sessions, so it orders changes across them. */
-function lastWritten({ written }: EndedCall): number {
+function lastSeqOf({ written }: EndedCall): number {
   return Math.max(...written.map(([number]) => Number(number)));
 }

@@ -16,7 +16,7 @@ interface Wire {
   once(event: 'readyForQuery', listener: (message: { status: string }) => void): void;
 }
 
-export interface ExchangeEnd {
+export interface ExchangeReply {
   /** One for each statement that succeeded. */
   readonly results: readonly TypedResult[];
   readonly failure: SqlFailure | null;
@@ -29,13 +29,13 @@ export interface ExchangeEnd {
  */
 export class Exchange {
   /** Rejects only through {@link fail}; an SQL error resolves it with a `failure`. */
-  readonly complete: Promise<ExchangeEnd>;
+  readonly complete: Promise<ExchangeReply>;
   readonly #results: TypedResult[] = [];
   #columns: readonly string[] = [];
   #types: readonly number[] = [];
   #rows: Row[] = [];
   #failure: SqlFailure | null = null;
-  #resolve: (answer: ExchangeEnd) => void = () => {};
+  #resolve: (answer: ExchangeReply) => void = () => {};
   #reject: (error: Error) => void = () => {};
 
   constructor(

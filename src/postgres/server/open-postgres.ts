@@ -1,9 +1,9 @@
 import { present } from '../../base/assert.js';
 import { readAddress, type ServerAddress } from './address.js';
+import { dropAbandoned } from './clean-up.js';
 import { ServerConnection } from './connection.js';
 import { type OpenedServer, PostgresServer, type ServerOptions } from './postgres-server.js';
 import { sharedSchema } from './run-names.js';
-import { dropAbandoned } from './runs.js';
 import { readFacts } from './server-facts.js';
 import { commonSettings } from './settings.js';
 
@@ -20,17 +20,17 @@ export async function openPostgres(url: string, options: ServerOptions): Promise
 }
 
 async function openServer(address: ServerAddress): Promise<OpenedServer> {
-  const views = await ServerConnection.open(address, 'inbox_sim', commonSettings);
+  const admin = await ServerConnection.open(address, 'inbox_sim', commonSettings);
   try {
-    const facts = await readFacts(views, address.place);
-    const { rows } = await views.runInternal('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');
+    const facts = await readFacts(admin, address.place);
+    const { rows } = await admin.runInternal('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');
     const run = present(rows[0]?.[0], 'id of the run');
     // Marks the run as alive, so that `dropAbandoned` in another run leaves it alone.
-    await views.runInternal(`SET application_name = ${sharedSchema(run)}`);
-    await dropAbandoned(views, facts.ownRoles);
-    return { views, facts, run };
+    await admin.runInternal(`SET application_name = ${sharedSchema(run)}`);
+    await dropAbandoned(admin, facts.ownRoles);
+    return { admin, facts, run };
   } catch (error) {
-    views.leave();
+    admin.close();
     throw error;
   }
 }

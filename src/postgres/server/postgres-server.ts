@@ -6,19 +6,19 @@ import type { TypedTable } from '../catalogue.js';
 import type { Database, DatabaseServer, Replica, SavedState, Session, TableRows } from '../ports.js';
 import { EngineRefusal } from '../ports.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
+import { Aborter } from './aborter.js';
 import type { ServerAddress } from './address.js';
-import { Calls } from './calls.js';
+import { CallExecutor } from './call-executor.js';
+import { dropRun, terminateBackends, waitForExit } from './clean-up.js';
 import type { ServerConnection } from './connection.js';
 import { defineDatabase } from './define.js';
-import { Replicas } from './replicas.js';
-import { followIds, type RunContext } from './run-context.js';
+import { ServerReplicas } from './replicas.js';
+import { type RunContext, trackTransactionIds } from './run-context.js';
 import { RunNames } from './run-names.js';
 import { runSchemaSql } from './run-schema.js';
-import { dropRun, haveEnded, terminate } from './runs.js';
 import type { ServerFacts } from './server-facts.js';
-import { type DatabaseState, ServerSession } from './server-session.js';
+import { type ServerDatabase, ServerSession } from './server-session.js';
 import { Shown } from './shown.js';
-import { Stop } from './stop.js';
 import { readTables, TableLocked } from './tables.js';
 import { ServerUnavailable } from './unavailable.js';
 
@@ -31,13 +31,13 @@ export interface ServerOptions {
 
 /** The engine's admin connection, and the facts about its server. */
 export interface OpenedServer {
-  readonly views: ServerConnection;
+  readonly admin: ServerConnection;
   readonly facts: ServerFacts;
   /** The run's id: eight hexadecimal digits. */
   readonly run: string;
 }
 
-const restMilliseconds = 1;
+const pollMilliseconds = 1;
 
 /**
  * The engine for a real PostgreSQL server. Each session has its own connection, so transactions overlap and statements
@@ -46,19 +46,19 @@ const restMilliseconds = 1;
  * server is lost, every request rejects until the next reset.
  */
 export class PostgresServer implements DatabaseServer {
-  readonly #stop = new Stop();
+  readonly #aborter = new Aborter();
   readonly #watchdog: Watchdog;
   readonly #bounds: EngineLimits;
   readonly #connections = new Set<ServerConnection>();
   readonly #opening = new Set<Promise<unknown>>();
-  readonly #databases = new Map<string, DatabaseState>();
+  readonly #databases = new Map<string, ServerDatabase>();
   #opened: OpenedServer;
-  #calls: Calls;
+  #calls: CallExecutor;
   #clock: Instant = scenarioStart;
   /** Resolves when all queued requests have finished. */
-  #last: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   /** Whether the run has created objects that a reset must drop. */
-  #used = false;
+  #hasObjects = false;
   #closing: Promise<void> | null = null;
 
   /** Use `openPostgres` to create one. */
@@ -70,7 +70,7 @@ export class PostgresServer implements DatabaseServer {
   ) {
     this.#opened = opened;
     this.#bounds = { ...limits.engine, ...options.limits };
-    this.#watchdog = new Watchdog(options.host, this.#bounds, (error) => this.#giveUp(error));
+    this.#watchdog = new Watchdog(options.host, this.#bounds, (error) => this.#abort(error));
     this.#calls = this.#newCalls();
   }
 
@@ -79,35 +79,35 @@ export class PostgresServer implements DatabaseServer {
   }
 
   createDatabase(name: string, definition: string): Promise<Database> {
-    return this.#do(async () => {
+    return this.#request(async () => {
       const { run } = this.#calls;
       const { names } = run;
-      const database = this.#enter(name, definition, false);
-      if (!this.#used) {
-        this.#used = true;
-        await this.#stop.guard(run.views.runInternal(runSchemaSql(names.shared)));
-        await followIds(run, 'xid');
+      const database = this.#register(name, definition, false);
+      if (!this.#hasObjects) {
+        this.#hasObjects = true;
+        await this.#aborter.guard(run.admin.runInternal(runSchemaSql(names.shared)));
+        await trackTransactionIds(run, 'xid');
       }
       const initial = await defineDatabase(run, database, definition);
-      await followIds(run, definition);
-      return this.#database(database, initial);
+      await trackTransactionIds(run, definition);
+      return this.#toDatabase(database, initial);
     });
   }
 
   createReplica(name: string, primary: string): Promise<Replica> {
-    return this.#do(async () => {
+    return this.#request(async () => {
       const { replicas } = this.#calls;
       const original = present(this.#databases.get(primary), `database ${primary}`);
-      const database = this.#enter(name, original.definition, true);
+      const database = this.#register(name, original.definition, true);
       const initial = await replicas.create(database, original);
       return {
-        ...this.#database(database, initial),
-        replay: (count) => this.#do(() => replicas.replay(name, count)),
+        ...this.#toDatabase(database, initial),
+        replay: (count) => this.#request(() => replicas.replay(name, count)),
       };
     });
   }
 
-  #enter(name: string, definition: string, readOnly: boolean): DatabaseState {
+  #register(name: string, definition: string, readOnly: boolean): ServerDatabase {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     assert(this.#databases.size < limits.databases, `more than ${limits.databases} databases`);
     const { names, facts } = this.#calls.run;
@@ -118,18 +118,18 @@ export class PostgresServer implements DatabaseServer {
     return database;
   }
 
-  #database(state: DatabaseState, initial: readonly TypedTable[]): Database {
+  #toDatabase(state: ServerDatabase, initial: readonly TypedTable[]): Database {
     return {
       name: state.name,
-      initial: this.#shown(initial),
-      session: (session) => this.#session(session, state),
-      tables: () => this.#do(() => this.#tables(state)),
+      initial: this.#toTableRows(initial),
+      session: (session) => this.#newSession(session, state),
+      tables: () => this.#request(() => this.#readTables(state)),
     };
   }
 
-  #newCalls(): Calls {
-    const run = this.#context();
-    return new Calls(run, new Replicas(run));
+  #newCalls(): CallExecutor {
+    const run = this.#newContext();
+    return new CallExecutor(run, new ServerReplicas(run));
   }
 
   setClock(now: Instant): void {
@@ -147,14 +147,14 @@ export class PostgresServer implements DatabaseServer {
 
   /** @throws ServerUnavailable if the connection was lost and reconnecting fails. */
   reset(): Promise<void> {
-    return this.#next(async () => {
-      if (this.#closing) this.#stop.check();
+    return this.#enqueue(async () => {
+      if (this.#closing) this.#aborter.throwIfAborted();
       await this.#cleanUp();
-      this.#used = false;
+      this.#hasObjects = false;
       this.#databases.clear();
       this.#clock = scenarioStart;
       this.#calls = this.#newCalls();
-      this.#stop.forget();
+      this.#aborter.reset();
       this.#watchdog.scenarioBegins();
     });
   }
@@ -166,130 +166,130 @@ export class PostgresServer implements DatabaseServer {
   }
 
   async #close(): Promise<void> {
-    this.#stop.now(new Bug('the database server is closed'));
-    await this.#last;
+    this.#aborter.abort(new Bug('the database server is closed'));
+    await this.#queue;
     // If the server is unreachable, the next run cleans up instead.
     await this.#cleanUp().catch(() => {});
-    const { views } = this.#opened;
-    views.leave();
-    await views.ended;
+    const { admin } = this.#opened;
+    admin.close();
+    await admin.ended;
   }
 
   /** Runs `act` after all earlier requests, even if they failed. */
-  #next<T>(act: () => Promise<T>): Promise<T> {
-    const result = this.#last.then(act);
-    this.#last = result.catch(() => {});
+  #enqueue<T>(act: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(act);
+    this.#queue = result.catch(() => {});
     return result;
   }
 
   /** Queues a scenario's request under the time limits. It rejects if the run has been aborted. */
-  #do<T>(act: () => Promise<T>): Promise<T> {
-    return this.#next(async () => {
-      this.#stop.check();
+  #request<T>(act: () => Promise<T>): Promise<T> {
+    return this.#enqueue(async () => {
+      this.#aborter.throwIfAborted();
       this.#watchdog.statementBegins();
       try {
         return await act();
       } catch (error) {
-        if (error instanceof ServerUnavailable) this.#stop.now(error);
-        throw this.#stop.error ?? error;
+        if (error instanceof ServerUnavailable) this.#aborter.abort(error);
+        throw this.#aborter.error ?? error;
       } finally {
         this.#watchdog.rests();
       }
     });
   }
 
-  #context(): RunContext {
-    const { views, facts, run } = this.#opened;
+  #newContext(): RunContext {
+    const { admin, facts, run } = this.#opened;
     const { host } = this.options;
     const names = new RunNames(run);
     return {
-      ...{ address: this.address, facts, names, shown: new Shown(names), views, host },
-      ...{ stop: this.#stop, bounds: this.#bounds },
+      ...{ address: this.address, facts, names, normaliser: new Shown(names), admin, host },
+      ...{ aborter: this.#aborter, bounds: this.#bounds },
       now: () => this.#clock,
-      rest: () => this.#rest(),
+      pause: () => this.#pause(),
       connect: (opening) => this.#connect(opening),
     };
   }
 
-  #session(name: string, database: DatabaseState): Session {
+  #newSession(name: string, database: ServerDatabase): Session {
     const calls = this.#calls;
-    const ask = <T>(act: () => Promise<T>) =>
-      this.#do(() => {
+    const request = <T>(act: () => Promise<T>) =>
+      this.#request(() => {
         assert(calls === this.#calls, `session ${name} was used after a reset`);
         return act();
       });
     const session: ServerSession = new ServerSession(name, database, {
-      call: (_, call) => ask(() => calls.call(session, call)),
-      cancel: (_, code, message) => ask(() => calls.cancel(session, code, message)),
-      uncommitted: () => ask(() => calls.uncommitted(session)),
-      close: () => ask(() => calls.close(session)),
+      call: (_, call) => request(() => calls.call(session, call)),
+      cancel: (_, code, message) => request(() => calls.cancel(session, code, message)),
+      uncommitted: () => request(() => calls.uncommitted(session)),
+      close: () => request(() => calls.close(session)),
     });
     calls.sessions.push(session);
     return session;
   }
 
-  async #tables(database: DatabaseState): Promise<TableRows[]> {
-    const { views } = this.#calls.run;
+  async #readTables(database: ServerDatabase): Promise<TableRows[]> {
+    const { admin } = this.#calls.run;
     for (;;) {
       try {
-        return this.#shown(await this.#stop.guard(readTables(views, database.tables)));
+        return this.#toTableRows(await this.#aborter.guard(readTables(admin, database.tables)));
       } catch (error) {
         if (!(error instanceof TableLocked)) throw error;
         const holders = await this.#calls.lockersOf(database);
         if (holders.length > 0) throw new EngineRefusal('locked-table', holders);
         // No session holds the lock, so it is a brief one, such as autovacuum's. Retry.
-        await this.#rest();
+        await this.#pause();
       }
     }
   }
 
-  #shown(tables: readonly TypedTable[]): TableRows[] {
+  #toTableRows(tables: readonly TypedTable[]): TableRows[] {
     return tables.map(({ table, result }) => {
-      const { columns, rows } = this.#calls.run.shown.result(result);
+      const { columns, rows } = this.#calls.run.normaliser.result(result);
       return { table, columns, rows };
     });
   }
 
   async #connect(opening: Promise<ServerConnection>): Promise<ServerConnection> {
-    const entered = opening.then((connection) => {
+    const registered = opening.then((connection) => {
       this.#connections.add(connection);
       void connection.ended.then(() => this.#connections.delete(connection));
       return connection;
     });
-    this.#opening.add(entered);
-    entered.catch(() => {}).finally(() => this.#opening.delete(entered));
-    return this.#stop.guard(entered);
+    this.#opening.add(registered);
+    registered.catch(() => {}).finally(() => this.#opening.delete(registered));
+    return this.#aborter.guard(registered);
   }
 
   /** Called when a limit is exceeded. Terminating the backends is the only sure way to stop a runaway statement. */
-  #giveUp(error: Error): void {
-    this.#stop.now(error);
+  #abort(error: Error): void {
+    this.#aborter.abort(error);
     this.#endConnections().catch(() => {});
   }
 
   async #endConnections(): Promise<void> {
     await Promise.allSettled(this.#opening);
-    const { views } = this.#opened;
+    const { admin } = this.#opened;
     const connections = [...this.#connections];
     const processes = connections.map(({ process }) => process);
-    await terminate(views, processes);
-    for (const connection of connections) connection.leave();
+    await terminateBackends(admin, processes);
+    for (const connection of connections) connection.close();
     await Promise.all(connections.map(({ ended }) => ended));
-    await haveEnded(views, processes, () => this.#rest());
+    await waitForExit(admin, processes, () => this.#pause());
   }
 
   /** Reconnects first if the admin connection is lost. That assigns a new run id, so the old one is read beforehand. */
   async #cleanUp(): Promise<void> {
     const { run } = this.#opened;
-    if (this.#opened.views.lost) this.#opened = await this.open();
+    if (this.#opened.admin.lost) this.#opened = await this.open();
     await this.#endConnections();
-    if (!this.#used) return;
-    const { views, facts } = this.#opened;
-    await views.runInternal('ROLLBACK');
-    await dropRun(views, run, facts.ownRoles);
+    if (!this.#hasObjects) return;
+    const { admin, facts } = this.#opened;
+    await admin.runInternal('ROLLBACK');
+    await dropRun(admin, run, facts.ownRoles);
   }
 
-  #rest(): Promise<void> {
-    return new Promise((resolve) => void this.options.host.later(restMilliseconds, resolve));
+  #pause(): Promise<void> {
+    return new Promise((resolve) => void this.options.host.later(pollMilliseconds, resolve));
   }
 }

@@ -1,7 +1,7 @@
 import type { DatabaseRoles } from '../bootstrap.js';
 
 /** PostgreSQL truncates longer identifiers. */
-const nameBytes = 63;
+const maxNameBytes = 63;
 
 /** Marks a run's schema, so that clean-up never drops a user's schema with a similar name. */
 export const schemaComment = 'inbox-sim: a run, dropped when it ends';
@@ -35,8 +35,9 @@ export class RunNames {
   schemaOf(database: string): string {
     const known = this.#schemas.get(database);
     if (known !== undefined) return known;
-    const whole = `${this.shared}_${database}`;
-    const schema = whole.length <= nameBytes ? whole : `${whole.slice(0, nameBytes - 3)}_${this.#schemas.size + 1}`;
+    const fullName = `${this.shared}_${database}`;
+    const schema =
+      fullName.length <= maxNameBytes ? fullName : `${fullName.slice(0, maxNameBytes - 3)}_${this.#schemas.size + 1}`;
     this.#schemas.set(database, schema);
     return schema;
   }
@@ -54,8 +55,8 @@ export class RunNames {
   /** Replaces the run's schema and role names in `text` with the scenario's. */
   shown(text: string): string {
     if (!text.includes(this.run)) return text;
-    const cut = [...this.#schemas].filter(([database, schema]) => schema !== `${this.shared}_${database}`);
-    return cut
+    const truncated = [...this.#schemas].filter(([database, schema]) => schema !== `${this.shared}_${database}`);
+    return truncated
       .reduce((shown, [database, schema]) => shown.replaceAll(schema, database), text)
       .replaceAll(`${this.shared}_`, '')
       .replaceAll(`_${this.run}`, '');

@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import { literal } from '../sql/quote.js';
 import type { ServerConnection } from './connection.js';
-import { guardedSettings, watchfulSettings } from './settings.js';
+import { clientCheckSettings, privilegedSettings } from './settings.js';
 import { oldestVersion, ServerUnavailable } from './unavailable.js';
 
 /** The server's version and configuration, and the privileges of the URL's user. */
@@ -29,24 +29,24 @@ export interface ServerFacts {
 }
 
 /** @throws ServerUnavailable if the server is too old or a standby, or the user may not create schemas. */
-export async function readFacts(views: ServerConnection, place: string): Promise<ServerFacts> {
-  const [number, version] = await answer(
-    views,
+export async function readFacts(admin: ServerConnection, place: string): Promise<ServerFacts> {
+  const [number, version] = await selectRow(
+    admin,
     "current_setting('server_version_num'), current_setting('server_version')",
   );
   const majorVersion = Math.floor(Number(number) / 10_000);
   if (majorVersion < oldestVersion) throw new ServerUnavailable('too-old', place, version ?? null);
-  const mayTell = guardedSettings.map((name) => `has_parameter_privilege(${literal(name)}, 'SET')`).join(' AND ');
-  const [standby, mayCreate, superuser, toldChecks, deadlock, collation] = await answer(
-    views,
+  const maySetAll = privilegedSettings.map((name) => `has_parameter_privilege(${literal(name)}, 'SET')`).join(' AND ');
+  const [standby, mayCreate, superuser, toldChecks, deadlock, collation] = await selectRow(
+    admin,
     `pg_is_in_recovery(), has_database_privilege(current_database(), 'CREATE'),
-     (SELECT rolsuper FROM pg_roles WHERE rolname = session_user), ${mayTell},
+     (SELECT rolsuper FROM pg_roles WHERE rolname = session_user), ${maySetAll},
      (SELECT setting FROM pg_settings WHERE name = 'deadlock_timeout'),
      (SELECT coalesce(to_jsonb(d)->>'datlocale', to_jsonb(d)->>'daticulocale', datcollate)
        FROM pg_database d WHERE datname = current_database())`,
   );
-  const watching = Object.entries(watchfulSettings).map(([name, value]) => `SET ${name} = ${literal(value)}`);
-  const watchful = (await views.script(watching.join('; '))).failure === null;
+  const clientCheckSql = Object.entries(clientCheckSettings).map(([name, value]) => `SET ${name} = ${literal(value)}`);
+  const watchful = (await admin.script(clientCheckSql.join('; '))).failure === null;
   if (standby === 't') throw new ServerUnavailable('read-only', place);
   if (mayCreate !== 't') throw new ServerUnavailable('no-right', place);
   return {
@@ -60,7 +60,7 @@ export async function readFacts(views: ServerConnection, place: string): Promise
   };
 }
 
-async function answer(views: ServerConnection, expressions: string): Promise<string[]> {
-  const row = present((await views.runInternal(`SELECT ${expressions}`)).rows[0], 'answer');
+async function selectRow(admin: ServerConnection, expressions: string): Promise<string[]> {
+  const row = present((await admin.runInternal(`SELECT ${expressions}`)).rows[0], 'answer');
   return row.map((value) => present(value, expressions));
 }

@@ -7,10 +7,10 @@ import type { Executed, Resumed, Session } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
 import type { ServerConnection } from './connection.js';
 import type { ServerTable } from './tables.js';
-import type { Sent, Waiter } from './waits.js';
+import type { SentStatement, Waiter } from './wait-detector.js';
 
 /** A scenario's database on a server. */
-export interface DatabaseState {
+export interface ServerDatabase {
   readonly name: string;
   /** The schema's name on the server, unquoted. */
   readonly schema: string;
@@ -25,7 +25,7 @@ export interface DatabaseState {
 }
 
 /** A call in flight, and its reply once it arrives. */
-export interface SentCall extends Sent {
+export interface SentCall extends SentStatement {
   readonly call: SessionCall;
   reply: BackendReply | null;
   /** Why no reply came. */
@@ -49,7 +49,7 @@ export class ServerSession implements Session {
   waitsFor: readonly Waiter[] = [];
   closed = false;
   /** False if the role and search path may have changed and must be set again. */
-  settled = false;
+  identityIsSet = false;
   /** The virtual time last set on the connection. */
   clock: Instant | null = null;
   /** The expected values of the protected settings. */
@@ -57,7 +57,7 @@ export class ServerSession implements Session {
 
   constructor(
     readonly name: string,
-    readonly database: DatabaseState,
+    readonly database: ServerDatabase,
     readonly worker: SessionWorker,
   ) {}
 

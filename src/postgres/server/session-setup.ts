@@ -5,64 +5,70 @@ import { settingChanged } from '../session-role.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, Settings } from './connection.js';
 import type { ServerFacts } from './server-facts.js';
-import type { DatabaseState, ServerSession } from './server-session.js';
-import { commonSettings, newerSettings, sessionSettings, tellingSettings, watchfulSettings } from './settings.js';
+import type { ServerDatabase, ServerSession } from './server-session.js';
+import {
+  clientCheckSettings,
+  commonSettings,
+  lockNoticeSettings,
+  sessionSettings,
+  version17Settings,
+} from './settings.js';
 
 /** The settings checked after each statement. The first five must be in the order that `findChangedSetting` expects. */
-const shownSettings = [
+const checkedSettings = [
   ...['search_path', '"inbox_sim.now"', 'TimeZone', 'DateStyle', 'IntervalStyle'],
   ...['session_authorization', 'role'],
 ];
-const ownSettings = ['session_authorization', 'role'];
+const roleSettings = ['session_authorization', 'role'];
 const clockIndex = 1;
 
-function searchPath(shared: string, { schema }: DatabaseState): string {
+function searchPath(shared: string, { schema }: ServerDatabase): string {
   return `${identifier(schema)}, ${shared}, pg_catalog`;
 }
 
 /** The startup settings for a connection to `database`. */
-export function settingsFor(database: DatabaseState, shared: string, facts: ServerFacts, now: Instant): Settings {
+export function settingsFor(database: ServerDatabase, shared: string, facts: ServerFacts, now: Instant): Settings {
   return {
     ...commonSettings,
-    ...(facts.majorVersion >= 17 ? newerSettings : {}),
-    ...(facts.watchful ? watchfulSettings : {}),
-    ...(facts.toldChecks ? tellingSettings : {}),
+    ...(facts.majorVersion >= 17 ? version17Settings : {}),
+    ...(facts.watchful ? clientCheckSettings : {}),
+    ...(facts.toldChecks ? lockNoticeSettings : {}),
     ...sessionSettings(searchPath(shared, database), now),
     ...(database.readOnly ? { default_transaction_read_only: 'on' } : {}),
   };
 }
 
 /** Switches the session user to `role`, or to the URL's user if it is null. */
-export function takeRole(role: string | null): string {
+export function setRoleSql(role: string | null): string {
   return role === null ? 'SET SESSION AUTHORIZATION DEFAULT' : `SET SESSION AUTHORIZATION ${identifier(role)}`;
 }
 
 /** Sets a new session's role and search path, and records its settings for later comparison. */
-export async function begin(
+export async function initSession(
   session: ServerSession,
   connection: ServerConnection,
   shared: string,
   now: Instant,
 ): Promise<void> {
-  await connection.runInternal(belongings(session, shared));
-  session.settings = (await look(connection)) ?? [];
-  session.settled = true;
+  await connection.runInternal(identitySql(session, shared));
+  session.settings = (await readSettings(connection)) ?? [];
+  session.identityIsSet = true;
   session.clock = now;
 }
 
 /** Between transactions, restores the role and search path if needed and updates the clock. */
-export async function renew(
+export async function refreshSession(
   session: ServerSession,
   connection: ServerConnection,
   shared: string,
   now: Instant,
 ): Promise<void> {
-  const statements = session.settled ? [] : [belongings(session, shared)];
-  if (!session.settled || session.clock !== now) {
+  const statements = session.identityIsSet ? [] : [identitySql(session, shared)];
+  if (!session.identityIsSet || session.clock !== now) {
     statements.push(`SET inbox_sim.now = ${literal(isoInstant(now))}`);
     session.settings = session.settings.with(clockIndex, isoInstant(now));
   }
-  session.settled = true;
+  session.identityIsSet = true;
   session.clock = now;
   if (statements.length > 0) await connection.runInternal(statements.join('; '));
 }
@@ -72,7 +78,7 @@ export async function renew(
  * are set again. Any remaining change to them, the clock or the output formats, as by dynamic SQL, is refused.
  * @throws EngineRefusal naming the changed setting.
  */
-export async function check(
+export async function checkSettings(
   session: ServerSession,
   connection: ServerConnection,
   shared: string,
@@ -80,29 +86,29 @@ export async function check(
 ): Promise<void> {
   const { status } = connection;
   if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(text)) {
-    session.settled = false;
-    if (status === 'T') await connection.runInternal(belongings(session, shared));
+    session.identityIsSet = false;
+    if (status === 'T') await connection.runInternal(identitySql(session, shared));
   }
-  const now = await look(connection);
+  const now = await readSettings(connection);
   if (now === null) return;
-  const own = ownSettings.find(
-    (_, index) => now.at(index - ownSettings.length) !== session.settings.at(index - ownSettings.length),
+  const changedRole = roleSettings.find(
+    (_, index) => now.at(index - roleSettings.length) !== session.settings.at(index - roleSettings.length),
   );
-  const changed = settingChanged(session.settings, now, status) ?? own ?? null;
+  const changed = settingChanged(session.settings, now, status) ?? changedRole ?? null;
   if (changed === null) return;
-  session.settled = false;
+  session.identityIsSet = false;
   throw new EngineRefusal('setting', [session.name, changed]);
 }
 
-function belongings({ database }: ServerSession, shared: string): string {
-  return `SET search_path = ${searchPath(shared, database)}; ${takeRole(database.roles?.session ?? null)}`;
+function identitySql({ database }: ServerSession, shared: string): string {
+  return `SET search_path = ${searchPath(shared, database)}; ${setRoleSql(database.roles?.session ?? null)}`;
 }
 
 /** Returns null in an aborted transaction. Uses SHOW because, unlike SELECT, it takes no snapshot. */
-async function look(connection: ServerConnection): Promise<Row | null> {
+async function readSettings(connection: ServerConnection): Promise<Row | null> {
   if (connection.status === 'E') return null;
-  const { results, failure } = await connection.script(shownSettings.map((name) => `SHOW ${name}`).join('; '));
+  const { results, failure } = await connection.script(checkedSettings.map((name) => `SHOW ${name}`).join('; '));
   // SHOW fails if a custom setting has been removed, which counts as a change.
-  if (failure) return shownSettings.map(() => null);
+  if (failure) return checkedSettings.map(() => null);
   return results.map(({ rows }) => rows[0]?.[0] ?? null);
 }

@@ -26,20 +26,20 @@ export const commonSettings: Settings = {
 };
 
 /** Disables a timeout that exists only since PostgreSQL 17. */
-export const newerSettings: Settings = { transaction_timeout: '0' };
+export const version17Settings: Settings = { transaction_timeout: '0' };
 
 /** Makes a backend check regularly that its client is still connected. Not every operating system supports this. */
-export const watchfulSettings: Settings = { client_connection_check_interval: '1s' };
+export const clientCheckSettings: Settings = { client_connection_check_interval: '1s' };
 
 /** The {@link lockNoticeSettings} that require a superuser or the SET privilege. */
-export const guardedSettings = ['deadlock_timeout', 'log_lock_waits', 'log_min_messages', 'lc_messages'];
+export const privilegedSettings = ['deadlock_timeout', 'log_lock_waits', 'log_min_messages', 'lc_messages'];
 
 /**
  * Makes a backend check for a deadlock as soon as it waits, and send a notice if it finds none. The engine awaits that
  * notice before the next statement, so the victim is always the session that completes the cycle. The notices are in
  * English, for matching, and stay out of the server's log.
  */
-export const tellingSettings: Settings = {
+export const lockNoticeSettings: Settings = {
   deadlock_timeout: '1ms',
   log_lock_waits: 'on',
   log_min_messages: 'panic',

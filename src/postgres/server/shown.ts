@@ -10,7 +10,7 @@ export class Shown {
   constructor(readonly names: RunNames) {}
 
   /** See {@link ServerIds.recordLiterals}. */
-  follow(...texts: readonly (string | null)[]): void {
+  recordLiterals(...texts: readonly (string | null)[]): void {
     this.#ids.follow(...texts);
   }
 
@@ -24,14 +24,14 @@ export class Shown {
   /** If the rows may have changed, `own` keeps the originals, for values that are sent back to PostgreSQL. */
   result(typed: TypedResult): SqlResult {
     const numbered = this.#ids.inResult(typed);
-    const rows = numbered.rows.map((row) => this.#named(row));
+    const rows = numbered.rows.map((row) => this.#normaliseNames(row));
     const differs = numbered.own !== undefined || rows.some((row, index) => row !== numbered.rows[index]);
     const { tag, columns } = typed;
     return differs ? { tag, columns, rows, own: typed.rows } : { tag, columns, rows };
   }
 
   row(row: Row, types: readonly number[]): Row {
-    return this.#named(this.#ids.inRow(row, types));
+    return this.#normaliseNames(this.#ids.inRow(row, types));
   }
 
   failure(failure: SqlFailure): SqlFailure {
@@ -39,7 +39,7 @@ export class Shown {
   }
 
   /** Returns the same array if nothing changes; {@link result} relies on that. */
-  #named(row: Row): Row {
+  #normaliseNames(row: Row): Row {
     const { run } = this.names;
     if (!row.some((value) => value?.includes(run))) return row;
     return row.map((value) => (value === null ? null : this.names.shown(value)));

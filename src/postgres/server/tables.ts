@@ -1,6 +1,13 @@
 import { present } from '../../base/assert.js';
 import type { DatabaseRoles } from '../bootstrap.js';
-import { captureStatements, listedQuery, type Table, type TypedTable, tablesQuery, tellsListed } from '../catalogue.js';
+import {
+  captureStatements,
+  columnListsQuery,
+  needsColumnLists,
+  type Table,
+  type TypedTable,
+  tablesQuery,
+} from '../catalogue.js';
 import type { TypedResult } from '../server-ids.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection } from './connection.js';
@@ -16,25 +23,25 @@ export class TableLocked extends Error {
 }
 
 /** The fallback if a column type, such as json, has no ordering. */
-const orderOfTexts = 'ORDER BY t::text COLLATE "C"';
+const orderByText = 'ORDER BY t::text COLLATE "C"';
 
 /** Attaches the capture triggers of the schema `shared` to the tables of `schema`. Returns them in creation order. */
 export async function captureTables(
-  views: ServerConnection,
+  admin: ServerConnection,
   shared: string,
   schema: string,
   roles: DatabaseRoles,
 ): Promise<ServerTable[]> {
-  const { rows } = await views.runInternal(tablesQuery(schema));
-  const listed = tellsListed(rows) ? (await views.runInternal(listedQuery(schema))).rows : [];
-  const { tables, statements } = captureStatements(rows, listed, { database: schema, shared, roles });
-  if (statements.length > 0) await views.runInternal(statements.join('; '));
-  const columns = await views.runInternal(columnsQuery(schema));
+  const { rows } = await admin.runInternal(tablesQuery(schema));
+  const columnLists = needsColumnLists(rows) ? (await admin.runInternal(columnListsQuery(schema))).rows : [];
+  const { tables, statements } = captureStatements(rows, columnLists, { database: schema, shared, roles });
+  if (statements.length > 0) await admin.runInternal(statements.join('; '));
+  const columns = await admin.runInternal(columnsQuery(schema));
   const ordered: ServerTable[] = [];
   for (const table of tables) {
-    const inOrder = { ...table, order: orderOf(columns.rows.filter(([of]) => of === table.name)) };
-    const { failure } = await views.script(`${queryOf(inOrder)} LIMIT 0`);
-    ordered.push(failure ? { ...table, order: orderOfTexts } : inOrder);
+    const sorted = { ...table, order: orderOf(columns.rows.filter(([tableName]) => tableName === table.name)) };
+    const { failure } = await admin.script(`${queryOf(sorted)} LIMIT 0`);
+    ordered.push(failure ? { ...table, order: orderByText } : sorted);
   }
   return ordered;
 }
@@ -62,10 +69,10 @@ function queryOf({ source, order }: ServerTable): string {
  * Reads the committed rows of `tables` from one snapshot.
  * @throws TableLocked instead of waiting for a lock.
  */
-export async function readTables(views: ServerConnection, tables: readonly ServerTable[]): Promise<TypedTable[]> {
+export async function readTables(admin: ServerConnection, tables: readonly ServerTable[]): Promise<TypedTable[]> {
   if (tables.length === 0) return [];
   const sources = tables.map(({ source }) => source).join(', ');
-  const { results, failure } = await views.script(
+  const { results, failure } = await admin.script(
     [
       'BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY',
       `LOCK TABLE ${sources} IN ACCESS SHARE MODE NOWAIT`,
@@ -74,13 +81,13 @@ export async function readTables(views: ServerConnection, tables: readonly Serve
     ].join('; '),
   );
   if (!failure) return tables.map(({ name: table }, index) => ({ table, result: present(results[index + 2], table) }));
-  await views.runInternal('ROLLBACK');
+  await admin.runInternal('ROLLBACK');
   if (failure.code === '55P03') throw new TableLocked(failure.message);
   const failing = results.length - 2;
-  if (failing < 0 || tables[failing]?.order === orderOfTexts) throw new Error(failure.message);
+  if (failing < 0 || tables[failing]?.order === orderByText) throw new Error(failure.message);
   // An array or composite type may contain a type without an ordering, which shows only now. Sort by text instead.
   return readTables(
-    views,
-    tables.map((table, index) => (index === failing ? { ...table, order: orderOfTexts } : table)),
+    admin,
+    tables.map((table, index) => (index === failing ? { ...table, order: orderByText } : table)),
   );
 }

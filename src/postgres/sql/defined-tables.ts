@@ -15,7 +15,7 @@ export interface DefinedTables {
 }
 
 /** Keywords that begin a table constraint rather than a column. */
-const noColumns = ['constraint', 'primary', 'unique', 'check', 'foreign', 'exclude'];
+const constraintKeywords = ['constraint', 'primary', 'unique', 'check', 'foreign', 'exclude'];
 
 /** Finds the tables that a database definition creates, without running it. */
 export function tablesOf(definition: string): DefinedTables {
@@ -24,12 +24,12 @@ export function tablesOf(definition: string): DefinedTables {
   for (const { tokens } of splitStatements(definition)) {
     const words = tokens.slice(0, 4).map(({ value }) => value);
     if (words[0] === 'create') {
-      const created = createdTable(tokens);
+      const created = parseCreateTable(tokens);
       if (created) tables.set(created.name, created);
     } else if (words[0] === 'drop' && words[1] === 'table') {
-      for (const name of droppedTables(tokens)) tables.delete(name);
+      for (const name of parseDropTable(tokens)) tables.delete(name);
     } else if (words[0] === 'alter' && words[1] === 'table') {
-      complete = alter(tokens, tables) && complete;
+      complete = applyAlterTable(tokens, tables) && complete;
     } else if (isWord(tokens[0], 'do', 'call', 'execute', 'select', 'with')) {
       complete = false;
     }
@@ -50,16 +50,16 @@ function isName(token: Token | undefined): token is Token {
 }
 
 /** Skips IF EXISTS, IF NOT EXISTS and ONLY. */
-function behindIf(tokens: readonly Token[], at: number): number {
+function skipModifiers(tokens: readonly Token[], at: number): number {
   let next = at;
   while (isWord(tokens[next], 'if', 'not', 'exists', 'only')) next++;
   return next;
 }
 
-function createdTable(tokens: readonly Token[]): DefinedTable | null {
+function parseCreateTable(tokens: readonly Token[]): DefinedTable | null {
   const at = tokens.findIndex((token, index) => index > 0 && !isWord(token, 'unlogged', 'global', 'local'));
   if (!isWord(tokens[at], 'table')) return null;
-  const name = nameAt(tokens, behindIf(tokens, at + 1));
+  const name = nameAt(tokens, skipModifiers(tokens, at + 1));
   if (!name || isWord(tokens[name.next], 'partition')) return null;
   const { token, next } = name;
   return { name: token.value, start: token.start, end: token.end, columns: columnsAt(tokens, next) };
@@ -75,18 +75,18 @@ function columnsAt(tokens: readonly Token[], opening: number): string[] | null {
     if (isOperator(token, '(')) depth++;
     if (isOperator(token, ')')) depth--;
     if (depth === 0) break;
-    const begins = depth === 1 && (isOperator(token, ',') || at === opening);
-    if (!begins || !next || isOperator(next, ')')) continue;
+    const startsElement = depth === 1 && (isOperator(token, ',') || at === opening);
+    if (!startsElement || !next || isOperator(next, ')')) continue;
     if (isWord(next, 'like')) return null;
-    if (next.kind === 'identifier' || (next.kind === 'word' && !noColumns.includes(next.value)))
+    if (next.kind === 'identifier' || (next.kind === 'word' && !constraintKeywords.includes(next.value)))
       columns.push(next.value);
   }
   return tokens.slice(at).some((token) => isWord(token, 'inherits', 'as')) ? null : columns;
 }
 
-function droppedTables(tokens: readonly Token[]): string[] {
+function parseDropTable(tokens: readonly Token[]): string[] {
   const names: string[] = [];
-  let name = nameAt(tokens, behindIf(tokens, 2));
+  let name = nameAt(tokens, skipModifiers(tokens, 2));
   while (name) {
     names.push(name.token.value);
     name = isOperator(tokens[name.next], ',') ? nameAt(tokens, name.next + 1) : null;
@@ -97,8 +97,8 @@ function droppedTables(tokens: readonly Token[]): string[] {
 /**
  * Applies ALTER TABLE to `tables`. Returns false for RENAME TO, DETACH or an unreadable name, which it cannot track.
  */
-function alter(tokens: readonly Token[], tables: Map<string, DefinedTable>): boolean {
-  const altered = nameAt(tokens, behindIf(tokens, 2));
+function applyAlterTable(tokens: readonly Token[], tables: Map<string, DefinedTable>): boolean {
+  const altered = nameAt(tokens, skipModifiers(tokens, 2));
   if (!altered) return false;
   const attach = tokens.findIndex((token) => isWord(token, 'attach', 'detach'));
   if (attach >= 0) {
@@ -108,7 +108,8 @@ function alter(tokens: readonly Token[], tables: Map<string, DefinedTable>): boo
   }
   const table = tables.get(altered.token.value);
   const changesColumns = tokens.some(
-    (token, index) => isWord(token, 'add', 'drop', 'rename', 'inherit') && !isWord(tokens[index + 1], ...noColumns),
+    (token, index) =>
+      isWord(token, 'add', 'drop', 'rename', 'inherit') && !isWord(tokens[index + 1], ...constraintKeywords),
   );
   if (table && changesColumns) tables.set(table.name, { ...table, columns: null });
   return !tokens.some((token, index) => isWord(token, 'rename') && isWord(tokens[index + 1], 'to'));

@@ -36,7 +36,7 @@ export interface Token extends Span {
   readonly closed: boolean;
 }
 
-type Scanned = Omit<Token, 'start' | 'end' | 'text'> & { readonly end: number };
+type ScanResult = Omit<Token, 'start' | 'end' | 'text'> & { readonly end: number };
 
 const space = /[ \t\n\r\f\v]+/y;
 const word = /[A-Za-z_\u0080-\uffff][A-Za-z0-9_$\u0080-\uffff]*/y;
@@ -62,16 +62,18 @@ export function tokensOf(text: string): Token[] {
   return tokens;
 }
 
-function scan(text: string, at: number): Scanned {
+function scan(text: string, at: number): ScanResult {
   return (
-    comment(text, at) ??
-    quoted(text, at) ??
-    dollarQuoted(text, at) ??
-    simple('word', matchAt(word, text, at), (found) => found.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase())) ??
-    simple('number', matchAt(number, text, at)) ??
-    simple('parameter', matchAt(parameter, text, at)) ??
-    simple('expression', matchAt(expression, text, at), (found) => found.slice(2, -1)) ??
-    operator(text, at)
+    scanComment(text, at) ??
+    scanQuoted(text, at) ??
+    scanDollarQuoted(text, at) ??
+    fromMatch('word', matchAt(word, text, at), (found) =>
+      found.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()),
+    ) ??
+    fromMatch('number', matchAt(number, text, at)) ??
+    fromMatch('parameter', matchAt(parameter, text, at)) ??
+    fromMatch('expression', matchAt(expression, text, at), (found) => found.slice(2, -1)) ??
+    scanOperator(text, at)
   );
 }
 
@@ -81,15 +83,15 @@ function matchAt(pattern: RegExp, text: string, at: number): { found: string; en
   return found === undefined ? null : { found, end: at + found.length };
 }
 
-function simple(
+function fromMatch(
   kind: TokenKind,
   match: { found: string; end: number } | null,
   readValue: (found: string) => string = (found) => found,
-): Scanned | null {
+): ScanResult | null {
   return match && { kind, end: match.end, value: readValue(match.found), closed: true };
 }
 
-function comment(text: string, at: number): Scanned | null {
+function scanComment(text: string, at: number): ScanResult | null {
   if (text.startsWith('--', at)) {
     const line = /[^\n\r]*/y;
     const end = matchAt(line, text, at)?.end ?? text.length;
@@ -111,7 +113,7 @@ function comment(text: string, at: number): Scanned | null {
   return { kind: 'comment', end, value: text.slice(at + 2, depth === 0 ? end - 2 : end), closed: depth === 0 };
 }
 
-function quoted(text: string, at: number): Scanned | null {
+function scanQuoted(text: string, at: number): ScanResult | null {
   const opening = matchAt(quotePrefix, text, at);
   if (!opening) return null;
   const quote = opening.found.slice(-1);
@@ -134,7 +136,7 @@ function quoted(text: string, at: number): Scanned | null {
   return { kind: quote === '"' ? 'identifier' : 'string', end: Math.min(end + 1, text.length), value, closed };
 }
 
-function dollarQuoted(text: string, at: number): Scanned | null {
+function scanDollarQuoted(text: string, at: number): ScanResult | null {
   const tag = matchAt(dollarTag, text, at);
   if (!tag) return null;
   const closing = text.indexOf(tag.found, tag.end);
@@ -143,7 +145,7 @@ function dollarQuoted(text: string, at: number): Scanned | null {
   return { kind: 'dollar-string', end: closing + tag.found.length, value, closed: true };
 }
 
-function operator(text: string, at: number): Scanned {
+function scanOperator(text: string, at: number): ScanResult {
   let end = at;
   while (end < text.length && operatorCharacters.includes(text.charAt(end))) {
     if (end > at && (text.startsWith('--', end) || text.startsWith('/*', end))) break;

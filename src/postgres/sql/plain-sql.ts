@@ -16,7 +16,7 @@ const aggregates = [
 ];
 
 /** Keywords and type names that may precede a parenthesis without being a function call. */
-const beforeParenthesis = [
+const nonCallWords = [
   ...['values', 'conflict', 'in', 'and', 'or', 'not', 'where', 'set', 'any', 'all', 'some', 'returning', 'as', 'row'],
   ...['array', 'case', 'when', 'then', 'else', 'is', 'like', 'between', 'cast', 'by', 'limit', 'from', 'select'],
   ...['varchar', 'char', 'numeric', 'decimal', 'timestamptz', 'timestamp', 'interval', 'time', 'bit', 'excluded'],
@@ -24,7 +24,7 @@ const beforeParenthesis = [
 ];
 
 /** Keywords that make a statement depend on more than single rows of one table. */
-const beyond = [
+const multiRowKeywords = [
   'select',
   'with',
   'using',
@@ -46,7 +46,7 @@ export function isPlain(tokens: readonly Token[], start: number, isQuery = false
   return tokens.every((token, index) => {
     if (index < start) return true;
     if (isQuery && isWord(token, 'for') && isWord(tokens[index + 1], 'update', 'share', 'no', 'key')) return false;
-    if (!isQuery && isWord(token, ...beyond)) return false;
+    if (!isQuery && isWord(token, ...multiRowKeywords)) return false;
     if (!isOperator(token, '(') || index === start) return true;
     const name = tokens[index - 1];
     return isPlainCall(name) || (isQuery && isWord(name, ...aggregates));
@@ -55,6 +55,6 @@ export function isPlain(tokens: readonly Token[], start: number, isQuery = false
 
 /** Whether `name` followed by a parenthesis is either a call of a plain function or not a call at all. */
 export function isPlainCall(name: Token | undefined): boolean {
-  if (name?.kind === 'word') return plainFunctions.includes(name.value) || beforeParenthesis.includes(name.value);
+  if (name?.kind === 'word') return plainFunctions.includes(name.value) || nonCallWords.includes(name.value);
   return name?.kind !== 'identifier';
 }

@@ -4,7 +4,7 @@
 import type { RefusalCode } from '../../model/refusal.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord, type StatementTokens } from './split.js';
-import { isCastAway } from './transaction-ids.js';
+import { losesIdType } from './transaction-ids.js';
 
 export interface Refusal extends Span {
   readonly code: RefusalCode;
@@ -73,7 +73,7 @@ function pairWith(code: RefusalCode): (name: string) => [string, RefusalCode] {
 
 /** Why `statement` is refused at `place`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
 export function refusalOf(statement: StatementTokens, place: Place): Refusal | null {
-  return leading(statement.tokens, place) ?? (place === 'step' ? selectInto(statement.tokens) : null);
+  return checkCommand(statement.tokens, place) ?? (place === 'step' ? checkSelectInto(statement.tokens) : null);
 }
 
 /** Finds the first call of a refused function, or a SESSION AUTHORIZATION inside a block. */
@@ -84,26 +84,26 @@ export function refusedCallIn(tokens: readonly Token[]): Refusal | null {
       return refuse('role', tokens.slice(index, index + 2));
     const isName = token.kind === 'word' || token.kind === 'identifier';
     if (!isName || !isOperator(next, '(')) continue;
-    const code = callCode(token.value, tokens, index);
+    const code = checkCall(token.value, tokens, index);
     if (code) return { code, words: token.value, start: token.start, end: token.end };
   }
   return null;
 }
 
 /** Why the call of the function at `index` is refused, if it is. */
-function callCode(name: string, tokens: readonly Token[], index: number): RefusalCode | undefined {
-  if (name === 'set_config') return settingCode(tokens.slice(index + 2, index + 2 + followedTokens));
-  if (typedIdFunctions.includes(name) && isOperator(tokens[index + 2], ')') && isCastAway(tokens, index, index + 3)) {
+function checkCall(name: string, tokens: readonly Token[], index: number): RefusalCode | undefined {
+  if (name === 'set_config') return checkSetConfig(tokens.slice(index + 2, index + 2 + maxArgumentTokens));
+  if (typedIdFunctions.includes(name) && isOperator(tokens[index + 2], ')') && losesIdType(tokens, index, index + 3)) {
     return 'transaction-id';
   }
   return byFunction.get(name);
 }
 
-function leading(tokens: readonly Token[], place: Place): Refusal | null {
+function checkCommand(tokens: readonly Token[], place: Place): Refusal | null {
   const [first, second] = tokens;
   if (first?.kind !== 'word') return null;
-  const plain = byFirstWord[first.value];
-  if (plain) return refuse(plain, [first]);
+  const code = byFirstWord[first.value];
+  if (code) return refuse(code, [first]);
   if (isWord(first, 'prepare', 'commit', 'rollback')) {
     if (isWord(second, 'transaction') && first.value === 'prepare')
       return refuse('two-phase-commit', tokens.slice(0, 2));
@@ -114,23 +114,23 @@ function leading(tokens: readonly Token[], place: Place): Refusal | null {
     const hold = tokens.findIndex((token, index) => isWord(token, 'with') && isWord(tokens[index + 1], 'hold'));
     return hold < 0 ? null : refuse('cursor-with-hold', tokens.slice(hold, hold + 2));
   }
-  if (isWord(first, 'set', 'reset')) return setting(tokens, place);
-  return schemaWords.includes(first.value) ? schemaChange(tokens, place) : null;
+  if (isWord(first, 'set', 'reset')) return checkSet(tokens, place);
+  return schemaWords.includes(first.value) ? checkSchemaChange(tokens, place) : null;
 }
 
-function schemaChange(tokens: readonly Token[], place: Place): Refusal | null {
+function checkSchemaChange(tokens: readonly Token[], place: Place): Refusal | null {
   const [first] = tokens;
   let words = tokens.slice(0, 2);
   if (isWord(first, 'create', 'alter', 'drop')) {
     const object = tokens.findIndex(
       (token, index) => index > 0 && !isWord(token, 'or', 'replace', 'global', 'local', 'unlogged'),
     );
-    const named = tokens[object];
-    if (first && named?.kind === 'word') {
-      if (isWord(named, 'temp', 'temporary')) return refuse('temporary-table', [first, named]);
-      const code = byObject[named.value];
-      if (code) return refuse(code, [first, named]);
-      words = [first, named];
+    const target = tokens[object];
+    if (first && target?.kind === 'word') {
+      if (isWord(target, 'temp', 'temporary')) return refuse('temporary-table', [first, target]);
+      const code = byObject[target.value];
+      if (code) return refuse(code, [first, target]);
+      words = [first, target];
     }
   }
   return place === 'step' ? refuse('schema-change', words) : null;
@@ -140,35 +140,35 @@ function schemaChange(tokens: readonly Token[], place: Place): Refusal | null {
  * A step may use SET LOCAL, SET TRANSACTION and SET CONSTRAINTS, which end with the transaction. A definition may also
  * use plain SET, because its settings are discarded afterwards.
  */
-function setting(tokens: readonly Token[], place: Place): Refusal | null {
+function checkSet(tokens: readonly Token[], place: Place): Refusal | null {
   const [first, second] = tokens;
   const at = isWord(second, 'local', 'session') && !isWord(tokens[2], 'authorization') ? 2 : 1;
-  const named = tokens[at];
+  const target = tokens[at];
   const until = (end: number) => tokens.slice(0, end);
-  if (isWord(named, 'role')) return refuse('role', until(at + 1));
-  if (isWord(named, 'session') && isWord(tokens[at + 1], 'authorization')) return refuse('role', until(at + 2));
-  if (named?.value === 'search_path' || (isWord(named, 'schema') && isWord(first, 'set')))
+  if (isWord(target, 'role')) return refuse('role', until(at + 1));
+  if (isWord(target, 'session') && isWord(tokens[at + 1], 'authorization')) return refuse('role', until(at + 2));
+  if (target?.value === 'search_path' || (isWord(target, 'schema') && isWord(first, 'set')))
     return refuse('search-path', until(at + 1));
-  if (named?.value === 'inbox_sim') return refuse('session-setting', until(at + 1));
-  const ends = isWord(first, 'set') && isWord(second, 'local', 'transaction', 'constraints');
-  return ends || place === 'definition' ? null : refuse('session-setting', until(2));
+  if (target?.value === 'inbox_sim') return refuse('session-setting', until(at + 1));
+  const endsWithTransaction = isWord(first, 'set') && isWord(second, 'local', 'transaction', 'constraints');
+  return endsWithTransaction || place === 'definition' ? null : refuse('session-setting', until(2));
 }
 
 /** Caps the scan of an argument list; otherwise nested calls would take quadratic time. */
-const followedTokens = 1000;
+const maxArgumentTokens = 1000;
 
 /** Checks `set_config(name, value, is_local)`. `rest` starts after the opening parenthesis. */
-function settingCode(rest: readonly Token[]): RefusalCode | undefined {
+function checkSetConfig(rest: readonly Token[]): RefusalCode | undefined {
   const name = rest[0]?.kind === 'string' ? rest[0].value.toLowerCase() : '';
   if (name === 'role' || name === 'session_authorization') return 'role';
   if (name === 'search_path') return 'search-path';
   const closing = rest.findIndex((token) => isOperator(token, ')'));
-  if (closing < 0 && rest.length === followedTokens) return 'session-setting';
+  if (closing < 0 && rest.length === maxArgumentTokens) return 'session-setting';
   const isLocal = rest[closing - 1];
   return name.startsWith('inbox_sim.') || isWord(isLocal, 'false') ? 'session-setting' : undefined;
 }
 
-function selectInto(tokens: readonly Token[]): Refusal | null {
+function checkSelectInto(tokens: readonly Token[]): Refusal | null {
   if (!isWord(tokens[0], 'select', 'with', 'explain') && !isOperator(tokens[0], '(')) return null;
   const into = tokens.find((token, index) => isWord(token, 'into') && !isWord(tokens[index - 1], 'insert', 'merge'));
   return into ? refuse('select-into', [into]) : null;

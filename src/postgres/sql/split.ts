@@ -6,17 +6,17 @@ export interface StatementTokens extends Span {
 }
 
 /** Caching pays because programs send the same few statements over and over. */
-const split = new Map<string, readonly StatementTokens[]>();
-const keptTexts = 200;
-const keptChars = 2000;
+const cache = new Map<string, readonly StatementTokens[]>();
+const maxCacheEntries = 200;
+const maxCachedLength = 2000;
 
 /** Splits `text` into statements as PostgreSQL does, dropping empty ones. */
 export function splitStatements(text: string): readonly StatementTokens[] {
-  const known = split.get(text);
-  if (known) return known;
+  const cached = cache.get(text);
+  if (cached) return cached;
   const statements = statementsOf(text);
-  if (split.size === keptTexts) split.clear();
-  if (text.length <= keptChars) split.set(text, statements);
+  if (cache.size === maxCacheEntries) cache.clear();
+  if (text.length <= maxCachedLength) cache.set(text, statements);
   return statements;
 }
 

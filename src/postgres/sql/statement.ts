@@ -1,7 +1,7 @@
 import { type Span, type Token, tokensOf } from './lexer.js';
 import { type Place, type Refusal, refusalOf, refusedCallIn } from './refusal.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
-import { unrepeatableIn } from './wall-clock.js';
+import { findUnrepeatable } from './wall-clock.js';
 
 export type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' | 'serializable';
 
@@ -51,11 +51,11 @@ export function isQuery(text: string): boolean {
       isOperator(tokens[index - 1], '(') &&
       isWord(tokens[index - 2], 'as', 'materialized'),
   );
-  return !writes && isWord(behindWith(tokens), 'select', 'values', 'table');
+  return !writes && isWord(mainKeywordOf(tokens), 'select', 'values', 'table');
 }
 
 /** The keyword that starts the main statement after a WITH clause. */
-function behindWith(tokens: readonly Token[]): Token | undefined {
+function mainKeywordOf(tokens: readonly Token[]): Token | undefined {
   let depth = 0;
   return tokens.find((token) => {
     if (isOperator(token, '(')) depth++;
@@ -83,7 +83,7 @@ function describe(text: string, place: Place): StatementDescription {
     refusal: firstOf(
       statements.flatMap((statement, index) => refusalOf(statement, place) ?? refusedCallIn(parts[index] ?? []) ?? []),
     ),
-    unrepeatable: parts.flatMap(unrepeatableIn),
+    unrepeatable: parts.flatMap(findUnrepeatable),
   };
 }
 
@@ -100,8 +100,8 @@ function kindOf(tokens: readonly Token[]): { kind: StatementKind; chain: boolean
   if (isWord(first, 'commit', 'end')) return { kind: isWord(second, 'prepared') ? 'query' : 'commit', chain };
   if (isWord(first, 'rollback', 'abort')) {
     if (isWord(second, 'prepared')) return { kind: 'query', chain: false };
-    const back = isWord(second, 'work', 'transaction') ? tokens[2] : second;
-    return isWord(back, 'to') ? { kind: 'rollback-to', chain: false } : { kind: 'rollback', chain };
+    const next = isWord(second, 'work', 'transaction') ? tokens[2] : second;
+    return isWord(next, 'to') ? { kind: 'rollback-to', chain: false } : { kind: 'rollback', chain };
   }
   if (isWord(first, 'savepoint')) return { kind: 'savepoint', chain: false };
   if (isWord(first, 'release')) return { kind: 'release', chain: false };

@@ -8,7 +8,7 @@ const idTypes = ['xid', 'xid8', 'pg_snapshot'];
  * Whether the expression from `index` up to `end` (exclusive) is cast to a type other than an id type, so that it
  * cannot be renumbered: `x::text`, `t.x::text`, `CAST(x AS text)`.
  */
-export function isCastAway(tokens: readonly Token[], index: number, end: number): boolean {
+export function losesIdType(tokens: readonly Token[], index: number, end: number): boolean {
   const [cast, first, second] = tokens.slice(end, end + 3);
   const begin = isOperator(tokens[index - 1], '.') ? index - 2 : index;
   const inCast = isOperator(tokens[begin - 1], '(') && isWord(tokens[begin - 2], 'cast') && isWord(cast, 'as');
@@ -32,6 +32,6 @@ export function plainIdsIn(statement: readonly Token[], columns: ReadonlySet<str
   const tokens = statement.filter(({ kind }) => kind !== 'comment');
   return tokens.filter(
     ({ kind, value }, index) =>
-      (kind === 'word' || kind === 'identifier') && columns.has(value) && isCastAway(tokens, index, index + 1),
+      (kind === 'word' || kind === 'identifier') && columns.has(value) && losesIdType(tokens, index, index + 1),
   );
 }

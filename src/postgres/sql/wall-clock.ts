@@ -8,19 +8,19 @@ const clockWords = ['current_timestamp', 'current_date', 'current_time', 'localt
 export const positionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_insert_lsn', 'pg_current_wal_flush_lsn'];
 
 /** Functions whose results differ between runs. */
-const clockFunctions = new Set([
+const unrepeatableFunctions = new Set([
   ...['clock_timestamp', 'statement_timestamp', 'transaction_timestamp', 'timeofday', 'pg_postmaster_start_time'],
   ...['pg_conf_load_time', 'random', 'random_normal', 'uuidv4', 'uuidv7', 'pg_backend_pid'],
   ...positionFunctions,
 ]);
 /** These have deterministic replacements, so they differ between runs only if qualified with `pg_catalog`. */
-const hiddenFunctions = new Set(['now', 'gen_random_uuid']);
+const shadowedFunctions = new Set(['now', 'gen_random_uuid']);
 
 const clockConstants = /^\s*(?:now|today|tomorrow|yesterday)\s*$/i;
 const timeTypes = ['timestamp', 'timestamptz', 'date', 'time', 'timetz'];
 
 /** Finds tokens that make two runs differ: they read the wall clock, random numbers or the backend's identity. */
-export function unrepeatableIn(tokens: readonly Token[]): Span[] {
+export function findUnrepeatable(tokens: readonly Token[]): Span[] {
   return tokens.filter((_, index) => isUnrepeatable(tokens, index)).map(({ start, end }) => ({ start, end }));
 }
 
@@ -34,18 +34,18 @@ function isUnrepeatable(tokens: readonly Token[], index: number): boolean {
     return isWord(castTo, ...timeTypes);
   }
   if ((token.kind !== 'word' && token.kind !== 'identifier') || !isOperator(next, '(')) return false;
-  if (clockFunctions.has(token.value)) return true;
+  if (unrepeatableFunctions.has(token.value)) return true;
   if (token.value === 'age') return hasOneArgument(tokens, index + 1);
-  return hiddenFunctions.has(token.value) && isOperator(previous, '.') && tokens[index - 2]?.value === 'pg_catalog';
+  return shadowedFunctions.has(token.value) && isOperator(previous, '.') && tokens[index - 2]?.value === 'pg_catalog';
 }
 
 /** Caps the search for the end of an argument, to keep the scan linear. */
-const longestArgumentTokens = 200;
+const maxArgumentTokens = 200;
 
 /** `age(x)` counts from today, `age(x, y)` does not. */
 function hasOneArgument(tokens: readonly Token[], opening: number): boolean {
   let depth = 0;
-  for (const token of tokens.slice(opening, opening + longestArgumentTokens)) {
+  for (const token of tokens.slice(opening, opening + maxArgumentTokens)) {
     if (isOperator(token, '(') || isOperator(token, '[')) depth++;
     if (isOperator(token, ')') || isOperator(token, ']')) depth--;
     if (depth === 0) return true;

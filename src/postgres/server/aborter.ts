@@ -1,5 +1,5 @@
 /** Aborts a run by rejecting every guarded promise. Unlike an AbortController, it can be reset. */
-export class Stop {
+export class Aborter {
   readonly #waiting = new Set<(error: Error) => void>();
   #error: Error | null = null;
 
@@ -8,7 +8,7 @@ export class Stop {
     return this.#error;
   }
 
-  check(): void {
+  throwIfAborted(): void {
     if (this.#error) throw this.#error;
   }
 
@@ -25,13 +25,13 @@ export class Stop {
   }
 
   /** Only the first reason counts. */
-  now(error: Error): void {
+  abort(error: Error): void {
     this.#error ??= error;
     for (const reject of this.#waiting) reject(this.#error);
     this.#waiting.clear();
   }
 
-  forget(): void {
+  reset(): void {
     this.#error = null;
   }
 }

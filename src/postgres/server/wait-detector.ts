@@ -2,17 +2,17 @@ import type { ServerConnection } from './connection.js';
 import type { RunContext } from './run-context.js';
 
 /** The pause before each poll. Most statements finish before the first poll. */
-const firstRestMilliseconds = 5;
-const longestRestMilliseconds = 10;
+const firstPauseMilliseconds = 5;
+const maxPauseMilliseconds = 10;
 
 /** Without lock notices, a deadlock check is assumed to be done this long after `deadlock_timeout`. */
 const checkMarginMilliseconds = 100;
 
 /** The longest wait for a lock notice, because a scenario may have turned the notices off. */
-const untoldMilliseconds = 1000;
+const noticeTimeoutMilliseconds = 1000;
 
 /** A statement that has been sent and whose reply has not been processed yet. */
-export interface Sent {
+export interface SentStatement {
   /** The reply has arrived, or the connection has failed. */
   ended: boolean;
   /** The value of {@link ServerConnection.deadlockChecks} before the statement's next wait. */
@@ -25,7 +25,7 @@ export interface Sent {
 export interface Waiter {
   readonly connection: ServerConnection;
   /** Null if no statement is in flight. */
-  readonly sent: Sent | null;
+  readonly sent: SentStatement | null;
   /** The sessions last seen blocking this one. */
   waitsFor: readonly Waiter[];
 }
@@ -36,7 +36,7 @@ interface Wait {
   readonly since: string;
   readonly milliseconds: number;
   /** True for a lock wait. A wait for a safe snapshot has no deadlock check. */
-  readonly checks: boolean;
+  readonly isLockWait: boolean;
   readonly waitsFor: readonly Waiter[];
 }
 
@@ -57,10 +57,10 @@ const waitsQuery = `WITH waiting AS MATERIALIZED (
   SELECT pid, since, extract(epoch FROM clock_timestamp() - since) * 1000, array_to_string(by, ' '), checks FROM found`;
 
 /** Tells a blocked statement from a slow one by polling the server's system views. */
-export class Waits {
+export class WaitDetector {
   #wake: () => void = () => {};
 
-  constructor(readonly run: Pick<RunContext, 'views' | 'host' | 'stop' | 'facts'>) {}
+  constructor(readonly run: Pick<RunContext, 'admin' | 'host' | 'aborter' | 'facts'>) {}
 
   /** Call this when a reply arrives, to cut the current pause short. */
   wake(): void {
@@ -73,16 +73,16 @@ export class Waits {
    */
   async settle(sessions: readonly Waiter[]): Promise<void> {
     for (let round = 1; ; round++) {
-      this.run.stop.check();
+      this.run.aborter.throwIfAborted();
       const running = sessions.filter(({ sent }) => sent !== null && !sent.ended);
       if (running.length === 0) return;
-      await this.#rest(round);
-      const left = running.filter(({ sent }) => !sent?.ended);
-      if (left.length === 0) continue;
-      const waits = await this.#look(left, sessions);
-      if (left.some((session) => session.sent?.ended)) continue;
-      if (left.every((session) => this.#stands(session, waits))) {
-        for (const [session, wait] of waits) accept(session, wait);
+      await this.#pause(round);
+      const unfinished = running.filter(({ sent }) => !sent?.ended);
+      if (unfinished.length === 0) continue;
+      const waits = await this.#poll(unfinished, sessions);
+      if (unfinished.some((session) => session.sent?.ended)) continue;
+      if (unfinished.every((session) => this.#staysBlocked(session, waits))) {
+        for (const [session, wait] of waits) recordWait(session, wait);
         return;
       }
     }
@@ -92,26 +92,26 @@ export class Waits {
    * Call this before `session` sends a statement. Without lock notices, it sleeps until the sessions that it blocks
    * have run their deadlock checks. Otherwise one of them could become the victim of a cycle that `session` completes.
    */
-  async beforeSending(session: Waiter, sessions: readonly Waiter[]): Promise<void> {
+  async awaitDeadlockChecks(session: Waiter, sessions: readonly Waiter[]): Promise<void> {
     if (this.run.facts.toldChecks) return;
     for (let round = 1; ; round++) {
-      this.run.stop.check();
+      this.run.aborter.throwIfAborted();
       const waiting = sessions.filter(({ sent }) => sent !== null && !sent.ended);
       if (waiting.length === 0) return;
-      const waits = await this.#look(waiting, sessions);
+      const waits = await this.#poll(waiting, sessions);
       const unchecked = [...waits].filter(
         ([waiter, { milliseconds }]) =>
           milliseconds < this.run.facts.deadlockMilliseconds + checkMarginMilliseconds &&
           reaches(waiter, session, waits),
       );
       if (unchecked.length === 0) return;
-      await this.#rest(round);
+      await this.#pause(round);
     }
   }
 
-  #rest(round: number): Promise<void> {
+  #pause(round: number): Promise<void> {
     return new Promise((resolve) => {
-      const cancel = this.run.host.later(Math.min(firstRestMilliseconds + round - 1, longestRestMilliseconds), resolve);
+      const cancel = this.run.host.later(Math.min(firstPauseMilliseconds + round - 1, maxPauseMilliseconds), resolve);
       this.#wake = () => {
         cancel();
         resolve();
@@ -119,40 +119,40 @@ export class Waits {
     });
   }
 
-  async #look(some: readonly Waiter[], all: readonly Waiter[]): Promise<Map<Waiter, Wait>> {
+  async #poll(polled: readonly Waiter[], all: readonly Waiter[]): Promise<Map<Waiter, Wait>> {
     const byPid = new Map(all.map((session) => [session.connection.process.pid, session]));
-    const pids = `{${some.map(({ connection }) => connection.process.pid).join(',')}}`;
-    const { rows } = await this.run.stop.guard(this.run.views.runInternal(waitsQuery, [pids]));
+    const pids = `{${polled.map(({ connection }) => connection.process.pid).join(',')}}`;
+    const { rows } = await this.run.aborter.guard(this.run.admin.runInternal(waitsQuery, [pids]));
     const found = new Map<Waiter, Wait>();
     for (const [pid, since, milliseconds, by, checks] of rows) {
       const session = byPid.get(Number(pid));
       const holders = new Set((by ?? '').split(' ').map((holder) => byPid.get(Number(holder))));
       const waitsFor = all.filter((other) => other !== session && holders.has(other));
       if (session && typeof since === 'string' && waitsFor.length > 0) {
-        found.set(session, { since, milliseconds: Number(milliseconds), checks: checks === 't', waitsFor });
+        found.set(session, { since, milliseconds: Number(milliseconds), isLockWait: checks === 't', waitsFor });
       }
     }
     return found;
   }
 
   /** Whether `session` will keep waiting until another session acts. */
-  #stands(session: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
+  #staysBlocked(session: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
     const wait = waits.get(session);
     const { sent, connection } = session;
     // In a cycle, one of the sessions is about to get 40P01.
     if (!wait || !sent || reaches(session, session, waits)) return false;
-    if (!this.run.facts.toldChecks || !wait.checks || sent.since === wait.since) return true;
-    const isChecked = connection.isChecked && connection.lockChecks > sent.checksBefore;
-    return isChecked || wait.milliseconds > untoldMilliseconds;
+    if (!this.run.facts.toldChecks || !wait.isLockWait || sent.since === wait.since) return true;
+    const isChecked = connection.isStillWaiting && connection.deadlockChecks > sent.checksBefore;
+    return isChecked || wait.milliseconds > noticeTimeoutMilliseconds;
   }
 }
 
-function accept(session: Waiter, { since, waitsFor }: Wait): void {
+function recordWait(session: Waiter, { since, waitsFor }: Wait): void {
   const { sent, connection } = session;
   session.waitsFor = waitsFor;
   if (!sent || sent.since === since) return;
   sent.since = since;
-  sent.checksBefore = connection.lockChecks;
+  sent.checksBefore = connection.deadlockChecks;
 }
 
 /** Whether `from` waits for `to`, directly or indirectly. */

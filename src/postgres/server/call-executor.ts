@@ -1,23 +1,23 @@
 import { assert, present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
-import { rowChanges } from '../changes/row-changes.js';
+import { toRowChanges } from '../changes/row-changes.js';
 import { parseRowText } from '../changes/row-text.js';
 import { EngineBroken, EngineRefusal, type Executed, LimitExceeded, type Resumed } from '../ports.js';
 import { perform, type SessionCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { atBorder } from './border.js';
+import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
 import { captureColumns, type EndedCall, inOrder } from './end-order.js';
-import type { Replicas } from './replicas.js';
-import { followIds, type RunContext } from './run-context.js';
+import type { ServerReplicas } from './replicas.js';
+import { type RunContext, trackTransactionIds } from './run-context.js';
 import { captureTable } from './run-schema.js';
-import { cancel, haveEnded, terminate } from './runs.js';
-import { type DatabaseState, endsTransaction, type SentCall, type ServerSession } from './server-session.js';
-import { begin, check, renew, settingsFor } from './session-setup.js';
-import { Waits } from './waits.js';
+import { endsTransaction, type SentCall, type ServerDatabase, type ServerSession } from './server-session.js';
+import { checkSettings, initSession, refreshSession, settingsFor } from './session-setup.js';
+import { WaitDetector } from './wait-detector.js';
 
 type ConnectedSession = ServerSession & { readonly connection: ServerConnection };
-type Ended = Omit<Resumed, 'session'>;
+type CallResult = Omit<Resumed, 'session'>;
 
 const transactions = { I: 'none', T: 'open', E: 'aborted' } as const;
 
@@ -25,69 +25,70 @@ const transactions = { I: 'none', T: 'open', E: 'aborted' } as const;
  * Executes the calls of one scenario's sessions, one call at a time. A call returns once every statement in flight has
  * finished or is blocked, and reports the statements of other sessions that finished in the meantime.
  */
-export class Calls {
+export class CallExecutor {
   /** In the order in which they were opened. */
   readonly sessions: ServerSession[] = [];
-  readonly #waits: Waits;
+  readonly #waits: WaitDetector;
   #lastBlocked = 0;
 
   constructor(
     readonly run: RunContext,
-    readonly replicas: Replicas,
+    readonly replicas: ServerReplicas,
   ) {
-    this.#waits = new Waits(run);
+    this.#waits = new WaitDetector(run);
   }
 
   async call(session: ServerSession, call: SessionCall): Promise<Executed> {
     assert(!session.closed, `session ${session.name} is closed`);
     assert(session.sent === null, `session ${session.name} is blocked`);
-    const { stop } = this.run;
-    const asked = await this.#connected(session);
-    const { connection } = asked;
+    const { aborter } = this.run;
+    const connected = await this.#connect(session);
+    const { connection } = connected;
     const before = connection.status;
-    if (before === 'I') await stop.guard(renew(session, connection, this.run.names.shared, this.run.now()));
-    if (!endsTransaction(call)) await this.#waits.beforeSending(asked, this.#connectedOnes());
+    if (before === 'I') await aborter.guard(refreshSession(session, connection, this.run.names.shared, this.run.now()));
+    if (!endsTransaction(call)) await this.#waits.awaitDeadlockChecks(connected, this.#connectedSessions());
     const sent = this.#send(session, connection, call);
-    await this.#waits.settle(this.#connectedOnes());
+    await this.#waits.settle(this.#connectedSessions());
     if (sent.ended) {
-      const own = await this.#finish(asked, await this.#takeCaptured(asked));
-      return { ...own, resumed: await this.#resumed() };
+      const own = await this.#finish(connected, await this.#takeCaptured(connected));
+      return { ...own, resumed: await this.#collectResumed() };
     }
     sent.blocked = ++this.#lastBlocked;
     const by = this.sessions.filter((other) => session.waitsFor.includes(other as ConnectedSession));
     const names = [...new Set(by.map(({ name }) => name))];
-    const resumed = await this.#resumed();
+    const resumed = await this.#collectResumed();
     return { answer: { kind: 'blocked', by: names }, changes: [], transaction: transactions[before], resumed };
   }
 
   async uncommitted(session: ServerSession): Promise<RowChange[]> {
     assert(session.sent === null, `session ${session.name} is blocked`);
-    return session.connection ? this.#changes(session, await this.#pending(session as ConnectedSession)) : [];
+    return session.connection ? this.#changes(session, await this.#readUncommitted(session as ConnectedSession)) : [];
   }
 
   /** The captured rows of the session's open transaction. */
-  async #pending({ connection }: ConnectedSession): Promise<readonly Row[]> {
+  async #readUncommitted({ connection }: ConnectedSession): Promise<readonly Row[]> {
     // An aborted transaction cannot be queried, so it reports no changes.
     if (connection.status !== 'T') return [];
-    const { stop, views, names } = this.run;
+    const { aborter, admin, names } = this.run;
     const table = captureTable(names.shared, connection.process.pid);
     // Query the session only if its locks show that it has written. Otherwise this could be the transaction's first
     // query, which would take its REPEATABLE READ snapshot too early.
-    const written = await stop.guard(
-      views.runInternal(`SELECT FROM pg_catalog.pg_locks WHERE pid = ${connection.process.pid} AND mode = 'RowExclusiveLock'
+    const written = await aborter.guard(
+      admin.runInternal(`SELECT FROM pg_catalog.pg_locks WHERE pid = ${connection.process.pid} AND mode = 'RowExclusiveLock'
         AND relation = ${literal(table)}::pg_catalog.regclass`),
     );
     if (written.rows.length === 0) return [];
-    return (await stop.guard(connection.runInternal(`SELECT ${captureColumns} FROM ${names.shared}.pending()`))).rows;
+    return (await aborter.guard(connection.runInternal(`SELECT ${captureColumns} FROM ${names.shared}.pending()`)))
+      .rows;
   }
 
   /** Cancels the blocked statement and replaces the server's cancellation error with `code` and `message`. */
   async cancel(session: ServerSession, code: string, message: string): Promise<Resumed[]> {
     assert(session.sent && session.connection, `session ${session.name} is not blocked`);
-    await this.run.stop.guard(cancel(this.run.views, session.connection.process));
-    while (!session.sent.ended) await this.run.rest();
-    await this.#waits.settle(this.#connectedOnes());
-    const resumed = await this.#resumed();
+    await this.run.aborter.guard(cancelStatement(this.run.admin, session.connection.process));
+    while (!session.sent.ended) await this.run.pause();
+    await this.#waits.settle(this.#connectedSessions());
+    const resumed = await this.#collectResumed();
     const own = present(
       resumed.find((each) => each.session === session),
       'cancelled statement',
@@ -104,37 +105,37 @@ export class Calls {
     const { connection, sent } = session;
     this.sessions.splice(this.sessions.indexOf(session), 1);
     if (!connection) return [];
-    const { views, stop, names, rest } = this.run;
+    const { admin, aborter, names, pause } = this.run;
     session.sent = null;
-    if (sent && !sent.ended) await stop.guard(terminate(views, [connection.process]));
-    connection.leave();
-    await stop.guard(connection.ended);
-    await stop.guard(haveEnded(views, [connection.process], rest));
-    await stop.guard(views.runInternal(`DROP TABLE ${captureTable(names.shared, connection.process.pid)}`));
-    await this.#waits.settle(this.#connectedOnes());
-    return this.#resumed();
+    if (sent && !sent.ended) await aborter.guard(terminateBackends(admin, [connection.process]));
+    connection.close();
+    await aborter.guard(connection.ended);
+    await aborter.guard(waitForExit(admin, [connection.process], pause));
+    await aborter.guard(admin.runInternal(`DROP TABLE ${captureTable(names.shared, connection.process.pid)}`));
+    await this.#waits.settle(this.#connectedSessions());
+    return this.#collectResumed();
   }
 
   /** The names of the sessions that hold or await an ACCESS EXCLUSIVE lock on a table of the database. */
-  async lockersOf({ schema }: DatabaseState): Promise<string[]> {
-    const { views, stop } = this.run;
-    const { rows } = await stop.guard(
-      views.runInternal(`SELECT DISTINCT pid FROM pg_catalog.pg_locks WHERE mode = 'AccessExclusiveLock' AND relation IN (
+  async lockersOf({ schema }: ServerDatabase): Promise<string[]> {
+    const { admin, aborter } = this.run;
+    const { rows } = await aborter.guard(
+      admin.runInternal(`SELECT DISTINCT pid FROM pg_catalog.pg_locks WHERE mode = 'AccessExclusiveLock' AND relation IN (
         SELECT oid FROM pg_catalog.pg_class WHERE relnamespace = ${literal(identifier(schema))}::regnamespace)`),
     );
     const pids = rows.map(([pid]) => Number(pid));
-    return this.#connectedOnes()
+    return this.#connectedSessions()
       .filter(({ connection }) => pids.includes(connection.process.pid))
       .map(({ name }) => name);
   }
 
-  #connectedOnes(): ConnectedSession[] {
+  #connectedSessions(): ConnectedSession[] {
     return this.sessions.filter((session): session is ConnectedSession => session.connection !== null);
   }
 
-  async #connected(session: ServerSession): Promise<ConnectedSession> {
+  async #connect(session: ServerSession): Promise<ConnectedSession> {
     if (session.connection) return session as ConnectedSession;
-    const { address, names, facts, stop, views } = this.run;
+    const { address, names, facts, aborter, admin } = this.run;
     const now = this.run.now();
     const settings = settingsFor(session.database, names.shared, facts, now);
     const connection = await this.run.connect(
@@ -142,13 +143,13 @@ export class Calls {
     );
     session.connection = connection;
     const table = captureTable(names.shared, connection.process.pid);
-    await stop.guard(views.runInternal(`CREATE TABLE ${table} (LIKE ${names.shared}.capture)`));
-    await stop.guard(begin(session, connection, names.shared, now));
+    await aborter.guard(admin.runInternal(`CREATE TABLE ${table} (LIKE ${names.shared}.capture)`));
+    await aborter.guard(initSession(session, connection, names.shared, now));
     return session as ConnectedSession;
   }
 
   #send(session: ServerSession, connection: ServerConnection, call: SessionCall): SentCall {
-    const checksBefore = connection.lockChecks;
+    const checksBefore = connection.deadlockChecks;
     const sent: SentCall = { call, ended: false, checksBefore, since: null, reply: null, error: null, blocked: null };
     session.sent = sent;
     session.waitsFor = [];
@@ -168,13 +169,13 @@ export class Calls {
     return sent;
   }
 
-  async #resumed(): Promise<Resumed[]> {
+  async #collectResumed(): Promise<Resumed[]> {
     const ended: EndedCall[] = [];
-    const sessions = this.#connectedOnes().filter(({ sent }) => sent?.ended);
+    const sessions = this.#connectedSessions().filter(({ sent }) => sent?.ended);
     for (const session of sessions) {
       const captured = await this.#takeCaptured(session);
       // Uncommitted changes also show which statement finished first.
-      const pending = sessions.length > 1 ? await this.#pending(session) : [];
+      const pending = sessions.length > 1 ? await this.#readUncommitted(session) : [];
       ended.push({ session, captured, written: [...captured, ...pending] });
     }
     const resumed: Resumed[] = [];
@@ -185,7 +186,7 @@ export class Calls {
   }
 
   /** Builds the result of the session's finished statement and frees the session for its next call. */
-  async #finish(session: ConnectedSession, captured: readonly Row[]): Promise<Ended> {
+  async #finish(session: ConnectedSession, captured: readonly Row[]): Promise<CallResult> {
     const { call, reply, error } = present(session.sent, 'statement');
     session.sent = null;
     session.waitsFor = [];
@@ -193,21 +194,21 @@ export class Calls {
     const { results, failure, status, overflow } = present(reply, 'reply');
     const result = failure ? null : results.at(-1);
     if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
-    const { names, stop, bounds, shown } = this.run;
-    await followIds(this.run, session.database.definition, call.text, ...call.parameters);
+    const { names, aborter, bounds, normaliser } = this.run;
+    await trackTransactionIds(this.run, session.database.definition, call.text, ...call.parameters);
     const changes = this.#changes(session, captured);
-    await this.replicas.committed(session.database, captured);
+    await this.replicas.recordCommit(session.database, captured);
     const { text } = call;
-    await stop.guard(check(session, session.connection, names.shared, { text, tag: result?.tag ?? '' }));
+    await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag: result?.tag ?? '' }));
     if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', bounds.rowsPerAnswer, 'rows');
     if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', bounds.answerBytes, 'bytes');
     const transaction = transactions[status];
-    if (result) return { answer: { kind: 'done', result: shown.result(result) }, changes, transaction };
+    if (result) return { answer: { kind: 'done', result: normaliser.result(result) }, changes, transaction };
     const { name: own } = session.database;
     const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
-    const met = atBorder(text, present(failure, 'failure'), { own, others });
-    if (met.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
-    return { answer: { kind: 'error', failure: shown.failure(met.failure) }, changes, transaction };
+    const translated = atBorder(text, present(failure, 'failure'), { own, others });
+    if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
+    return { answer: { kind: 'error', failure: normaliser.failure(translated.failure) }, changes, transaction };
   }
 
   /**
@@ -218,16 +219,16 @@ export class Calls {
   async #takeCaptured({ connection, sent }: ConnectedSession): Promise<readonly Row[]> {
     const { results, status } = sent?.reply ?? { results: [], status: 'E' };
     if (status !== 'I' && results.at(-1)?.tag !== 'COMMIT') return [];
-    const { views, stop, names } = this.run;
+    const { admin, aborter, names } = this.run;
     const table = captureTable(names.shared, connection.process.pid);
-    return (await stop.guard(views.runInternal(`DELETE FROM ${table} RETURNING ${captureColumns}`))).rows;
+    return (await aborter.guard(admin.runInternal(`DELETE FROM ${table} RETURNING ${captureColumns}`))).rows;
   }
 
   #changes({ database }: ServerSession, captured: readonly Row[]): RowChange[] {
-    return rowChanges(captured, database.schema, (row, table) => {
+    return toRowChanges(captured, database.schema, (row, table) => {
       const types = present(database.columnTypes.get(table), `columns of ${table}`);
       // A row without columns prints as "()", which would parse as one null.
-      return types.length === 0 ? [] : this.run.shown.row(parseRowText(row), types);
+      return types.length === 0 ? [] : this.run.normaliser.row(parseRowText(row), types);
     });
   }
 }
