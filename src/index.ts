@@ -4,8 +4,8 @@ import { changedLimits, type LimitFlags, limitBounds } from './cli/commands/run/
 import { explained, NothingPlayed } from './cli/commands/run-failures.js';
 import { checkVariant } from './cli/commands/variant.js';
 import { UsageError } from './cli/exit.js';
-import { machine } from './cli/host.js';
 import { readScenario } from './cli/scenario-files.js';
+import { nodeHost } from './platform/node/host.js';
 import { PgliteServer } from './postgres/pglite/pglite-server.js';
 import { SharedServer } from './postgres/pglite/shared-server.js';
 import { notesText } from './report/failures.js';
@@ -83,7 +83,7 @@ export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
 }
 
-const sharedServer = new SharedServer((limits) => new PgliteServer({ host: machine, limits }));
+const sharedServer = new SharedServer((limits) => new PgliteServer({ host: nodeHost, limits }));
 
 /**
  * Plays a scenario over PostgreSQL and a simulated Kafka log, as `inbox-sim run` does.

@@ -8,7 +8,7 @@ import { formatMessage } from 'publint/utils';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cli, type Ended, ended } from './support/cli.js';
 import { importsOf } from './tidy/imports.js';
-import { packageOf } from './tidy/rules.js';
+import { isPackage, packageOf } from './tidy/rules.js';
 import { readSources } from './tidy/source.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -75,7 +75,7 @@ describe('the packed package', () => {
   test('declares every package that it imports', () => {
     // The project below has packages of its own, among which an undeclared one could be found by chance.
     const imports = readSources(join(root, 'src')).flatMap(importsOf);
-    const packages = imports.filter(({ file, specifier }) => file === null && !specifier.startsWith('node:'));
+    const packages = imports.filter(isPackage);
     const { dependencies } = manifest(root);
     expect(packages.map(packageOf).filter((name) => !(name in dependencies))).toEqual([]);
   });

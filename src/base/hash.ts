@@ -1,6 +1,6 @@
-import { createHash } from 'node:crypto';
+import { platform } from '#platform';
 
 /** SHA-256 of `text` (UTF-8), in lower-case hexadecimal. */
 export function sha256(text: string): string {
-  return createHash('sha256').update(text, 'utf8').digest('hex');
+  return platform.sha256(text);
 }

@@ -1,3 +1,4 @@
+import { nodeHost } from '../platform/node/host.js';
 import { PgliteServer } from '../postgres/pglite/pglite-server.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import type { PostgresServer } from '../postgres/server/postgres-server.js';
@@ -5,7 +6,6 @@ import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { changedLimits, type LimitFlags } from './commands/run/run-flags.js';
 import { postponeOptimisation } from './compilation.js';
 import { UsageError } from './exit.js';
-import { machine } from './host.js';
 import { onInterrupt } from './interrupt.js';
 import { writeStderr } from './stderr.js';
 import { serverProblem, words } from './words.js';
@@ -41,7 +41,7 @@ export function startEngine(flags: EngineFlags, worker = 0): Promise<Engine> {
 async function embedded(flags: EngineFlags, worker: number): Promise<Engine> {
   postponeOptimisation();
   const limits = changedLimits(flags);
-  embeddedServers[worker] ??= new PgliteServer({ host: machine, limits });
+  embeddedServers[worker] ??= new PgliteServer({ host: nodeHost, limits });
   const server = embeddedServers[worker];
   server.setLimits(limits);
   if (!(await server.startedFromArchive())) writeStderr(`${words().noArchive}\n`);
@@ -53,7 +53,7 @@ async function onServer(url: string, flags: EngineFlags): Promise<Engine> {
   const { openPostgres } = await import('../postgres/server/open-postgres.js');
   let server: PostgresServer;
   try {
-    server = await openPostgres(url, { host: machine, limits: changedLimits(flags) });
+    server = await openPostgres(url, { host: nodeHost, limits: changedLimits(flags) });
   } catch (error) {
     throw error instanceof ServerUnavailable ? new UsageError(serverProblem(error), { cause: error }) : error;
   }

@@ -1,6 +1,6 @@
 import { shareEventLoop } from '../base/event-loop.js';
+import { nodeHost } from '../platform/node/host.js';
 import { exitCodes } from './exit.js';
-import { machine } from './host.js';
 
 /** By custom a signal ends a program with 128 and its number. */
 const codes = { SIGINT: exitCodes.interrupted, SIGTERM: 143, SIGHUP: 129 } as const;
@@ -63,7 +63,7 @@ let isWatching = false;
  */
 export function watchInterrupts(): void {
   isWatching = true;
-  shareEventLoop(machine);
+  shareEventLoop(nodeHost);
   for (const [signal, handler] of handlers) process.on(signal, handler);
 }
 
@@ -75,8 +75,8 @@ export async function withoutSignalHandlers<T>(work: () => T): Promise<T> {
   // Tests run commands in their own process, whose signals are not ours.
   if (!isWatching) return work();
   // A signal that has come already would be lost with its handler. It is read in the second turn at the latest.
-  await machine.nextTurn();
-  await machine.nextTurn();
+  await nodeHost.nextTurn();
+  await nodeHost.nextTurn();
   // In raw mode Ctrl-C is a key, and the system sends no signal.
   const { stdin } = process;
   const isRaw = stdin.isTTY && stdin.isRaw;

@@ -1,4 +1,4 @@
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { platform } from '#platform';
 import { limits } from '../base/limits.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
@@ -20,7 +20,7 @@ export function tokenOf(
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
 ): string {
   const carried: Carried = { ...schedule, branch, variant, processes, violates: violated };
-  const packed = deflateRawSync(JSON.stringify(carried)).toString('base64url');
+  const packed = platform.deflate(JSON.stringify(carried));
   return [version, scenario.hash.slice(0, hashChars), packed].join('.');
 }
 
@@ -49,7 +49,7 @@ export function replayedText(
 
 function unpacked(packed: string): Carried | null {
   try {
-    const text = inflateRawSync(Buffer.from(packed, 'base64url'), { maxOutputLength: limits.scenarioBytes }).toString();
+    const text = platform.inflate(packed, limits.scenarioBytes);
     const carried: unknown = JSON.parse(text);
     return typeof carried === 'object' && carried !== null && 'steps' in carried && 'without' in carried
       ? (carried as Carried)

@@ -1,3 +1,5 @@
+import { platform } from '#platform';
+
 /** How much one answer may hold. */
 export interface AnswerBounds {
   readonly rowsPerAnswer: number;
@@ -51,7 +53,7 @@ export class ReplyReader {
     }
     this.#hold(rest);
     if (this.#heldBytes < this.#wantedBytes) return;
-    const whole = Buffer.concat(this.#held);
+    const whole = platform.concatBytes(this.#held);
     this.#held = [];
     this.#heldBytes = 0;
     this.#cut(whole);

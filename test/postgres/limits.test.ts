@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { limits } from '../../src/base/limits.js';
-import { machine } from '../../src/cli/host.js';
+import { nodeHost } from '../../src/platform/node/host.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { type Database, EngineBroken, LimitExceeded, type Session } from '../../src/postgres/ports.js';
 import type { EngineLimits } from '../../src/postgres/watchdog.js';
@@ -13,9 +13,9 @@ const schema = 'CREATE TABLE t(id int PRIMARY KEY)';
 /** How far the host's clocks are ahead of the machine's, so that no test waits for a limit. */
 let ahead = 0;
 const host = {
-  ...machine,
-  milliseconds: () => machine.milliseconds() + ahead,
-  cpuMilliseconds: () => machine.cpuMilliseconds() + ahead,
+  ...nodeHost,
+  milliseconds: () => nodeHost.milliseconds() + ahead,
+  cpuMilliseconds: () => nodeHost.cpuMilliseconds() + ahead,
 };
 
 let server: PgliteServer;
@@ -120,7 +120,7 @@ describe('the time of a scenario', () => {
 
 describe('the memory', () => {
   it('is watched while a statement runs', async () => {
-    const residentBytes = machine.residentBytes() + 400 * 1024 * 1024;
+    const residentBytes = nodeHost.residentBytes() + 400 * 1024 * 1024;
     const [session] = await sessionWith({ residentBytes });
     const greedy = session.execute(
       "SELECT array_agg(repeat(repeat('x', 1000), 1000) || g) FROM generate_series(1, 100000) g",

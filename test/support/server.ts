@@ -1,9 +1,9 @@
-import { machine } from '../../src/cli/host.js';
+import { nodeHost } from '../../src/platform/node/host.js';
 import { type PgliteOptions, PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import type { EngineLimits } from '../../src/postgres/watchdog.js';
 
 /** Its thread runs the built code, because a worker cannot load TypeScript. */
-const options = { host: machine, worker: new URL('../../dist/postgres/pglite/worker.js', import.meta.url) };
+const options = { host: nodeHost, worker: new URL('../../dist/postgres/pglite/worker.js', import.meta.url) };
 
 /** Servers that tests have closed, reset for the next ones. */
 const idle: PgliteServer[] = [];

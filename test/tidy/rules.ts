@@ -8,6 +8,7 @@ export type Rule = (sources: readonly Source[]) => string[];
 const ranks: Readonly<Record<string, number>> = {
   base: 0,
   model: 1,
+  platform: 1,
   trace: 2,
   choices: 2,
   kafka: 2,
@@ -125,7 +126,7 @@ const effectfulFiles: Readonly<Record<string, readonly string[]>> = {
 };
 
 function mayHaveEffects(source: Source): boolean {
-  return folderOf(source.path) === 'cli' || source.path === 'build.ts';
+  return folderOf(source.path) === 'cli' || source.path.startsWith('platform/node/') || source.path === 'build.ts';
 }
 
 export const effectRule: Rule = (sources) =>
@@ -164,6 +165,10 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'string-width': ['report'],
 };
 
+export function isPackage({ file, specifier }: Import): boolean {
+  return file === null && !specifier.startsWith('node:') && specifier !== '#platform';
+}
+
 export function packageOf({ specifier }: Import): string {
   return specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');
 }
@@ -171,7 +176,7 @@ export function packageOf({ specifier }: Import): string {
 export const packageRule: Rule = (sources) =>
   sources.flatMap((source) =>
     importsOf(source).flatMap((found) => {
-      if (found.file !== null || found.specifier.startsWith('node:')) return [];
+      if (!isPackage(found)) return [];
       const name = packageOf(found);
       const folders = packages[name];
       if (folders?.includes(folderOf(source.path))) return [];

@@ -1,5 +1,6 @@
 import { PGlite, protocol } from '@electric-sql/pglite';
 import { pageinspect } from '@electric-sql/pglite/contrib/pageinspect';
+import { platform } from '#platform';
 import { Bug } from '../../base/assert.js';
 import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
 import { serverSettings } from '../bootstrap.js';
@@ -87,13 +88,13 @@ export class Backend {
 
   /** One or more statements without parameters, in the simple query protocol. */
   script(text: string, bounds: AnswerBounds | null = null): LocalReply {
-    return this.#send(Buffer.concat([serialize.query(text), ...noData(text)]), bounds);
+    return this.#send(platform.concatBytes([serialize.query(text), ...noData(text)]), bounds);
   }
 
   /** One statement in the extended query protocol; values go and come as text. Without bounds all rows are kept. */
   statement(text: string, values: readonly SqlValue[], bounds: AnswerBounds | null = null): LocalReply {
     return this.#send(
-      Buffer.concat([
+      platform.concatBytes([
         serialize.parse({ text }),
         serialize.bind({ values: [...values] }),
         serialize.describe({ type: 'P' }),

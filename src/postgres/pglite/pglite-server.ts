@@ -1,8 +1,9 @@
-import { Worker } from 'node:worker_threads';
+import { platform } from '#platform';
 import { Bug, present } from '../../base/assert.js';
 import type { Host } from '../../base/host.js';
 import { limits } from '../../base/limits.js';
 import type { Instant } from '../../base/time.js';
+import type { Thread } from '../../platform/platform.js';
 import {
   type Database,
   type DatabaseServer,
@@ -34,9 +35,6 @@ export interface PgliteOptions {
   readonly limits?: Partial<EngineLimits>;
 }
 
-/** Most of what the thread throws away is large and lies outside the heap; more room for the rest would only be resident. */
-const youngGenerationMebibytes = 16;
-
 /** PostgreSQL as the last thread has compiled it. With it the next one starts faster; null while there was none. */
 let compiled: unknown = null;
 
@@ -54,7 +52,7 @@ export class PgliteServer implements DatabaseServer {
   readonly #sessions = new Map<number, Session>();
   /** What the next thread is started with. */
   #start: { readonly useArchive: boolean; readonly bounds: EngineLimits };
-  #worker: Worker;
+  #worker: Thread;
   #started: Promise<WorkerStarted>;
   #lastRequest = 0;
   #lastSession = 0;
@@ -144,20 +142,16 @@ export class PgliteServer implements DatabaseServer {
     await this.#worker.terminate();
   }
 
-  #startWorker(): Worker {
-    // Flags of the main thread, such as --input-type, are not meant for the worker's file.
-    const worker = new Worker(this.#file, {
-      workerData: { ...this.#start, module: compiled } satisfies WorkerStart,
-      execArgv: [],
-      resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMebibytes },
-    });
-    // A thread that was given up may still have something to say.
-    const ifCurrent = (act: () => void) => {
-      if (worker === this.#worker) act();
+  #startWorker(): Thread {
+    // A thread that has been replaced may still send events.
+    const ifCurrent = (handle: () => void) => {
+      if (worker === this.#worker) handle();
     };
-    worker.on('message', (reply: WorkerReply) => ifCurrent(() => this.#settle(reply)));
-    worker.on('error', (error) => ifCurrent(() => this.#end(new EngineBroken(error.message))));
-    worker.on('exit', () => ifCurrent(() => this.#end(new EngineBroken('the database thread has ended'))));
+    const worker = platform.startThread(this.#file, { ...this.#start, module: compiled } satisfies WorkerStart, {
+      onMessage: (reply) => ifCurrent(() => this.#settle(reply as WorkerReply)),
+      onError: (error) => ifCurrent(() => this.#end(new EngineBroken(error.message))),
+      onExit: () => ifCurrent(() => this.#end(new EngineBroken('the database thread has ended'))),
+    });
     return worker;
   }
 
@@ -188,7 +182,7 @@ export class PgliteServer implements DatabaseServer {
     const isFirst = this.#waiting.size === 0;
     const reply = this.#reply(id);
     if (!this.#ended) {
-      this.#worker.postMessage({ id, method, args } satisfies WorkerRequest);
+      this.#worker.post({ id, method, args } satisfies WorkerRequest);
       if (isFirst) this.#watchdog?.statementBegins();
     }
     // The type of a reply follows from the method's name; a message between threads has none of its own.
@@ -197,7 +191,7 @@ export class PgliteServer implements DatabaseServer {
 
   #reply(id: number): Promise<unknown> {
     if (this.#ended) return Promise.reject(this.#ended);
-    this.#worker.ref();
+    this.#worker.keepAlive(true);
     return new Promise((resolve, reject) => this.#waiting.set(id, { resolve, reject }));
   }
 
@@ -234,6 +228,6 @@ export class PgliteServer implements DatabaseServer {
   /** Nobody waits for anything any more. */
   #rest(): void {
     this.#watchdog?.rests();
-    this.#worker.unref();
+    this.#worker.keepAlive(false);
   }
 }

@@ -1,5 +1,4 @@
-import { parentPort, workerData } from 'node:worker_threads';
-import { present } from '../../base/assert.js';
+import { platform } from '#platform';
 import { readArchive, readWaitOffset } from './archive.js';
 import { Backend } from './backend.js';
 import { Instance } from './instance.js';
@@ -15,11 +14,11 @@ import {
  * PGlite's thread. A statement occupies its thread from beginning to end, so that the main thread has to be another
  * one: it can then answer Ctrl-C and end the worker.
  */
-const port = present(parentPort, 'parent port');
-const { useArchive, bounds, module } = workerData as WorkerStart;
+const parent = await platform.parentThread();
+const { useArchive, bounds, module } = parent.data as WorkerStart;
 
 const started = start();
-port.on('message', (request: WorkerRequest) => void answer(request));
+parent.onMessage((request) => void answer(request as WorkerRequest));
 
 async function answer({ id, method, args }: WorkerRequest): Promise<void> {
   let reply: WorkerReply;
@@ -31,7 +30,7 @@ async function answer({ id, method, args }: WorkerRequest): Promise<void> {
   } catch (error) {
     reply = { id, kind: 'failed', failure: failureOf(error) };
   }
-  port.postMessage(reply);
+  parent.post(reply);
 }
 
 /** Keeps no hold of the archive's bytes: they are needed only while the server starts. */
@@ -52,7 +51,7 @@ async function start(): Promise<{ instance: Instance; fromArchive: boolean }> {
 void started.then(
   ({ instance, fromArchive }) => {
     const value: WorkerStarted = { fromArchive, module: instance.backend.waits.module };
-    port.postMessage({ id: 0, kind: 'done', value } satisfies WorkerReply);
+    parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
   },
-  (error: unknown) => port.postMessage({ id: 0, kind: 'failed', failure: failureOf(error) } satisfies WorkerReply),
+  (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: failureOf(error) } satisfies WorkerReply),
 );

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { machine } from '../../../src/cli/host.js';
+import { nodeHost } from '../../../src/platform/node/host.js';
 import type { DatabaseServer } from '../../../src/postgres/ports.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
@@ -24,7 +24,7 @@ beforeAll(async () => {
   const limits = { scenarioMilliseconds: longestMilliseconds };
   servers = {
     ours: openServer({ limits }),
-    real: await openPostgres(embedded.url, { host: machine, limits }),
+    real: await openPostgres(embedded.url, { host: nodeHost, limits }),
   };
   players = { ours: new Player(servers.ours), real: new Player(servers.real) };
 });

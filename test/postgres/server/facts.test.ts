@@ -1,6 +1,6 @@
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { machine } from '../../../src/cli/host.js';
+import { nodeHost } from '../../../src/platform/node/host.js';
 import type { Database, DatabaseServer, Session } from '../../../src/postgres/ports.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
@@ -13,7 +13,7 @@ let embedded: EmbeddedServer;
 let server: DatabaseServer;
 beforeAll(async () => {
   embedded = await sharedServer();
-  server = await openPostgres(embedded.url, { host: machine });
+  server = await openPostgres(embedded.url, { host: nodeHost });
 });
 afterAll(() => server.close());
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { Bug } from '../../../src/base/assert.js';
-import { machine } from '../../../src/cli/host.js';
 import { runBranch } from '../../../src/engine/run.js';
+import { nodeHost } from '../../../src/platform/node/host.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
 import { blocked, done } from '../../support/answers.js';
@@ -23,7 +23,7 @@ afterEach(async () => {
 });
 
 async function open(): Promise<PostgresServer> {
-  const server = await openPostgres(embedded.url, { host: machine });
+  const server = await openPostgres(embedded.url, { host: nodeHost });
   opened.push(server);
   return server;
 }
@@ -134,9 +134,9 @@ describe('what a program has left that was killed', () => {
     const built = (path: string) => JSON.stringify(new URL(`../../../dist/${path}`, import.meta.url));
     writeFileSync(
       file,
-      `import { machine } from ${built('cli/host.js')};
+      `import { nodeHost } from ${built('platform/node/host.js')};
        import { openPostgres } from ${built('postgres/server/open-postgres.js')};
-       const server = await openPostgres(${JSON.stringify(embedded.url)}, { host: machine });
+       const server = await openPostgres(${JSON.stringify(embedded.url)}, { host: nodeHost });
        const shop = await server.createDatabase('shop', 'CREATE TABLE t(id int PRIMARY KEY)');
        const [a, b] = [shop.session('A'), shop.session('B')];
        await a.begin();

@@ -1,5 +1,5 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { machine } from '../../../src/cli/host.js';
+import { nodeHost } from '../../../src/platform/node/host.js';
 import { type Database, LimitExceeded, type Session } from '../../../src/postgres/ports.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
@@ -17,9 +17,9 @@ beforeAll(async () => {
 /** How far the host's clocks are ahead of the machine's, so that no test waits for a limit. */
 let ahead = 0;
 const host = {
-  ...machine,
-  milliseconds: () => machine.milliseconds() + ahead,
-  cpuMilliseconds: () => machine.cpuMilliseconds() + ahead,
+  ...nodeHost,
+  milliseconds: () => nodeHost.milliseconds() + ahead,
+  cpuMilliseconds: () => nodeHost.cpuMilliseconds() + ahead,
 };
 
 /** Sends something, and lets so much time pass before its answer can be there. */
@@ -71,7 +71,7 @@ describe('a statement that takes too long', () => {
 
   test('because somebody outside of the run is in its way is too long too, and not blocked', async () => {
     const [session] = await sessionWith({ statementMilliseconds: 300 });
-    const other = await openPostgres(embedded.url, { host: machine });
+    const other = await openPostgres(embedded.url, { host: nodeHost });
     const holder = (await other.createDatabase('d', '')).session('holder');
     await holder.begin();
     await holder.execute('SELECT pg_advisory_xact_lock(900)');

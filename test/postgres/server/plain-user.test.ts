@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { machine } from '../../../src/cli/host.js';
+import { nodeHost } from '../../../src/platform/node/host.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
 import { blocked, done, failed, gone, inserted } from '../../support/answers.js';
@@ -24,7 +24,7 @@ afterAll(async () => {
 });
 
 function open(): Promise<PostgresServer> {
-  return openPostgres(`postgres://plain:plain@127.0.0.1:${embedded.port}/app`, { host: machine });
+  return openPostgres(`postgres://plain:plain@127.0.0.1:${embedded.port}/app`, { host: nodeHost });
 }
 
 describeConformance(

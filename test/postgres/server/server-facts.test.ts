@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { machine } from '../../../src/cli/host.js';
+import { nodeHost } from '../../../src/platform/node/host.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 
@@ -17,7 +17,7 @@ afterAll(async () => {
 });
 
 test('a server that is set otherwise, and sorts as a country does, answers as PGlite does', async () => {
-  const server = await openPostgres(embedded.url.replace(/postgres$/, 'lands'), { host: machine });
+  const server = await openPostgres(embedded.url.replace(/postgres$/, 'lands'), { host: nodeHost });
   expect(server.facts).toEqual({
     version: expect.stringMatching(/^18\./),
     majorVersion: 18,
@@ -42,7 +42,7 @@ test('a server that is set otherwise, and sorts as a country does, answers as PG
 });
 
 test('the run is known on the server by the names of its sessions, and by nothing of its scenario else', async () => {
-  const server = await openPostgres(embedded.url, { host: machine });
+  const server = await openPostgres(embedded.url, { host: nodeHost });
   const database = await server.createDatabase('shop', 'CREATE TABLE t(id int)');
   await database.session('W1').execute('SELECT 1');
   const names = await embedded.ask(

@@ -1,7 +1,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { inspect } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { machine } from '../../../src/cli/host.js';
+import { nodeHost } from '../../../src/platform/node/host.js';
 import { readAddress, withoutSecrets } from '../../../src/postgres/server/address.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
@@ -29,7 +29,7 @@ afterEach(async () => {
 });
 
 async function open(url: string): Promise<PostgresServer> {
-  const server = await openPostgres(url, { host: machine });
+  const server = await openPostgres(url, { host: nodeHost });
   opened.push(server);
   return server;
 }

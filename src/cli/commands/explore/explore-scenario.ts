@@ -4,6 +4,7 @@ import { seeded } from '../../../choices/seeded.js';
 import { type Exploration, explore, type Progress } from '../../../explore/explore.js';
 import { tokenOf } from '../../../explore/replay.js';
 import type { Language } from '../../../model/text.js';
+import { nodeHost } from '../../../platform/node/host.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { renderExplorationJson, type TokenedExploration } from '../../../report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../report/explore/markdown.js';
@@ -16,7 +17,6 @@ import type { FreeWorld } from '../../../scenario/scenario-text.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
 import type { Engine } from '../../engine.js';
 import { exitCodes, UsageError } from '../../exit.js';
-import { machine } from '../../host.js';
 import { interruptSignal, onInterrupt, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
 import { fileOutput, type Output, standardOutput } from '../../output.js';
 import type { ScenarioFile } from '../../scenario-files.js';
@@ -105,13 +105,13 @@ async function found(
   const most = sample ?? ('schedules' in budget ? budget.schedules : null);
   const progress = progressLine(lang, most);
   onInterrupt(() => progress.end());
-  const begun = machine.milliseconds();
+  const begun = nodeHost.milliseconds();
   const enough = async ({ played, ...rest }: Progress) => {
-    progress.show({ played, ...rest }, machine.milliseconds() - begun);
+    progress.show({ played, ...rest }, nodeHost.milliseconds() - begun);
     await turnIfDue();
     if (signal.aborted) return true;
     return most === null
-      ? 'milliseconds' in budget && machine.milliseconds() - begun >= budget.milliseconds
+      ? 'milliseconds' in budget && nodeHost.milliseconds() - begun >= budget.milliseconds
       : played >= most;
   };
   const bound = {

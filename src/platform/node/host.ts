@@ -1,18 +1,17 @@
-import type { Host } from '../base/host.js';
+import type { Host } from '../../base/host.js';
 
-// A test may put clocks of its own in the place of these; what PostgreSQL may take is measured by the real ones.
+// Captured at load: a user's test may install fake timers, but the limits of PostgreSQL need real time.
 const { clearTimeout, setImmediate, setTimeout } = globalThis;
 const now = performance.now.bind(performance);
 
-/** The machine that the program runs on. */
-export const machine: Host = {
+export const nodeHost: Host = {
   milliseconds: () => now(),
   cpuMilliseconds: () => {
     const { user, system } = process.cpuUsage();
     return (user + system) / 1000;
   },
-  later: (milliseconds, act) => {
-    const timer = setTimeout(act, milliseconds).unref();
+  later: (milliseconds, callback) => {
+    const timer = setTimeout(callback, milliseconds).unref();
     return () => clearTimeout(timer);
   },
   residentBytes: () => process.memoryUsage.rss(),

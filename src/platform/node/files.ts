@@ -1,0 +1,30 @@
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Files } from '../platform.js';
+
+const packageRoot = new URL('../../../', import.meta.url);
+
+export const nodeFiles: Files = {
+  packagePath: (name) => fileURLToPath(new URL(name, packageRoot)),
+  urlToPath: (url) => fileURLToPath(url),
+  resolveBeside: (file, name) => {
+    if (isAbsolute(name)) return null;
+    const folder = realpathSync(dirname(file));
+    const path = resolve(folder, name);
+    if (isOutside(folder, path)) return null;
+    const target = existsSync(path) ? realpathSync(path) : path;
+    return isOutside(folder, target) ? null : target;
+  },
+  exists: (path) => existsSync(path),
+  stat: (path) => {
+    const stats = statSync(path);
+    return { kind: stats.isFile() ? 'file' : stats.isDirectory() ? 'folder' : 'other', bytes: stats.size };
+  },
+  read: (path) => readFileSync(path),
+};
+
+function isOutside(folder: string, path: string): boolean {
+  const fromFolder = relative(folder, path);
+  return fromFolder === '..' || /^\.\.[/\\]/.test(fromFolder) || isAbsolute(fromFolder);
+}

@@ -1,0 +1,63 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { present } from '../../base/assert.js';
+import type { ParentThread, Platform, Thread, ThreadListener } from '../platform.js';
+import { nodeFiles } from './files.js';
+import { nodeHost } from './host.js';
+
+// These modules load on first use, so that a command such as `list` does not pay for them.
+const require = createRequire(import.meta.url);
+const crypto = (): typeof import('node:crypto') => require('node:crypto');
+const threads = (): typeof import('node:worker_threads') => require('node:worker_threads');
+const zlib = (): typeof import('node:zlib') => require('node:zlib');
+
+export const platform: Platform = {
+  host: nodeHost,
+  files: nodeFiles,
+  startThread,
+  parentThread,
+  pgliteVersion,
+  sha256: (text) => crypto().createHash('sha256').update(text, 'utf8').digest('hex'),
+  deflate: (text) => zlib().deflateRawSync(text).toString('base64url'),
+  inflate: (deflated, maxOutputLength) =>
+    zlib().inflateRawSync(Buffer.from(deflated, 'base64url'), { maxOutputLength }).toString(),
+  // The result must be a Buffer: ReplyReader passes it on to the parser of `pg`.
+  concatBytes: (chunks) => Buffer.concat(chunks),
+};
+
+/** Most garbage of PGlite's thread is outside the heap, so a larger young generation would only waste memory. */
+const youngGenerationMebibytes = 16;
+
+function startThread(file: URL, data: unknown, listener: ThreadListener): Thread {
+  const { Worker } = threads();
+  const worker = new Worker(file, {
+    workerData: data,
+    // Flags of the main thread, such as --input-type, must not apply to the worker.
+    execArgv: [],
+    resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMebibytes },
+  });
+  worker.on('message', listener.onMessage).on('error', listener.onError).on('exit', listener.onExit);
+  return {
+    post: (message) => worker.postMessage(message),
+    keepAlive: (keep) => (keep ? worker.ref() : worker.unref()),
+    terminate: () => worker.terminate(),
+  };
+}
+
+async function parentThread(): Promise<ParentThread> {
+  const { parentPort, workerData } = threads();
+  const port = present(parentPort, 'parent port');
+  return {
+    data: workerData,
+    post: (message) => port.postMessage(message),
+    onMessage: (listener) => port.on('message', listener),
+  };
+}
+
+function pgliteVersion(): string {
+  let folder = dirname(fileURLToPath(import.meta.resolve('@electric-sql/pglite')));
+  while (!existsSync(join(folder, 'package.json'))) folder = dirname(folder);
+  return (JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version: string }).version;
+}

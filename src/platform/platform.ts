@@ -1,0 +1,58 @@
+import type { Host } from '../base/host.js';
+
+/**
+ * Everything that the code below `src/cli` needs from the JavaScript runtime. That code imports `platform` from
+ * `#platform`, which `imports` in package.json maps to the Node implementation. To build for another runtime, such as a
+ * browser, implement this interface and map `#platform` to it.
+ */
+export interface Platform {
+  readonly host: Host;
+  readonly files: Files;
+  /** Runs the module `file` in a new worker thread, which gets `data` from {@link parentThread}. */
+  startThread(file: URL, data: unknown, listener: ThreadListener): Thread;
+  /** Call this only in a worker thread. */
+  parentThread(): Promise<ParentThread>;
+  /** The version of the installed PGlite package. */
+  pgliteVersion(): string;
+  /** SHA-256 of `text` (UTF-8), in lower-case hexadecimal. */
+  sha256(text: string): string;
+  /** Compresses `text` with raw DEFLATE and encodes the result as base64url. */
+  deflate(text: string): string;
+  /** Reverses {@link deflate}. Throws if the input is damaged or expands to more than `maxBytes`. */
+  inflate(deflated: string, maxBytes: number): string;
+  concatBytes(chunks: readonly Uint8Array[]): Uint8Array;
+}
+
+/** Read-only file access. Errors carry a POSIX `code`, such as `ENOENT`. */
+export interface Files {
+  /** The path of a file of this package, such as `scenarios/duplicate-900.yaml`. */
+  packagePath(name: string): string;
+  urlToPath(url: URL): string;
+  /** Resolves `name` in the folder of `file`; null if it is absolute or leaves that folder, also through a symlink. */
+  resolveBeside(file: string, name: string): string | null;
+  exists(path: string): boolean;
+  stat(path: string): { readonly kind: 'file' | 'folder' | 'other'; readonly bytes: number };
+  read(path: string): Uint8Array<ArrayBuffer>;
+}
+
+export interface Thread {
+  post(message: unknown): void;
+  /** Sets whether the thread keeps the process from exiting. */
+  keepAlive(keep: boolean): void;
+  /** Stops the thread, even in an endless loop, and resolves when it has stopped. */
+  terminate(): Promise<unknown>;
+}
+
+export interface ThreadListener {
+  onMessage(message: unknown): void;
+  onError(error: Error): void;
+  onExit(): void;
+}
+
+/** A worker's channel to the thread that started it. */
+export interface ParentThread {
+  readonly data: unknown;
+  post(message: unknown): void;
+  /** The listener also gets the messages that arrived before this call, in order. */
+  onMessage(listener: (message: unknown) => void): void;
+}
