@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Producer } from '../../../src/kafka/producer.js';
-import { clusterWith, newRecord, type Rule } from '../rules/lab.js';
+import { clusterWith, newRecord } from '../rules/lab.js';
+import { rulesWithRows } from '../rules-with-rows.js';
 import { differs, refusedBeforehand } from './differs.js';
 import { recordingsOf } from './rules.js';
 import { simulate } from './simulated.js';
@@ -41,14 +42,6 @@ const allRules = [
     Array.from({ length: count }, (_, index) => `${letter}${index + 1}`),
   ),
 ];
-
-/** The codes of all rules that have rows in `test/kafka/rules`. */
-async function rulesWithRows(): Promise<string[]> {
-  const files = readdirSync(new URL('../rules/', import.meta.url)).map((file) => file.replace(/\.ts$/, ''));
-  const modules = await Promise.all(files.map((file): Promise<object> => import(`../rules/${file}.ts`)));
-  const rows = modules.flatMap((module) => Object.entries(module).filter(([name]) => name.endsWith('Rules')));
-  return [...new Set(rows.flatMap(([, rules]) => (rules as readonly Rule[]).map(({ rule }) => rule)))].sort();
-}
 
 describe('the recordings', () => {
   it('are there for every schedule, and for nothing else', () => {
