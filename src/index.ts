@@ -1,19 +1,15 @@
-import { fileURLToPath } from 'node:url';
-import { loadFile } from './cli/commands/load.js';
-import { changedLimits, type LimitFlags, limitBounds } from './cli/commands/run/run-flags.js';
-import { explained, NothingPlayed } from './cli/commands/run-failures.js';
-import { checkVariant } from './cli/commands/variant.js';
-import { UsageError } from './cli/exit.js';
-import { readScenario } from './cli/scenario-files.js';
-import { nodeHost } from './platform/node/host.js';
-import { PgliteServer } from './postgres/pglite/pglite-server.js';
+import { platform } from '#platform';
+import { startPglite } from './app/engine.js';
+import { NothingPlayed, UsageError } from './app/errors.js';
+import { checkLimits, toEngineLimits } from './app/limits.js';
+import { loadFile } from './app/load.js';
+import { playLoaded, renderNotes } from './app/play.js';
+import { readScenario } from './app/scenario-files.js';
+import { toScenarioResult } from './app/scenario-result.js';
+import { checkVariant } from './app/variants.js';
 import { SharedServer } from './postgres/pglite/shared-server.js';
-import { notesText } from './report/failures.js';
-import { scenarioResult } from './report/scenario-result.js';
 import { visibleLines } from './report/text/visible.js';
-import { wordings } from './report/wording/wordings.js';
 import { caseOf, caseOfVariant } from './suite/cases.js';
-import { playScenario } from './suite/play.js';
 import type { DocumentVerdict, TraceDocument } from './trace/document.js';
 
 export type { InvariantVerdict, Outcome } from './model/names.js';
@@ -83,7 +79,7 @@ export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
 }
 
-const sharedServer = new SharedServer((limits) => new PgliteServer({ host: nodeHost, limits }));
+const sharedServer = new SharedServer(startPglite);
 
 /**
  * Plays a scenario over PostgreSQL and a simulated Kafka log, as `inbox-sim run` does.
@@ -98,7 +94,7 @@ const sharedServer = new SharedServer((limits) => new PgliteServer({ host: nodeH
  */
 export async function runScenario(scenario: string | URL, options: ScenarioOptions = {}): Promise<ScenarioResult> {
   checkLimits(options);
-  const wanted = typeof scenario === 'string' ? scenario : fileURLToPath(scenario);
+  const wanted = typeof scenario === 'string' ? scenario : platform.files.urlToPath(scenario);
   try {
     return await play(wanted, options);
   } catch (error) {
@@ -110,22 +106,13 @@ export async function runScenario(scenario: string | URL, options: ScenarioOptio
 /** @throws UsageError or NothingPlayed, where the scenario cannot be played. */
 async function play(wanted: string, options: ScenarioOptions): Promise<ScenarioResult> {
   const { variant } = options;
-  const file = readScenario(wanted);
-  const { scenario, warnings } = loadFile(file, 'en');
-  if (variant !== undefined) checkVariant(scenario, variant);
+  const loaded = loadFile(readScenario(wanted), 'en');
+  const { scenario, warnings } = loaded;
+  checkVariant(scenario, variant);
   const suiteCase = (variant === undefined ? null : caseOfVariant(scenario, variant)) ?? caseOf(scenario, null);
-  const runs = await sharedServer.use(changedLimits(options), (server) => {
-    const played = playScenario(scenario, server, { variant: suiteCase.variant ?? undefined });
-    return played.catch((error: unknown) => Promise.reject(explained(error, file.name, 'en')));
-  });
-  const notes = warnings + runs.map((run) => notesText(run.notes, file.name, wordings.en)).join('');
-  return scenarioResult(suiteCase, runs, variant ?? null, visibleLines(notes));
-}
-
-function checkLimits(options: LimitFlags): void {
-  for (const [name, [least, most]] of Object.entries(limitBounds)) {
-    const value = options[name as keyof LimitFlags];
-    if (value === undefined || (Number.isInteger(value) && value >= least && value <= most)) continue;
-    throw new RangeError(`${name} is ${String(value)}; it is a whole number from ${least} to ${most}`);
-  }
+  const runs = await sharedServer.use(toEngineLimits(options), (server) =>
+    playLoaded(loaded, server, { variant: suiteCase.variant ?? undefined }),
+  );
+  const notes = warnings + renderNotes(loaded, runs);
+  return toScenarioResult(suiteCase, runs, variant ?? null, visibleLines(notes));
 }

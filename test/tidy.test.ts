@@ -5,7 +5,6 @@ import {
   barrelRule,
   cycleRule,
   effectRule,
-  entryRule,
   lengthRule,
   nameRule,
   packageRule,
@@ -19,7 +18,6 @@ const sources = readSources(fileURLToPath(new URL('../src', import.meta.url)));
 const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['imports go to lower ranks only', rankRule],
   ['imports make no cycle', cycleRule],
-  ['the entry loads no command line', entryRule],
   ['effects stay in their places', effectRule],
   ['packages stay in their folders', packageRule],
   ['files stay short', lengthRule],
@@ -66,7 +64,7 @@ describe('the rank rule', () => {
     const files = {
       'kafka/a.ts': "import { b } from './b.js'; import { c } from '../model/c.js'; import 'yaml';",
       'programs/history/a.ts': "import { b } from '../ports.js'; import { c } from '../../kafka/c.js';",
-      'index.ts': "import { a } from './cli/a.js';",
+      'index.ts': "import { a } from './app/a.js';",
     };
     expect(found(rankRule, files)).toEqual([]);
   });
@@ -76,6 +74,8 @@ describe('the rank rule', () => {
       'base/a.ts': "import type { B } from '../model/b.js';",
       'kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
       'cli/a.ts': "import { b } from '../index.js';",
+      'index.ts': "import { a } from './cli/a.js';",
+      'app/a.ts': "import { a } from '../cli/a.js';",
       'engine/a.ts': "const b = import('../helpers/b.js');",
       'helpers/b.ts': '',
     };
@@ -83,7 +83,9 @@ describe('the rank rule', () => {
     expect(found(rankRule, files)).toEqual([
       `src/base/a.ts:1: base (rank 0) imports src/model/b.ts; ${instead}`,
       `src/kafka/a.ts:2: kafka (rank 2) imports src/postgres/b.ts; ${instead}`,
-      `src/cli/a.ts:1: cli (rank 8) imports src/index.ts; ${instead}`,
+      `src/cli/a.ts:1: cli (rank 9) imports src/index.ts; ${instead}`,
+      `src/index.ts:1: index.ts (rank 9) imports src/cli/a.ts; ${instead}`,
+      `src/app/a.ts:1: app (rank 8) imports src/cli/a.ts; ${instead}`,
       `src/engine/a.ts:1: engine (rank 5) imports src/helpers/b.ts; ${instead}`,
       'src/helpers/b.ts: src/helpers has no rank; give it one in the table of CONTRIBUTING.md and in test/tidy/rules.ts',
     ]);
@@ -113,32 +115,6 @@ describe('the cycle rule', () => {
       `src/b.ts -> src/c.ts -> src/b.ts: ${instead}`,
       `src/a.ts -> src/b.ts -> src/c.ts -> src/a.ts: ${instead}`,
       `src/d.ts -> src/d.ts: ${instead}`,
-    ]);
-  });
-});
-
-describe('the entry rule', () => {
-  it('allows what the command line uses too, and the command line to itself', () => {
-    const files = {
-      'index.ts': "import { a } from './cli/a.js';",
-      'cli/a.ts': "import 'yaml'; import { b } from './b.js';",
-      'cli/b.ts': "import { a } from './a.js';",
-      'cli/main.ts': "import 'commander'; import { a } from './a.js';",
-    };
-    expect(found(entryRule, files)).toEqual([]);
-  });
-
-  it('names the way to it', () => {
-    const files = {
-      'index.ts': "import { a } from './cli/a.js';",
-      'cli/a.ts': "import { b } from './b.js'; import { c } from './c.js';",
-      'cli/b.ts': "import { Command } from 'commander';",
-      'cli/c.ts': "const prompts = import('@inquirer/prompts');",
-    };
-    const instead = (file: string) => `move what the entry needs of src/cli/${file}.ts into a file without it`;
-    expect(found(entryRule, files)).toEqual([
-      `src/index.ts -> cli/a.ts -> cli/b.ts -> commander; ${instead('b')}`,
-      `src/index.ts -> cli/a.ts -> cli/c.ts -> @inquirer/prompts; ${instead('c')}`,
     ]);
   });
 });

@@ -7,8 +7,3 @@ export const exitCodes = {
   bug: 70,
   interrupted: 130,
 } as const;
-
-/** Something that the user can mend: the message says what is wrong and how. It ends the program with code 2. */
-export class UsageError extends Error {
-  override readonly name = 'UsageError';
-}

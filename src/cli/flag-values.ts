@@ -1,24 +1,24 @@
 import { InvalidArgumentError } from 'commander';
+import { limitRanges } from '../app/limits.js';
+import { words } from '../app/words.js';
 import { formatDuration, parseDuration } from '../base/time.js';
-import { limitBounds } from './commands/run/run-flags.js';
-import { words } from './words.js';
 
 /** A duration of the machine's own time, in milliseconds. @throws InvalidArgumentError */
 export function timeoutFlag(text: string): number {
   const milliseconds = parseDuration(text);
-  const [least, most] = limitBounds.statementTimeout;
+  const [least, most] = limitRanges.statementTimeout;
   if (milliseconds !== null && milliseconds >= least && milliseconds <= most) return milliseconds;
   throw new InvalidArgumentError(words().usage.duration(formatDuration(most)));
 }
 
 /** @throws InvalidArgumentError */
 export function mebibytesFlag(text: string): number {
-  return wholeFlag(text, limitBounds.memoryLimit);
+  return wholeFlag(text, limitRanges.memoryLimit);
 }
 
 /** @throws InvalidArgumentError */
 export function rowsFlag(text: string): number {
-  return wholeFlag(text, limitBounds.maxRows);
+  return wholeFlag(text, limitRanges.maxRows);
 }
 
 /** A whole number between two, both included. @throws InvalidArgumentError */

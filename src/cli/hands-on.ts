@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { words } from '../app/words.js';
 import {
   budgetFlag,
   type ExploreFlags,
@@ -12,7 +13,6 @@ import type { PlayFlags } from './commands/play/play.js';
 import { mebibytesFlag, timeoutFlag, wholeFlag } from './flag-values.js';
 import { exitCodesHelp } from './help.js';
 import { lang } from './shared-options.js';
-import { words } from './words.js';
 
 /** What `inbox-sim` alone is on a terminal. */
 export function addMenu(program: Command, done: (code: number) => void): void {

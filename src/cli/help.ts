@@ -1,10 +1,10 @@
 import { type Command, Help } from 'commander';
+import { UsageError } from '../app/errors.js';
+import { words } from '../app/words.js';
 import { LANGUAGES, type Language } from '../model/text.js';
 import type { HelpWording } from '../report/wording/en/help.js';
 import type { Translation } from '../report/wording/usage.js';
-import { UsageError } from './exit.js';
 import { languageOf } from './terminal/terminal.js';
-import { words } from './words.js';
 
 /**
  * Commander prints help and usage errors while it parses, so their language has to come from the raw arguments.

@@ -10,9 +10,9 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { UsageError } from '../app/errors.js';
+import { fileErrorText, words } from '../app/words.js';
 import { visible, withoutCommands } from '../report/text/visible.js';
-import { UsageError } from './exit.js';
-import { words } from './words.js';
 
 /** Where a result goes, piece by piece. */
 export interface Output {
@@ -40,7 +40,7 @@ export function standardOutput(stream: NodeJS.WriteStream, protect = withoutComm
       await new Promise((resolve) => setImmediate(resolve));
       stream.off('error', note);
       if (failure && failure.code !== 'EPIPE') {
-        throw new UsageError(words().noStandardOutput(reasonOf(failure)));
+        throw new UsageError(words().noStandardOutput(fileErrorText(failure)));
       }
     },
     abandon: () => void stream.off('error', note),
@@ -108,12 +108,6 @@ function attempt<T>(path: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
-    throw new UsageError(words().cannotWrite(visible(path), reasonOf(error as NodeJS.ErrnoException)));
+    throw new UsageError(words().cannotWrite(visible(path), fileErrorText(error)));
   }
-}
-
-/** The system's reason in words, without the paths that its own message carries. */
-export function reasonOf(error: NodeJS.ErrnoException): string {
-  const reasons: Readonly<Record<string, string>> = words().reasons;
-  return reasons[error.code ?? ''] ?? error.code ?? error.message;
 }

@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { setLanguage, words } from '../app/words.js';
 import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
@@ -15,7 +16,6 @@ import { lang, withLimits } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { languageOf } from './terminal/terminal.js';
 import { version } from './version.js';
-import { setLanguage, words } from './words.js';
 
 /** The command line. Each command loads what it needs when it is called, so that help stays instant. */
 export function commandLine(done: (code: number) => void): Command {

@@ -1,11 +1,13 @@
 import { CommanderError } from 'commander';
+import { NothingPlayed, UsageError } from '../app/errors.js';
+import { setLanguage } from '../app/words.js';
 import { LANGUAGES } from '../model/text.js';
-import { exitCodes, UsageError } from './exit.js';
+import { exitCodes } from './exit.js';
 import { helpLanguage } from './help.js';
 import { forgetInterrupts } from './interrupt.js';
 import { commandLine } from './program.js';
 import { writeStderr } from './stderr.js';
-import { bugText, setLanguage } from './words.js';
+import { bugText } from './version.js';
 
 /**
  * Runs the command that `args` name and returns its exit code, whatever goes wrong. One process may run several commands
@@ -37,9 +39,9 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
 /** Tells the user what went wrong; returns the exit code. */
 function explain(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.asAnnounced : exitCodes.usage;
-  if (error instanceof UsageError) {
+  if (error instanceof UsageError || error instanceof NothingPlayed) {
     writeStderr(`inbox-sim: ${error.message}\n`);
-    return exitCodes.usage;
+    return error instanceof UsageError ? exitCodes.usage : exitCodes.inconclusive;
   }
   writeStderr(`inbox-sim: ${bugText(error)}\n`);
   return exitCodes.bug;

@@ -1,11 +1,10 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
+import { catalogue } from '../app/catalogue.js';
+import { UsageError } from '../app/errors.js';
+import { fileErrorText, words } from '../app/words.js';
 import { visible } from '../report/text/visible.js';
-import { UsageError } from './exit.js';
-import { reasonOf } from './output.js';
-import { catalogue } from './scenario-files.js';
-import { words } from './words.js';
 
 /**
  * The scenarios that arguments stand for, each once: a file, all in a folder, all that match a pattern, a bundled one by
@@ -42,7 +41,7 @@ function filesUnder(folder: string): string[] {
   try {
     found = scenariosIn(folder);
   } catch (error) {
-    throw new UsageError(words().cannotRead(visible(folder), reasonOf(error as NodeJS.ErrnoException)));
+    throw new UsageError(words().cannotRead(visible(folder), fileErrorText(error)));
   }
   if (found.length === 0) throw new UsageError(words().noScenarioIn(visible(folder)));
   return found;

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { UsageError } from '../app/errors.js';
+import { words } from '../app/words.js';
 import { visible } from '../report/text/visible.js';
-import { UsageError } from './exit.js';
-import { words } from './words.js';
 
 /** The JSON Schema of the scenario language, as the build has made it from the grammar. */
 export const schemaFile = new URL('../scenario.schema.json', import.meta.url);

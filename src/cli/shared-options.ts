@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
+import { words } from '../app/words.js';
 import { LANGUAGES } from '../model/text.js';
 import { mebibytesFlag, rowsFlag, timeoutFlag } from './flag-values.js';
-import { words } from './words.js';
 
 /** Which PostgreSQL, and what it may take. */
 export function withLimits(command: Command): Command {

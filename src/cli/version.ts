@@ -1,7 +1,14 @@
 import { readFileSync } from 'node:fs';
+import { words } from '../app/words.js';
 
 /** The version of this package. */
 export function version(): string {
   const manifest = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
   return (JSON.parse(manifest) as { version: string }).version;
+}
+
+/** The message for an internal error, with the versions that a bug report needs. */
+export function bugText(error: unknown): string {
+  const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+  return words().bug(message, `inbox-sim ${version()}, Node ${process.versions.node}, ${process.platform}`);
 }

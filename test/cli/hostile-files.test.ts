@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { filesBeside, readScenario } from '../../src/app/scenario-files.js';
 import { limits } from '../../src/base/limits.js';
-import { filesBeside, readScenario } from '../../src/cli/scenario-files.js';
 import { cli } from '../support/cli.js';
 
 const sql = 'CREATE TABLE a(b text)';

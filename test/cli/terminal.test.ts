@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { UsageError } from '../../src/cli/exit.js';
+import { UsageError } from '../../src/app/errors.js';
 import { languageOf, surfaceOf } from '../../src/cli/terminal/terminal.js';
 
 /** As much of a stream as the decision needs. */

@@ -3,11 +3,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { filesBeside } from '../../src/app/scenario-files.js';
+import { toScenarioResult } from '../../src/app/scenario-result.js';
 import { progressFile } from '../../src/cli/progress.js';
-import { filesBeside } from '../../src/cli/scenario-files.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { renderJson } from '../../src/report/json.js';
-import { scenarioResult } from '../../src/report/scenario-result.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { readableText } from '../../src/scenario/readable-text.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -100,7 +100,7 @@ describe.each(releases)('what users have stored of release %s', (release, digest
     const suiteCase = (variant === undefined ? null : caseOfVariant(scenario, variant)) ?? caseOf(scenario, null);
 
     const runs = await played(scenario, suiteCase.variant, server);
-    const result = scenarioResult(suiteCase, runs, variant ?? null, '');
+    const result = toScenarioResult(suiteCase, runs, variant ?? null, '');
 
     const snapshot = `${release}/snapshots/${name}.txt`;
     expect(result.text).toBe(stored(snapshot));

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { filesBeside } from '../../src/cli/scenario-files.js';
+import { filesBeside } from '../../src/app/scenario-files.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { announcedCases, type SuiteCase } from '../../src/suite/cases.js';
 

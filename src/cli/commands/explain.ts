@@ -1,8 +1,8 @@
+import { UsageError } from '../../app/errors.js';
 import { renderTermList, renderTerms } from '../../report/explain/explain.js';
 import { explainWordings, findTerms, knownNames } from '../../report/explain/terms.js';
 import { visible } from '../../report/text/visible.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
-import { UsageError } from '../exit.js';
 import { standardOutput } from '../output.js';
 import { languageOf, surfaceOf } from '../terminal/terminal.js';
 

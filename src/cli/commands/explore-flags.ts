@@ -1,12 +1,12 @@
 import { InvalidArgumentError } from 'commander';
+import type { LimitOptions } from '../../app/limits.js';
+import { words } from '../../app/words.js';
 import { parseDuration } from '../../base/time.js';
 import { FAULT_KINDS, type FaultKind } from '../../model/fault.js';
 import { wholeFlag } from '../flag-values.js';
-import { words } from '../words.js';
-import type { LimitFlags } from './run/run-flags.js';
 
 /** The options of `explore`, as the command line gives them. */
-export interface ExploreFlags extends Omit<LimitFlags, 'scenarioTimeout'> {
+export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'> {
   readonly variant?: string;
   readonly against?: string;
   readonly branch?: string;

@@ -1,6 +1,6 @@
+import { catalogue } from '../../app/catalogue.js';
 import { renderCatalogue, renderCatalogueJson } from '../../report/catalogue.js';
 import { standardOutput } from '../output.js';
-import { catalogue } from '../scenario-files.js';
 import { languageOf, surfaceOf } from '../terminal/terminal.js';
 
 export interface ListFlags {

@@ -1,15 +1,15 @@
 import { spawn } from 'node:child_process';
+import { catalogue } from '../../app/catalogue.js';
+import { setLanguage, words } from '../../app/words.js';
 import type { Language } from '../../model/text.js';
 import type { CatalogueEntry } from '../../report/catalogue.js';
 import { course } from '../../report/course.js';
 import { exitCodes } from '../exit.js';
 import { leavingInterrupts } from '../interrupt.js';
 import { noProgress, type ProgressFile, progressFile } from '../progress.js';
-import { catalogue } from '../scenario-files.js';
 import { PromptCancelled } from '../terminal/prompt-cancelled.js';
 import { type Choice, type Talk, talk } from '../terminal/talk.js';
 import { languageOf } from '../terminal/terminal.js';
-import { setLanguage, words } from '../words.js';
 
 export interface MenuFlags {
   readonly lang?: string;

@@ -1,9 +1,9 @@
+import { readScenario } from '../../app/scenario-files.js';
 import { renderScript } from '../../report/script.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
-import { readScenario } from '../scenario-files.js';
 import { languageOf, surfaceOf } from '../terminal/terminal.js';
-import { loadOrExplain } from './load.js';
+import { loadAndWarn } from './load.js';
 
 export interface ShowFlags {
   readonly lang?: string;
@@ -14,10 +14,8 @@ export async function show(wanted: string, flags: ShowFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const { columns } = surfaceOf(process.stdout, process.env, false);
   const output = standardOutput(process.stdout);
-  const text = await withoutSignalHandlers(() => {
-    return renderScript(loadOrExplain(readScenario(wanted), lang), lang, columns);
-  });
-  output.put(text);
+  const { scenario } = await loadAndWarn(readScenario(wanted), lang);
+  output.put(await withoutSignalHandlers(() => renderScript(scenario, lang, columns)));
   await output.finish();
   return 0;
 }

@@ -1,3 +1,6 @@
+import { UsageError } from '../../app/errors.js';
+import { parseFile } from '../../app/load.js';
+import { readScenario } from '../../app/scenario-files.js';
 import { visible } from '../../report/text/visible.js';
 import {
   type CheckedFile,
@@ -6,12 +9,10 @@ import {
   renderValidationJson,
   warningCount,
 } from '../../report/validation.js';
-import { loadScenario } from '../../scenario/load.js';
 import { readableText } from '../../scenario/readable-text.js';
-import { exitCodes, UsageError } from '../exit.js';
+import { exitCodes } from '../exit.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
-import { filesBeside, readScenario } from '../scenario-files.js';
 import { scenariosNamed } from '../scenario-paths.js';
 import { diagnosticPlace, languageOf } from '../terminal/terminal.js';
 
@@ -39,7 +40,7 @@ export async function validate(paths: readonly string[], flags: ValidateFlags): 
 function check(wanted: string): CheckedFile {
   try {
     const { path, name, text } = readScenario(wanted);
-    const loaded = loadScenario(text, filesBeside(path));
+    const loaded = parseFile({ path, text });
     const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
     return { file: name, text: readableText(text), diagnostics, problem: null };
   } catch (error) {

@@ -1,6 +1,6 @@
 import { input, select } from '@inquirer/prompts';
+import { words } from '../../app/words.js';
 import { exitCodes } from '../exit.js';
-import { words } from '../words.js';
 import { Lines } from './lines.js';
 import { PromptCancelled } from './prompt-cancelled.js';
 

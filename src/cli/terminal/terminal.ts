@@ -1,8 +1,8 @@
 import type { ColorSupportLevel } from 'chalk';
+import { UsageError } from '../../app/errors.js';
 import { limits } from '../../base/limits.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
 import type { DiagnosticPlace } from '../../report/diagnostics.js';
-import { UsageError } from '../exit.js';
 import { type ProgressFile, progressFile } from '../progress.js';
 
 /** What is known of the place that output goes to. Off a terminal nothing of it depends on the machine. */

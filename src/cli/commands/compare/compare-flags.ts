@@ -1,7 +1,7 @@
-import type { LimitFlags } from '../run/run-flags.js';
+import type { LimitOptions } from '../../../app/limits.js';
 
 /** The options of `compare`, as the command line gives them. */
-export interface CompareFlags extends LimitFlags {
+export interface CompareFlags extends LimitOptions {
   readonly format: 'text' | 'json';
   readonly lang?: string;
   /** False with `--no-pager`. */

@@ -1,4 +1,8 @@
 import { resolve } from 'node:path';
+import { UsageError } from '../../../app/errors.js';
+import { worldToExplore } from '../../../app/explore.js';
+import type { ScenarioFile } from '../../../app/scenario-files.js';
+import { words } from '../../../app/words.js';
 import { turnIfDue } from '../../../base/event-loop.js';
 import { seeded } from '../../../choices/seeded.js';
 import { type Exploration, explore, type Progress } from '../../../explore/explore.js';
@@ -12,43 +16,40 @@ import { type ExplorationVerdict, grouped, verdictOf } from '../../../report/exp
 import { renderExploration } from '../../../report/explore/text.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import type { Scenario } from '../../../scenario/scenario.js';
 import type { FreeWorld } from '../../../scenario/scenario-text.js';
-import { nearest } from '../../../scenario/yaml/nearest.js';
-import type { Engine } from '../../engine.js';
-import { exitCodes, UsageError } from '../../exit.js';
-import { interruptSignal, onInterrupt, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
-import { fileOutput, type Output, standardOutput } from '../../output.js';
-import type { ScenarioFile } from '../../scenario-files.js';
+import { exitCodes } from '../../exit.js';
+import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
+import { fileOutput, type Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
-import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { surfaceOf } from '../../terminal/terminal.js';
-import { words } from '../../words.js';
 import type { ExploreFlags } from '../explore-flags.js';
-import { loadOrExplain } from '../load.js';
-import { explained, NothingPlayed } from '../run-failures.js';
-import { checkVariant } from '../variant.js';
+import { loadAndWarn } from '../load.js';
+import { withReportOutput } from '../report-output.js';
+import type { ScenarioCommand } from '../scenario-command.js';
 
-/** Explores the scenario in `file`, with one variant or with two beside each other, and writes what was found. */
-export async function exploreScenario(
-  file: ScenarioFile,
-  flags: ExploreFlags,
-  lang: Language,
-  starting: Promise<Engine>,
-): Promise<number> {
-  const scenario = await withoutSignalHandlers(() => loadOrExplain(file, lang));
-  const world = worldOf(file, scenario, flags);
+/** Explores the scenario, with one variant or with two beside each other, and writes what was found. */
+export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
+  const { file, flags, lang } = command;
+  const world = worldToExplore(await loadAndWarn(file, lang), flags);
   const { crashes = 0, maxFaults } = flags;
   if (maxFaults !== undefined && crashes > maxFaults) throw new UsageError(words().moreCrashes(crashes, maxFaults));
   if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
     throw new UsageError(words().sameFile('--out', '--save'));
   }
-  const output = flags.out === undefined ? standardOutput(process.stdout) : fileOutput(flags.out, [file.path]);
+  return withReportOutput(command, (output) => exploreAndReport(command, world, output));
+}
+
+async function exploreAndReport(
+  command: ScenarioCommand<ExploreFlags>,
+  world: FreeWorld,
+  output: Output,
+): Promise<number> {
+  const { file, flags, lang } = command;
   const saved = flags.save === undefined ? null : fileOutput(flags.save, [file.path]);
   const signal = interruptSignal();
   try {
-    const engine = await unlessAborted(starting, signal);
+    const engine = await unlessAborted(command.engine, signal);
     if (!engine) return signal.reason as number;
     const { server } = engine;
     const first = await found(world, server, flags, file, lang, signal);
@@ -68,29 +69,9 @@ export async function exploreScenario(
     const broken = all.find(({ exploration }) => exploration.counterexample) ?? first;
     if (saved) await save(broken.exploration, saved, flags.save ?? '', lang);
     return signal.aborted ? (signal.reason as number) : codeOf(all.map(({ exploration }) => verdictOf(exploration)));
-  } catch (error) {
-    if (error instanceof PromptCancelled) return error.code;
-    const told = explained(error, file.name, lang);
-    if (!(told instanceof NothingPlayed)) throw told;
-    writeStderr(`inbox-sim: ${told.message}\n`);
-    return exitCodes.inconclusive;
   } finally {
-    output.abandon();
     saved?.abandon();
   }
-}
-
-/** @throws UsageError where the scenario has no such branch or variant, or a replica, which only time moves on. */
-function worldOf({ text: source }: ScenarioFile, scenario: Scenario, flags: ExploreFlags): FreeWorld {
-  for (const name of [flags.variant, flags.against]) if (name !== undefined) checkVariant(scenario, name);
-  const names = scenario.branches.flatMap(({ name }) => name ?? []);
-  const branch = flags.branch ?? names[0] ?? null;
-  if (branch !== null && !names.includes(branch)) {
-    throw new UsageError(words().noBranch(visible(branch), nearest(branch, names).join(', '), names.join(', ')));
-  }
-  const replica = scenario.databases.find((database) => database.replica !== null);
-  if (replica) throw new UsageError(words().replicaNotExplored(scenario.id, replica.name));
-  return { source, scenario, branch, variant: flags.variant ?? null, processes: flags.processes };
 }
 
 async function found(

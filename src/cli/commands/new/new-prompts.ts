@@ -1,6 +1,6 @@
+import { words } from '../../../app/words.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { talk } from '../../terminal/talk.js';
-import { words } from '../../words.js';
 import { TEMPLATES, type TemplateName } from './templates/template.js';
 
 /** Asks for what is not known yet; null where the user ends it. `problemOf` says what is wrong with an id. */

@@ -1,12 +1,13 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { UsageError } from '../../../app/errors.js';
+import { words } from '../../../app/words.js';
 import { visible } from '../../../report/text/visible.js';
-import { exitCodes, UsageError } from '../../exit.js';
+import { exitCodes } from '../../exit.js';
 import { fileOutput, standardOutput } from '../../output.js';
 import { schemaFile, schemaPlace } from '../../schema-place.js';
 import { writeStderr } from '../../stderr.js';
 import { languageOf } from '../../terminal/terminal.js';
-import { words } from '../../words.js';
 import { operations } from './templates/operations.js';
 import { program } from './templates/program.js';
 import { TEMPLATES, type Template, type TemplateName } from './templates/template.js';

@@ -1,19 +1,19 @@
 import { createInterface } from 'node:readline';
+import { type LimitOptions, withoutScenarioTimeout } from '../../../app/limits.js';
+import { readScenario, type ScenarioFile } from '../../../app/scenario-files.js';
+import { checkVariant } from '../../../app/variants.js';
+import { words } from '../../../app/words.js';
 import type { Language } from '../../../model/text.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit.js';
-import { interruptByKey, withoutSignalHandlers } from '../../interrupt.js';
+import { interruptByKey } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';
-import { readScenario, type ScenarioFile } from '../../scenario-files.js';
 import { Lines } from '../../terminal/lines.js';
 import { languageOf, surfaceOf } from '../../terminal/terminal.js';
-import { words } from '../../words.js';
-import { loadOrExplain } from '../load.js';
+import { loadAndWarn } from '../load.js';
 import { program } from '../new/templates/program.js';
-import { type LimitFlags, limitBounds } from '../run/run-flags.js';
-import { checkVariant } from '../variant.js';
 
-export interface PlayFlags extends LimitFlags {
+export interface PlayFlags extends LimitOptions {
   readonly variant?: string;
   readonly lang?: string;
   readonly plain?: boolean;
@@ -23,10 +23,10 @@ export interface PlayFlags extends LimitFlags {
 export async function play(wanted: string | undefined, flags: PlayFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const file = wanted === undefined ? ownWorld(lang) : readScenario(wanted);
-  const scenario = await withoutSignalHandlers(() => loadOrExplain(file, lang));
-  if (flags.variant !== undefined) checkVariant(scenario, flags.variant);
+  const { scenario } = await loadAndWarn(file, lang);
+  checkVariant(scenario, flags.variant);
   const { Sandbox } = await import('./sandbox.js');
-  const { server } = await startEngine({ ...flags, scenarioTimeout: limitBounds.scenarioTimeout[1] });
+  const { server } = await startEngine(withoutScenarioTimeout(flags));
   const output = standardOutput(process.stdout);
   const guest = scenario.databases.find(({ replica }) => replica === null)?.name;
   const world = {

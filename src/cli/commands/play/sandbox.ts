@@ -1,3 +1,4 @@
+import { words } from '../../../app/words.js';
 import { type PlayedByHand, playByHand, scenarioToSave } from '../../../explore/by-hand.js';
 import { FAULT_KINDS } from '../../../model/fault.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../../model/names.js';
@@ -14,7 +15,6 @@ import type { ScheduledStep } from '../../../scenario/schedule.js';
 import { parseStep } from '../../../scenario/yaml/syntax.js';
 import type { Output } from '../../output.js';
 import { SavedScenarios } from '../../saved-scenarios.js';
-import { words } from '../../words.js';
 import { stepNotes, unfiredFaults } from '../run/step-notes.js';
 import { examplesOf, explainRefusal } from './typed-hints.js';
 import { readStep } from './typed-step.js';

@@ -1,7 +1,12 @@
+import { abortReasonOf } from '../../../app/error-texts.js';
+import { UsageError } from '../../../app/errors.js';
+import type { LoadedScenario } from '../../../app/load.js';
+import { playLoaded, renderNotes } from '../../../app/play.js';
+import { checkVariant } from '../../../app/variants.js';
+import { words } from '../../../app/words.js';
 import { type Run, runBranch } from '../../../engine/run.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
-import { notesText } from '../../../report/failures.js';
 import { renderJson } from '../../../report/json.js';
 import type { RunOptionsShown } from '../../../report/report.js';
 import type { TextOptions } from '../../../report/story/look.js';
@@ -9,64 +14,59 @@ import { Story } from '../../../report/story/story.js';
 import { visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
-import { type PlayOptions, playScenario, wholeVerdict } from '../../../suite/play.js';
-import type { Engine } from '../../engine.js';
-import { exitCodes, UsageError } from '../../exit.js';
+import { wholeVerdict } from '../../../suite/play.js';
+import { exitCodes } from '../../exit.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
-import { fileOutput, type Output, standardOutput } from '../../output.js';
-import type { ScenarioFile } from '../../scenario-files.js';
+import { fileOutput, type Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager, pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { StatusLine } from '../../terminal/status-line.js';
 import { surfaceOf } from '../../terminal/terminal.js';
-import { words } from '../../words.js';
-import { loadOrExplain } from '../load.js';
-import { explained, NothingPlayed, reasonInReport } from '../run-failures.js';
-import { checkVariant } from '../variant.js';
+import { loadAndWarn } from '../load.js';
+import { withReportOutput } from '../report-output.js';
+import type { ScenarioCommand } from '../scenario-command.js';
 import type { RunFlags } from './run-flags.js';
 import type { Stepping } from './step.js';
 
-/** Plays the scenario in `file` and writes its report. Returns the exit code. */
-export async function runScenario(
-  file: ScenarioFile,
-  flags: RunFlags,
-  lang: Language,
-  starting: Promise<Engine>,
-): Promise<number> {
-  const written = await withoutSignalHandlers(() => loadOrExplain(file, lang));
-  const scenario = flags.replay === undefined ? written : await replayed(file, written, flags.replay, lang);
-  if (flags.variant !== undefined) checkVariant(scenario, flags.variant);
+/** The inputs that all modes of `run` share. */
+interface RunContext {
+  readonly loaded: LoadedScenario;
+  readonly server: DatabaseServer;
+  readonly flags: RunFlags;
+  readonly options: RunOptionsShown;
+  readonly look: TextOptions;
+  readonly output: Output;
+}
+
+/** Plays the scenario and writes its report. Returns the exit code. */
+export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
+  const { file, flags, lang } = command;
+  const original = await loadAndWarn(file, lang);
+  const loaded = flags.replay === undefined ? original : await loadReplay(original, flags.replay);
+  const { scenario } = loaded;
+  checkVariant(scenario, flags.variant);
   const look = textOptionsOf(scenario, flags, lang);
-  const output = flags.out === undefined ? standardOutput(process.stdout) : fileOutput(flags.out, [file.path]);
-  try {
-    const engine = await starting;
+  return withReportOutput(command, async (output) => {
+    const engine = await command.engine;
     const { server, about } = engine;
-    const play: PlayFlags = { server, file: file.name, variant: flags.variant, lang };
     const options = { target: file.wanted, variant: flags.variant ?? null, lang, server: about };
-    if (flags.step) return await stepThrough(file, scenario, play, options, output, look, flags.plain);
-    if (flags.predict) return await predictScenario(scenario, play, options, output, look, flags);
+    const context = { loaded, server, flags, options, look, output };
+    if (flags.step) return stepThrough(context);
+    if (flags.predict) return predictScenario(context);
     const { runs, isRead } =
       flags.format === 'json'
-        ? { runs: await runAll(scenario, play), isRead: true }
-        : await runAloud(new Story(scenario, options, look), play, output, pagerPrompt(flags, lang));
+        ? { runs: await playLoaded(loaded, server, { variant: flags.variant }), isRead: true }
+        : await runAloud(context);
     if (flags.format === 'json') {
       await engine.close();
       output.put(await withoutSignalHandlers(() => renderJson({ scenario, runs, options })));
     }
     await output.finish();
-    writeStderr(runs.map(({ notes }) => notesText(notes, file.name, wordings[lang])).join(''));
+    writeStderr(renderNotes(loaded, runs));
     // The menu counts a lesson as done by its exit code.
     return !isRead && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : codeOf(runs);
-  } catch (error) {
-    if (error instanceof PromptCancelled) return error.code;
-    if (!(error instanceof NothingPlayed)) throw error;
-    writeStderr(`inbox-sim: ${error.message}\n`);
-    return exitCodes.inconclusive;
-  } finally {
-    output.abandon();
-    await starting.then((engine) => engine.close()).catch(() => {});
-  }
+  });
 }
 
 function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): TextOptions {
@@ -94,35 +94,28 @@ function wantedBranch({ branches }: Scenario, wanted: string, lang: Language): n
 }
 
 /** The schedule that `explore` has found, in the world of the scenario. @throws UsageError where the token says none. */
-async function replayed(file: ScenarioFile, scenario: Scenario, token: string, lang: Language): Promise<Scenario> {
+async function loadReplay(original: LoadedScenario, token: string): Promise<LoadedScenario> {
+  const { file, scenario, lang } = original;
   const { replayedText } = await import('../../../explore/replay.js');
   const told = replayedText(file.text, scenario, token);
   if ('problem' in told) throw new UsageError(words().replay[told.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: told.text };
-  return withoutSignalHandlers(() => loadOrExplain(replay, lang));
+  return { ...(await loadAndWarn(replay, lang)), file };
 }
 
 /** Lets somebody at a terminal go through a branch. The code is that of the run where it was seen to its end as it is. */
-async function stepThrough(
-  { text: source }: ScenarioFile,
-  scenario: Scenario,
-  play: PlayFlags,
-  options: RunOptionsShown,
-  output: Output,
-  look: TextOptions,
-  plain = false,
-): Promise<number> {
+async function stepThrough({ loaded, server, flags, options, look, output }: RunContext): Promise<number> {
+  const { scenario, file, lang } = loaded;
   const { talk } = await import('../../terminal/talk.js');
   const { chosenBranch, Stepping: Steps } = await import('./step.js');
   const { SteppingScreen } = await import('./step-screen.js');
-  const asking = talk(plain);
+  const asking = talk(flags.plain === true);
   let stepping: Stepping | null = null;
   try {
     const named = typeof look.branch === 'number' ? scenario.branches[look.branch - 1] : undefined;
-    const branch = named ?? (await chosenBranch(scenario, play.lang, asking));
-    const { server, variant = null } = play;
-    const world = { source, scenario, branch: branch.name, variant, processes: 1 };
-    const written = () => runBranch(scenario, branch, server, { variant: play.variant });
+    const branch = named ?? (await chosenBranch(scenario, lang, asking));
+    const world = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
+    const written = () => runBranch(scenario, branch, server, { variant: flags.variant });
     const screen = new SteppingScreen(
       scenario,
       options,
@@ -137,30 +130,24 @@ async function stepThrough(
   } catch (error) {
     // What was left before its end says nothing about the scenario.
     if (error instanceof PromptCancelled) return error.code || (stepping?.isOver ? error.code : exitCodes.inconclusive);
-    throw explained(error, play.file, play.lang);
+    throw error;
   }
 }
 
 /** Plays the scenario first and tells of it afterwards, with questions; the code is that of the run. */
-async function predictScenario(
-  scenario: Scenario,
-  play: PlayFlags,
-  options: RunOptionsShown,
-  output: Output,
-  look: TextOptions,
-  flags: RunFlags,
-): Promise<number> {
+async function predictScenario({ loaded, server, flags, options, look, output }: RunContext): Promise<number> {
+  const { scenario, lang } = loaded;
   const { answers, plain = false } = flags;
   const file = answers === undefined ? null : fileOutput(answers);
   try {
-    const runs = await runAll(scenario, play);
+    const runs = await playLoaded(loaded, server, { variant: flags.variant });
     const { predict } = await import('./predict.js');
     const story = new Story(scenario, options, { ...look, branch: look.branch ?? 'all' });
     const endedBy = await predict(story, runs, {
       output,
       answersFile: file,
       plain,
-      prompt: pagerPrompt(flags, play.lang),
+      prompt: pagerPrompt(flags, lang),
     });
     await output.finish();
     await file?.finish();
@@ -170,33 +157,23 @@ async function predictScenario(
   }
 }
 
-/** How a scenario is played. */
-interface PlayFlags {
-  readonly server: DatabaseServer;
-  /** The name of the scenario's file, for messages. */
-  readonly file: string;
-  readonly variant: string | undefined;
-  readonly lang: Language;
-}
-
 /** Plays every branch, and shows each step of the chosen ones as soon as it has been taken. */
-async function runAloud(
-  story: Story,
-  play: PlayFlags,
-  output: Output,
-  prompt: string | null,
-): Promise<{ readonly runs: readonly Run[]; readonly isRead: boolean }> {
+async function runAloud(context: RunContext): Promise<{ readonly runs: readonly Run[]; readonly isRead: boolean }> {
+  const { loaded, server, flags, options, look, output } = context;
+  const { scenario, file, lang } = loaded;
+  const story = new Story(scenario, options, look);
   const status = new StatusLine();
   const write = (text: string) => {
     status.clear();
     output.put(text);
   };
-  const pager = new Pager(write, prompt);
+  const pager = new Pager(write, pagerPrompt(flags, lang));
   let branch: BranchSpec | undefined;
   // Where PostgreSQL does not take the scenario, there is no report to begin.
   let hasBegun = false;
   try {
-    const runs = await runAll(story.scenario, play, {
+    const runs = await playLoaded(loaded, server, {
+      variant: flags.variant,
       began: (next) => {
         branch = next;
       },
@@ -215,21 +192,12 @@ async function runAloud(
     return { runs, isRead: await pager.finish() };
   } catch (error) {
     status.clear();
-    const reason = reasonInReport(error, play.file, play.lang);
+    const reason = abortReasonOf(error, file.name, lang);
     if (reason === null || !hasBegun) throw error;
     pager.put((branch && !story.shows(branch) ? story.branch(branch) : '') + story.brokenOff(reason));
     await pager.finish();
     await output.finish();
     throw error;
-  }
-}
-
-async function runAll(scenario: Scenario, play: PlayFlags, listener: PlayOptions = {}): Promise<readonly Run[]> {
-  const { server, variant, file, lang } = play;
-  try {
-    return await playScenario(scenario, server, { variant, ...listener });
-  } catch (error) {
-    throw explained(error, file, lang);
   }
 }
 

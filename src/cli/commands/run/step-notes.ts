@@ -1,3 +1,4 @@
+import { words } from '../../../app/words.js';
 import type { PlayedByHand } from '../../../explore/by-hand.js';
 import type { Stop } from '../../../explore/stops.js';
 import { isSqlOperation } from '../../../model/names.js';
@@ -8,7 +9,6 @@ import { wordings } from '../../../report/wording/wordings.js';
 import type { Step } from '../../../scenario/scenario.js';
 import type { Place } from '../../../scenario/schedule.js';
 import type { TraceEvent } from '../../../trace/event.js';
-import { words } from '../../words.js';
 
 /** One line for each fault of the step that has not fired before `stop`. */
 export function armedFaults({ faults }: Step, { done }: Stop): string[] {

@@ -1,3 +1,4 @@
+import { words } from '../../../app/words.js';
 import type { Run } from '../../../engine/run.js';
 import type { PlayedByHand } from '../../../explore/by-hand.js';
 import type { Stop } from '../../../explore/stops.js';
@@ -15,7 +16,6 @@ import type { Scenario, Step } from '../../../scenario/scenario.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { WorldState } from '../../../trace/world-state.js';
 import type { Output } from '../../output.js';
-import { words } from '../../words.js';
 import { stepNotes, unfiredFaults } from './step-notes.js';
 
 /** What somebody sees who goes through a run: each operation as it happens, each step as soon as it is over. */

@@ -1,3 +1,5 @@
+import { whyNotPlayed } from '../../../app/error-texts.js';
+import { words } from '../../../app/words.js';
 import { assert, present } from '../../../base/assert.js';
 import {
   type PlayedByHand,
@@ -24,8 +26,6 @@ import type { ScheduledStep } from '../../../scenario/schedule.js';
 import { SavedScenarios } from '../../saved-scenarios.js';
 import { writeStderr } from '../../stderr.js';
 import type { Choice, Talk } from '../../terminal/talk.js';
-import { words } from '../../words.js';
-import { whyNotPlayed } from '../not-played.js';
 import { armedFaults } from './step-notes.js';
 import type { SteppingScreen } from './step-screen.js';
 

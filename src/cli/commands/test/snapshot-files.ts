@@ -1,15 +1,14 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { UsageError } from '../../../app/errors.js';
+import { parseFile } from '../../../app/load.js';
+import { fileErrorText, words } from '../../../app/words.js';
 import { visible } from '../../../report/text/visible.js';
-import { loadScenario } from '../../../scenario/load.js';
 import { readableText } from '../../../scenario/readable-text.js';
 import { variantsOf } from '../../../suite/cases.js';
 import type { SnapshotPlace } from '../../../suite/snapshot.js';
-import { UsageError } from '../../exit.js';
-import { fileOutput, reasonOf } from '../../output.js';
-import { filesBeside } from '../../scenario-files.js';
+import { fileOutput } from '../../output.js';
 import { isYaml } from '../../scenario-paths.js';
-import { words } from '../../words.js';
 import type { SuiteFile } from './suite-files.js';
 
 const folderName = '__snapshots__';
@@ -27,7 +26,7 @@ export function snapshotPlace({ path, file }: Pick<SuiteFile, 'path' | 'file'>, 
         return { text: readableText(readFileSync(target, 'utf8')) };
       } catch (error) {
         const failure = error as NodeJS.ErrnoException;
-        return failure.code === 'ENOENT' ? null : { reason: reasonOf(failure) };
+        return failure.code === 'ENOENT' ? null : { reason: fileErrorText(failure) };
       }
     },
     write: async (text) => {
@@ -42,7 +41,7 @@ export function snapshotPlace({ path, file }: Pick<SuiteFile, 'path' | 'file'>, 
         }
         return null;
       } catch (error) {
-        return error instanceof UsageError ? error.message : reasonOf(error as NodeJS.ErrnoException);
+        return error instanceof UsageError ? error.message : fileErrorText(error);
       }
     },
   };
@@ -85,7 +84,7 @@ export function removeSnapshots(snapshots: readonly ObsoleteSnapshot[]): void {
     try {
       rmSync(path);
     } catch (error) {
-      throw new UsageError(words().cannotWrite(visible(name), reasonOf(error as NodeJS.ErrnoException)));
+      throw new UsageError(words().cannotWrite(visible(name), fileErrorText(error)));
     }
   }
 }
@@ -111,7 +110,7 @@ function isOurs(path: string): boolean {
 function snapshotsOf(path: string): string[] {
   if (!existsSync(path)) return [];
   const text = readFileSync(path, 'utf8');
-  const loaded = loadScenario(text, filesBeside(path));
+  const loaded = parseFile({ path, text });
   if (loaded.kind === 'scenario') {
     const { scenario } = loaded;
     return ['', ...variantsOf(scenario).map((variant) => `.${variant}`)].map((end) => scenario.id + end + extension);

@@ -1,4 +1,8 @@
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { UsageError } from '../../../app/errors.js';
+import { parseFile } from '../../../app/load.js';
+import { readScenario } from '../../../app/scenario-files.js';
+import { words } from '../../../app/words.js';
 import { limits } from '../../../base/limits.js';
 import { isWarning } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
@@ -7,13 +11,9 @@ import { Places } from '../../../report/places.js';
 import type { CaseResult, Finding } from '../../../report/reporters/result.js';
 import { blanked, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import { loadScenario } from '../../../scenario/load.js';
 import { readableText } from '../../../scenario/readable-text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { announcedCases, caseOfVariant, type SuiteCase } from '../../../suite/cases.js';
-import { UsageError } from '../../exit.js';
-import { filesBeside, readScenario } from '../../scenario-files.js';
-import { words } from '../../words.js';
 
 /** A scenario's file. */
 export interface SuiteFile {
@@ -69,7 +69,7 @@ function entriesOf(
   const { path, name, text } = read;
   const places = new Places(readableText(text));
   const file = path === wanted ? shownPath(path) : name;
-  const loaded = loadScenario(text, filesBeside(path));
+  const loaded = parseFile({ path, text });
   if (loaded.kind === 'diagnostics') {
     const findings = loaded.diagnostics
       .filter(({ code }) => !isWarning(code))

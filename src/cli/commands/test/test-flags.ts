@@ -1,11 +1,11 @@
 import { InvalidArgumentError } from 'commander';
+import type { LimitOptions } from '../../../app/limits.js';
+import { words } from '../../../app/words.js';
 import { type ReporterName, SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
 import { wholeFlag } from '../../flag-values.js';
-import { words } from '../../words.js';
-import type { LimitFlags } from '../run/run-flags.js';
 
 /** The options of `test`, as the command line gives them. */
-export interface TestFlags extends LimitFlags {
+export interface TestFlags extends LimitOptions {
   readonly update?: boolean;
   readonly prune?: boolean;
   readonly filter?: RegExp;

@@ -1,3 +1,6 @@
+import type { Engine } from '../../../app/engine.js';
+import { explainError } from '../../../app/error-texts.js';
+import { NothingPlayed, UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { type SuiteSummary, worstStatus } from '../../../report/reporters/reporter.js';
@@ -8,12 +11,10 @@ import { wordings } from '../../../report/wording/wordings.js';
 import { inOrder } from '../../../suite/in-order.js';
 import { playCase } from '../../../suite/play-case.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
-import type { Engine } from '../../engine.js';
-import { exitCodes, UsageError } from '../../exit.js';
+import { exitCodes } from '../../exit.js';
 import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
 import { isInCi } from '../../terminal/terminal.js';
-import { bugText } from '../../words.js';
-import { explained, NothingPlayed } from '../run-failures.js';
+import { bugText } from '../../version.js';
 import { obsoleteSnapshots, removeSnapshots, snapshotPlace } from './snapshot-files.js';
 import { frameOf, type SuiteEntry, suiteEntries } from './suite-files.js';
 import { type SuiteOutputs, suiteOutputs } from './suite-outputs.js';
@@ -121,7 +122,7 @@ function failureOf(
   file: string,
   lang: Language,
 ): Pick<Finding, 'code' | 'text'> & Pick<CaseResult, 'status'> {
-  const told = explained(error, file, lang);
+  const told = explainError(error, file, lang);
   if (told instanceof UsageError) return { status: 'invalid', code: 'refused', text: told.message };
   if (told instanceof NothingPlayed) return { status: 'inconclusive', code: 'stopped', text: told.message };
   return { status: 'bug', code: 'bug', text: bugText(error) };

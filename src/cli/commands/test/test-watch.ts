@@ -1,14 +1,14 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { watch } from 'chokidar';
+import type { Engine } from '../../../app/engine.js';
+import { UsageError } from '../../../app/errors.js';
+import { words } from '../../../app/words.js';
 import type { Language } from '../../../model/text.js';
 import { worstStatus } from '../../../report/reporters/reporter.js';
-import type { Engine } from '../../engine.js';
-import { UsageError } from '../../exit.js';
 import { interruptSignal, withoutSignalHandlers } from '../../interrupt.js';
 import { isYaml, patternFolder, scenariosNamed } from '../../scenario-paths.js';
 import { writeStderr } from '../../stderr.js';
-import { words } from '../../words.js';
 import { type SuiteEntry, suiteEntries } from './suite-files.js';
 import type { TestFlags } from './test-flags.js';
 import { openOutputs, runEntries, suiteCodes } from './test-suite.js';

@@ -1,8 +1,8 @@
+import { UsageError } from '../../../app/errors.js';
+import { words } from '../../../app/words.js';
 import { startEngine } from '../../engine.js';
-import { UsageError } from '../../exit.js';
 import { scenariosNamed } from '../../scenario-paths.js';
 import { languageOf } from '../../terminal/terminal.js';
-import { words } from '../../words.js';
 import type { TestFlags } from './test-flags.js';
 
 /** Runs scenarios as a suite: all bundled ones where none is named. Returns the exit code. */

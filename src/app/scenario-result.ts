@@ -1,17 +1,17 @@
 import { limits } from '../base/limits.js';
 import type { Run } from '../engine/run.js';
+import { traceDocument } from '../report/json.js';
+import { runFindings } from '../report/run-findings.js';
+import { renderSnapshot } from '../report/snapshot.js';
+import { storedWords } from '../report/stored-words/en.js';
 import type { SuiteCase } from '../suite/cases.js';
 import { wholeVerdict } from '../suite/play.js';
-import { traceDocument } from './json.js';
-import { runFindings } from './run-findings.js';
-import { renderSnapshot } from './snapshot.js';
-import { storedWords } from './stored-words/en.js';
 
 /**
  * What `runScenario` resolves with. Users keep it in snapshots of their test runner, which show the enumerable properties:
  * `trace` and `notes` are none, and no other may be added.
  */
-export function scenarioResult(suiteCase: SuiteCase, runs: readonly Run[], variant: string | null, notes: string) {
+export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], variant: string | null, notes: string) {
   const { scenario } = suiteCase;
   const result = {
     id: scenario.id,

@@ -1,0 +1,14 @@
+import { platform } from '#platform';
+import type { CatalogueEntry } from '../report/catalogue.js';
+
+const { files } = platform;
+
+let entries: readonly CatalogueEntry[] | null = null;
+
+/** The lessons, from the index that the build writes. */
+export function catalogue(): readonly CatalogueEntry[] {
+  if (entries) return entries;
+  const json = new TextDecoder().decode(files.read(files.packagePath('dist/scenarios.json')));
+  entries = JSON.parse(json) as readonly CatalogueEntry[];
+  return entries;
+}

@@ -1,0 +1,62 @@
+// Keep the imports of this file light: commands load it first, so that PostgreSQL starts while the rest loads.
+
+import { platform } from '#platform';
+import { PgliteServer } from '../postgres/pglite/pglite-server.js';
+import type { DatabaseServer } from '../postgres/ports.js';
+import { ServerUnavailable } from '../postgres/server/unavailable.js';
+import type { EngineLimits } from '../postgres/watchdog.js';
+import { UsageError } from './errors.js';
+import { type LimitOptions, toEngineLimits } from './limits.js';
+import { serverErrorText, words } from './words.js';
+
+export interface EngineOptions extends LimitOptions {
+  /** The URL of a PostgreSQL server to use instead of PGlite. */
+  readonly postgres?: string;
+}
+
+/** The PostgreSQL that scenarios are played on: PGlite or a server. */
+export interface Engine {
+  readonly server: DatabaseServer;
+  /** A server's name and version, such as `PostgreSQL 18.4`; null for PGlite. */
+  readonly about: string | null;
+  /** A message for the user about how PostgreSQL started. */
+  readonly warning: string | null;
+  /** Removes everything that the runs created on a server. */
+  close(): Promise<void>;
+}
+
+/** Indexed by worker. They are reused by later commands and end with the process. */
+const pgliteServers: PgliteServer[] = [];
+
+/**
+ * Workers that play at the same time need different `worker` numbers.
+ * @throws UsageError if the server cannot be used.
+ */
+export function openEngine(options: EngineOptions, worker = 0): Promise<Engine> {
+  const limits = toEngineLimits(options);
+  return options.postgres === undefined ? openPglite(limits, worker) : connect(options.postgres, limits);
+}
+
+/** Starts a new PGlite in the background, with its time and memory limits enforced. */
+export function startPglite(limits: Partial<EngineLimits>): PgliteServer {
+  return new PgliteServer({ host: platform.host, limits });
+}
+
+async function openPglite(limits: Partial<EngineLimits>, worker: number): Promise<Engine> {
+  pgliteServers[worker] ??= startPglite(limits);
+  const server = pgliteServers[worker];
+  server.setLimits(limits);
+  const warning = (await server.startedFromArchive()) ? null : words().noArchive;
+  return { server, about: null, warning, close: async () => {} };
+}
+
+async function connect(url: string, limits: Partial<EngineLimits>): Promise<Engine> {
+  // Loaded on demand: the `pg` package runs only on Node.
+  const { openPostgres } = await import('../postgres/server/open-postgres.js');
+  try {
+    const server = await openPostgres(url, { host: platform.host, limits });
+    return { server, about: `PostgreSQL ${server.facts.version}`, warning: null, close: () => server.close() };
+  } catch (error) {
+    throw error instanceof ServerUnavailable ? new UsageError(serverErrorText(error), { cause: error }) : error;
+  }
+}

@@ -1,0 +1,45 @@
+import { StepRefused } from '../engine/player.js';
+import { ScenarioFailed, SetupStopped } from '../engine/scenario-failed.js';
+import type { NotPlayed } from '../explore/by-hand.js';
+import type { Language } from '../model/text.js';
+import { LimitExceeded } from '../postgres/ports.js';
+import { ServerUnavailable } from '../postgres/server/unavailable.js';
+import { diagnosticSentence } from '../report/diagnostics.js';
+import {
+  brokenOffText,
+  limitText,
+  refusalSentence,
+  refusalText,
+  scenarioFailedText,
+  setupStoppedText,
+} from '../report/failures.js';
+import { wordings } from '../report/wording/wordings.js';
+import { NothingPlayed, UsageError } from './errors.js';
+import { serverErrorText } from './words.js';
+
+/** Converts an error of a run to a {@link UsageError} or {@link NothingPlayed}. Returns any other error unchanged. */
+export function explainError(error: unknown, file: string, lang: Language): unknown {
+  const wording = wordings[lang];
+  if (error instanceof StepRefused) return new UsageError(refusalText(error, file, wording), { cause: error });
+  if (error instanceof ScenarioFailed)
+    return new UsageError(scenarioFailedText(error, file, wording), { cause: error });
+  if (error instanceof SetupStopped) return new NothingPlayed(setupStoppedText(error, file, wording));
+  // No database exists yet, so there is no scenario line to point at.
+  if (error instanceof LimitExceeded) return new NothingPlayed(limitText(error, wording));
+  // The server went away before the first step.
+  if (error instanceof ServerUnavailable) return new NothingPlayed(serverErrorText(error));
+  return error;
+}
+
+/** The line that ends a partly printed report after an error from {@link explainError}; null if there is none. */
+export function abortReasonOf(error: unknown, file: string, lang: Language): string | null {
+  const cause = error instanceof UsageError ? error.cause : null;
+  if (!(cause instanceof StepRefused || cause instanceof ScenarioFailed)) return null;
+  return brokenOffText(cause, file, wordings[lang]);
+}
+
+/** Explains why a step that the user typed or changed cannot be played. */
+export function whyNotPlayed({ problems, refused }: NotPlayed, lang: Language): string {
+  const reasons = problems.map((problem) => diagnosticSentence(problem, lang));
+  return [...reasons, ...(refused ? [refusalSentence(refused, wordings[lang])] : [])].join('\n');
+}

@@ -1,0 +1,9 @@
+/** An error that the user can fix; the message says what is wrong and how to fix it. The CLI exits with code 2. */
+export class UsageError extends Error {
+  override readonly name = 'UsageError';
+}
+
+/** Setup exceeded a limit or lost the server, so the scenario has no verdict. The CLI exits with code 3. */
+export class NothingPlayed extends Error {
+  override readonly name = 'NothingPlayed';
+}

@@ -1,0 +1,30 @@
+import { visible } from '../report/text/visible.js';
+import type { FreeWorld } from '../scenario/scenario-text.js';
+import { nearest } from '../scenario/yaml/nearest.js';
+import { UsageError } from './errors.js';
+import type { LoadedScenario } from './load.js';
+import { checkVariant } from './variants.js';
+import { words } from './words.js';
+
+export interface ExploreTarget {
+  readonly variant?: string;
+  /** A second variant to compare with. */
+  readonly against?: string;
+  /** Defaults to the first branch. */
+  readonly branch?: string;
+  readonly processes: number;
+}
+
+/** @throws UsageError for an unknown branch or variant, and for a replica, which advances only as time passes. */
+export function worldToExplore({ scenario, file }: LoadedScenario, target: ExploreTarget): FreeWorld {
+  checkVariant(scenario, target.variant);
+  checkVariant(scenario, target.against);
+  const names = scenario.branches.flatMap(({ name }) => name ?? []);
+  const branch = target.branch ?? names[0] ?? null;
+  if (branch !== null && !names.includes(branch)) {
+    throw new UsageError(words().noBranch(visible(branch), nearest(branch, names).join(', '), names.join(', ')));
+  }
+  const replica = scenario.databases.find((database) => database.replica !== null);
+  if (replica) throw new UsageError(words().replicaNotExplored(scenario.id, replica.name));
+  return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
+}

@@ -1,0 +1,39 @@
+import { type Diagnostic, isWarning } from '../model/diagnostic.js';
+import type { Language } from '../model/text.js';
+import { type DiagnosticPlace, diagnosticWordings, renderDiagnostics } from '../report/diagnostics.js';
+import { loadScenario } from '../scenario/load.js';
+import { readableText } from '../scenario/readable-text.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { UsageError } from './errors.js';
+import { filesBeside, type ScenarioFile } from './scenario-files.js';
+
+/** A valid scenario, with the file and the language that messages about it need. */
+export interface LoadedScenario {
+  readonly scenario: Scenario;
+  readonly file: ScenarioFile;
+  readonly lang: Language;
+  /** Ready to print; empty if there are none. */
+  readonly warnings: string;
+}
+
+/** Parses and checks a scenario and its SQL files. Returns problems as diagnostics instead of throwing. */
+export function parseFile({ path, text }: Pick<ScenarioFile, 'path' | 'text'>): ReturnType<typeof loadScenario> {
+  return loadScenario(text, filesBeside(path));
+}
+
+/**
+ * @param place the terminal that will show the diagnostics, if known.
+ * @throws UsageError with all diagnostics, if the scenario has errors.
+ */
+export function loadFile(file: ScenarioFile, lang: Language, place?: DiagnosticPlace): LoadedScenario {
+  const parsed = parseFile(file);
+  const render = (diagnostics: readonly Diagnostic[]) =>
+    renderDiagnostics(file.name, readableText(file.text), diagnostics, lang, place);
+  if (parsed.kind === 'scenario') {
+    const warnings = parsed.warnings.length > 0 ? `${render(parsed.warnings)}\n` : '';
+    return { scenario: parsed.scenario, file, lang, warnings };
+  }
+  const { notYet, errors } = diagnosticWordings[lang];
+  const count = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
+  throw new UsageError(`${notYet(file.name, errors(count))}\n\n${render(parsed.diagnostics).trimEnd()}`);
+}

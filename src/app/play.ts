@@ -1,0 +1,25 @@
+import type { Run } from '../engine/run.js';
+import type { DatabaseServer } from '../postgres/ports.js';
+import { notesText } from '../report/failures.js';
+import { wordings } from '../report/wording/wordings.js';
+import { type PlayOptions, playScenario } from '../suite/play.js';
+import { explainError } from './error-texts.js';
+import type { LoadedScenario } from './load.js';
+
+/** Plays every branch. @throws UsageError or NothingPlayed if the scenario cannot be played. */
+export async function playLoaded(
+  { scenario, file, lang }: LoadedScenario,
+  server: DatabaseServer,
+  options: PlayOptions = {},
+): Promise<readonly Run[]> {
+  try {
+    return await playScenario(scenario, server, options);
+  } catch (error) {
+    throw explainError(error, file.name, lang);
+  }
+}
+
+/** PostgreSQL's messages for the errors that the scenario does not expect; empty if there are none. */
+export function renderNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
+  return runs.map(({ notes }) => notesText(notes, file.name, wordings[lang])).join('');
+}

@@ -1,0 +1,85 @@
+import { platform } from '#platform';
+import { limits } from '../base/limits.js';
+import { visible } from '../report/text/visible.js';
+import type { ReadFile } from '../scenario/link/databases.js';
+import { readableText } from '../scenario/readable-text.js';
+import { nearest } from '../scenario/yaml/nearest.js';
+import { catalogue } from './catalogue.js';
+import { UsageError } from './errors.js';
+import { fileErrorText, words } from './words.js';
+
+const { files } = platform;
+
+export interface ScenarioFile {
+  /** What the user typed: an id or a path. */
+  readonly wanted: string;
+  readonly path: string;
+  /** The name for messages: the path, for a lesson relative to the package. */
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Reads a lesson by its id, or any scenario by its path. @throws UsageError */
+export function readScenario(wanted: string): ScenarioFile {
+  if (/[/\\]|\.ya?ml$/i.test(wanted))
+    return { wanted, path: wanted, name: visible(wanted), text: readText(wanted, wanted) };
+  const known = catalogue().map(({ id }) => id);
+  if (known.includes(wanted)) {
+    const name = `scenarios/${wanted}.yaml`;
+    const path = files.packagePath(name);
+    return { wanted, path, name, text: readText(path, name) };
+  }
+  const near = nearest(wanted, known);
+  const path = files.exists(wanted) ? `./${visible(wanted)}` : null;
+  throw new UsageError(words().noScenario(visible(wanted), near.join(', '), path));
+}
+
+function readText(path: string, name: string): string {
+  const shown = visible(name);
+  let bytes: Uint8Array;
+  try {
+    const stats = files.stat(path);
+    if (stats.kind === 'folder') throw new UsageError(words().scenarioIsFolder(shown));
+    // Reading a pipe or a device might never end.
+    if (stats.kind !== 'file') throw new UsageError(words().noPlainFile(shown));
+    if (stats.bytes > limits.scenarioBytes) {
+      const size = (stats.bytes / 1024 / 1024).toFixed(1);
+      throw new UsageError(words().tooLarge(shown, size, limits.scenarioBytes / 1024 / 1024));
+    }
+    bytes = files.read(path);
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(words().cannotRead(shown, fileErrorText(error)));
+  }
+  const text = decodeUtf8(bytes);
+  if (text === null) throw new UsageError(words().notUtf8(shown));
+  return text;
+}
+
+/** A reader for the SQL files that a scenario names. It refuses paths and symlinks that leave the scenario's folder. */
+export function filesBeside(scenarioPath: string): ReadFile {
+  return (name) => {
+    try {
+      const path = files.resolveBeside(scenarioPath, name);
+      if (path === null) return { problem: 'outside' };
+      if (!files.exists(path)) return { problem: 'missing' };
+      const stats = files.stat(path);
+      if (stats.kind !== 'file') return { problem: 'unreadable' };
+      if (stats.bytes > limits.scenarioBytes) return { problem: 'too-large' };
+      const text = decodeUtf8(files.read(path));
+      return text === null ? { problem: 'not-text' } : { text: readableText(text) };
+    } catch {
+      return { problem: 'unreadable' };
+    }
+  };
+}
+
+/** Returns null for invalid UTF-8, and for NUL bytes, which suggest UTF-16. */
+function decodeUtf8(bytes: Uint8Array): string | null {
+  if (bytes.includes(0)) return null;
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch {
+    return null;
+  }
+}

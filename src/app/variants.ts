@@ -1,0 +1,44 @@
+import type { Program, ProgramVariant } from '../programs/program.js';
+import { programs } from '../programs/registry.js';
+import { visible } from '../report/text/visible.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { nearest } from '../scenario/yaml/nearest.js';
+import { variantsOf } from '../suite/cases.js';
+import { UsageError } from './errors.js';
+import { words } from './words.js';
+
+/** @throws UsageError if a variant is given and no program of the scenario has it. */
+export function checkVariant(scenario: Scenario, variant: string | undefined): void {
+  if (variant === undefined) return;
+  const known = variantsOf(scenario);
+  if (known.includes(variant)) return;
+  const near = nearest(variant, known);
+  throw new UsageError(words().noVariant(visible(variant), near.join(', '), known.join(', ')));
+}
+
+/** @throws UsageError unless the names are two different variants of one program that the scenario runs. */
+export function findVariantPair(
+  scenario: Scenario,
+  [left, right]: readonly [string, string],
+): [ProgramVariant, ProgramVariant] {
+  const used = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
+  if (used.length === 0) throw new UsageError(words().nothingToCompare(scenario.id));
+  for (const name of [left, right]) {
+    const elsewhere = programs.find((program) => !used.includes(program) && findVariant(program, name));
+    if (elsewhere && !used.some((program) => findVariant(program, name))) {
+      const names = used.map((program) => program.name).join(', ');
+      throw new UsageError(words().variantElsewhere(visible(name), elsewhere.name, names));
+    }
+    checkVariant(scenario, name);
+  }
+  if (left === right) throw new UsageError(words().variantTwice(visible(left)));
+  for (const program of used) {
+    const [one, other] = [findVariant(program, left), findVariant(program, right)];
+    if (one && other) return [one, other];
+  }
+  throw new UsageError(words().variantsOfTwo(visible(left), visible(right)));
+}
+
+function findVariant({ variants }: Program, wanted: string): ProgramVariant | undefined {
+  return variants.find(({ name }) => name === wanted);
+}

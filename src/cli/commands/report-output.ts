@@ -1,0 +1,25 @@
+import { explainError } from '../../app/error-texts.js';
+import { fileOutput, type Output, standardOutput } from '../output.js';
+import { PromptCancelled } from '../terminal/prompt-cancelled.js';
+import type { ScenarioCommand, ScenarioFlags } from './scenario-command.js';
+
+/**
+ * Opens stdout or the `--out` file for `write`, and returns the exit code. Converts errors of the run for the user. In
+ * every case it then discards unfinished output and cleans up the server.
+ */
+export async function withReportOutput(
+  { file, flags, lang, engine }: ScenarioCommand<ScenarioFlags>,
+  write: (output: Output) => Promise<number>,
+): Promise<number> {
+  const output = flags.out === undefined ? standardOutput(process.stdout) : fileOutput(flags.out, [file.path]);
+  try {
+    return await write(output);
+  } catch (error) {
+    if (error instanceof PromptCancelled) return error.code;
+    throw explainError(error, file.name, lang);
+  } finally {
+    output.abandon();
+    // PGlite needs no cleanup, and Ctrl-C must not wait for it to start.
+    if (flags.postgres !== undefined) await engine.then((opened) => opened.close()).catch(() => {});
+  }
+}
