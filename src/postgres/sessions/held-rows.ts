@@ -1,102 +1,111 @@
 import { assert } from '../../base/assert.js';
 import { EngineRefusal } from '../ports.js';
 import { perform, type SessionCall } from '../session-call.js';
-import type { Awaited } from './awaited.js';
-import { withoutTriggers } from './parking.js';
+import type { ClassifiedWait } from './classify-wait.js';
+import { disableTriggersSql } from './parking.js';
 import { readSequences, type SequenceState, setSequences } from './sequences.js';
+import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
-import type { Shared } from './shared.js';
 import { type InsertForm, withUsedParameters } from './waiting-form.js';
 
-/** The rows that an INSERT has written before it waits. Other sessions meet them, so they are held meanwhile. */
+/**
+ * The rows that an INSERT wrote before it had to wait. Cancelling it removes them, but on a server they would block
+ * other sessions. So they are written again and held in a prepared transaction during the wait.
+ */
 export interface HeldRows {
-  /** Writes them once more. */
+  /** The INSERT that writes them. */
   readonly call: SessionCall;
-  /** Whether the row that waits is among them: it waits for the row that it refers to. */
-  readonly isWhole: boolean;
-  /** Where the sequences stood before. */
+  /** True if the wait is in a foreign key check, which runs after the rows are written. */
+  readonly includesWaitingRow: boolean;
+  /** The state of the sequences before the first attempt. */
   readonly sequences: readonly SequenceState[];
 }
 
-/** What is left to do for a statement that waits. */
-export interface Rest {
+/** The rows to hold while a statement is blocked, and the call to retry afterwards. */
+export interface RetryPlan {
   readonly held: HeldRows | null;
   readonly call: SessionCall;
   /**
-   * Where the sequences stand from which rows behind the one that waits will draw. They draw on from there, so that nobody else
-   * may have drawn when the statement is sent again.
+   * The state of the sequences at the wait, if later rows of the INSERT still need values from them. The retry
+   * continues from there, so it is refused if another session uses these sequences in the meantime.
    */
-  readonly drawn: readonly SequenceState[];
+  readonly sequencesAfter: readonly SequenceState[];
 }
 
-const trial = '"inbox_sim trial"';
+const probeName = '"inbox_sim trial"';
 
-/** What the waiting `call` has written, and what is left to be sent when it goes on. The backend is the session's own. */
-export function heldRows(
-  shared: Shared,
+/** The backend must be switched to `session`. */
+export function planRetry(
+  services: SessionServices,
   session: SessionState,
-  { form, holdsRow }: Awaited,
+  { form, isForeignKeyCheck }: ClassifiedWait,
   call: SessionCall,
   sequences: readonly SequenceState[],
-): Rest {
-  if (holdsRow) return { held: { call, isWhole: true, sequences }, call, drawn: [] };
-  if (form.kind !== 'insert' || form.rows === 1) return { held: null, call, drawn: [] };
-  const drawn = standingOf(shared, sequences);
-  const { written, skipped } = rowsBefore(shared, session, form, call);
-  setSequences(shared.backend, shared.identity, drawn);
-  // What a row that is left out has drawn from a sequence would be drawn by another one.
+): RetryPlan {
+  if (isForeignKeyCheck) return { held: { call, includesWaitingRow: true, sequences }, call, sequencesAfter: [] };
+  if (form.kind !== 'insert' || form.rows === 1) return { held: null, call, sequencesAfter: [] };
+  const sequencesAfter = rereadSequences(services, sequences);
+  const { written, skipped } = probeRowsBeforeWait(services, session, form, call);
+  setSequences(services.backend, services.identity, sequencesAfter);
+  // The retry omits the skipped rows, so their sequence values would go to other rows.
   if (skipped.length > 0 && sequences.length > 0)
     throw new EngineRefusal('waits', [session.name], { kind: 'sequence', words: '' });
-  const left = Array.from({ length: form.rows }, (_, row) => row).filter((row) => !skipped.includes(row));
+  const remaining = Array.from({ length: form.rows }, (_, row) => row).filter((row) => !skipped.includes(row));
   return {
-    held: written.length === 0 ? null : { call: only(form, call, written), isWhole: false, sequences },
-    // A row that met another one is done with, whatever becomes of that one meanwhile.
-    call: skipped.length === 0 ? call : only(form, call, left),
-    drawn: written.length + 1 < form.rows ? drawn : [],
+    held: written.length === 0 ? null : { call: withRows(form, call, written), includesWaitingRow: false, sequences },
+    // A row that ON CONFLICT has skipped stays skipped, even if the conflicting row is deleted during the wait.
+    call: skipped.length === 0 ? call : withRows(form, call, remaining),
+    sequencesAfter: written.length + 1 < form.rows ? sequencesAfter : [],
   };
 }
 
-/** The numbers of the rows that come before the one that waits: those that were written, and those that ON CONFLICT left out. */
-function rowsBefore(
-  { backend, bounds }: Shared,
+/** Inserts the rows one by one until one waits, then rolls back. Returns the indexes of the rows before it. */
+function probeRowsBeforeWait(
+  { backend, bounds }: SessionServices,
   session: SessionState,
   form: InsertForm,
   call: SessionCall,
 ): { readonly written: readonly number[]; readonly skipped: readonly number[] } {
   const [written, skipped]: [number[], number[]] = [[], []];
-  backend.runInternal(session.transaction ? `SAVEPOINT ${trial}` : 'BEGIN');
+  backend.runInternal(session.transaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
   for (let row = 0; row < form.rows; row++) {
-    const { reply, wait } = backend.waits.during(() => perform(backend, only(form, call, [row]), bounds));
+    const { reply, wait } = backend.waits.during(() => perform(backend, withRows(form, call, [row]), bounds));
     if (reply.failure || wait) break;
     (reply.results.at(-1)?.tag === 'INSERT 0 0' ? skipped : written).push(row);
   }
-  backend.runInternal(session.transaction ? `ROLLBACK TO ${trial}; RELEASE ${trial}` : 'ROLLBACK');
+  backend.runInternal(session.transaction ? `ROLLBACK TO ${probeName}; RELEASE ${probeName}` : 'ROLLBACK');
   return { written, skipped };
 }
 
-function only(form: InsertForm, call: SessionCall, rows: readonly number[]): SessionCall {
-  const { text, values } = withUsedParameters(form.only(rows), call.parameters);
+function withRows(form: InsertForm, call: SessionCall, rows: readonly number[]): SessionCall {
+  const { text, values } = withUsedParameters(form.withRows(rows), call.parameters);
   return { ...call, text, parameters: values };
 }
 
-/** Where those of `sequences` stand now. */
-function standingOf({ backend, identity }: Shared, sequences: readonly SequenceState[]): readonly SequenceState[] {
+function rereadSequences(
+  { backend, identity }: SessionServices,
+  sequences: readonly SequenceState[],
+): readonly SequenceState[] {
   if (sequences.length === 0) return [];
   const names = sequences.map(({ name }) => name);
-  const own = names.filter((name) => name !== 'inbox_sim.uuid');
-  return readSequences(backend, identity, own).filter(({ name }) => names.includes(name));
+  const userSequences = names.filter((name) => name !== 'inbox_sim.uuid');
+  return readSequences(backend, identity, userSequences).filter(({ name }) => names.includes(name));
 }
 
-/** Writes them in the transaction that is open, which is the server's own afterwards. */
-export function holdRows(shared: Shared, { name }: SessionState, { call, isWhole, sequences }: HeldRows): void {
-  const { backend, identity, bounds } = shared;
-  const drawn = standingOf(shared, sequences);
-  // The foreign key of the row that waits would wait again.
-  backend.runInternal(isWhole ? `${identity.asServerSql()}; ${withoutTriggers}` : identity.asServerSql());
+/** Writes the rows in the open transaction. Leaves the backend in the server role. */
+export function holdRows(
+  services: SessionServices,
+  { name }: SessionState,
+  { call, includesWaitingRow, sequences }: HeldRows,
+): void {
+  const { backend, identity, bounds } = services;
+  const current = rereadSequences(services, sequences);
+  // With triggers on, the foreign key check would wait again.
+  backend.runInternal(includesWaitingRow ? `${identity.asServerSql()}; ${disableTriggersSql}` : identity.asServerSql());
   setSequences(backend, identity, sequences);
   backend.runInternal(identity.asSessionSql());
   const { reply, wait } = backend.waits.during(() => perform(backend, call, bounds));
-  assert(!reply.failure && !wait, `what ${name} has taken cannot be held`);
+  assert(!reply.failure && !wait, `cannot rewrite the rows of the blocked INSERT of ${name}`);
   backend.runInternal(identity.asServerSql());
-  setSequences(backend, identity, drawn);
+  setSequences(backend, identity, current);
 }

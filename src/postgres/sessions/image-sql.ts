@@ -3,46 +3,52 @@ import type { Row, SqlValue } from '../../model/sql.js';
 import { parseRowText } from '../changes/row-text.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { DatabaseFacts, TableFacts } from './table-facts.js';
-import type { Level, RowLock } from './transaction-image.js';
+import type { RowLock, SavepointLevel } from './transaction-image.js';
 
-/** A statement that puts back a part of what a transaction held. */
-export interface Part {
+// The aliases "!" and "?" are chosen not to clash with the name of a column.
+
+/** A statement that restores rows or row locks of a parked transaction. */
+export interface RestoreStatement {
   readonly text: string;
-  /** How many rows it has to touch; null where that may be none. */
+  /** The expected row count; null if it is not checked. */
   readonly rows: number | null;
 }
 
-/** What puts `level` back, in order, for a session that no trigger listens to. */
-export function partsOf({ changes, locks }: Level, facts: DatabaseFacts): Part[] {
-  // What was locked before it was changed is locked more strongly than by the change.
-  const parts: Part[] = locks.filter(({ isOwn }) => !isOwn).map(lockPart);
+/** The statements that restore one savepoint level. Run them in order, with triggers disabled. */
+export function buildRestoreStatements({ changes, locks }: SavepointLevel, facts: DatabaseFacts): RestoreStatement[] {
+  // Lock first: a row that was locked and then changed keeps the stronger of the two locks.
+  const statements: RestoreStatement[] = locks.filter(({ isOwnRow }) => !isOwnRow).map(lockStatement);
   let rows: Row[] = [];
   for (const [index, [, , relation, kind, before, after]] of changes.entries()) {
     const table = present(facts.byName.get(relation ?? ''), `table ${relation}`);
     const row = after == null ? null : rowOf(table, after);
     if (kind === 'INSERT' && row) {
       rows.push(row);
-      // Rows that were inserted one after another come back together.
+      // Consecutive inserts into one table become one statement.
       const [, , nextRelation, nextKind] = changes[index + 1] ?? [];
       if (nextRelation === relation && nextKind === kind) continue;
-      parts.push(insertion(table, rows));
+      statements.push(insertStatement(table, rows));
       rows = [];
       continue;
     }
-    const found = rowIs(table, present(before, 'row before'));
-    if (row === null) parts.push({ text: `DELETE FROM ${table.source} "!" WHERE ${found}`, rows: 1 });
-    else parts.push({ text: `UPDATE ${table.source} "!" SET ${assignments(table, row)} WHERE ${found}`, rows: 1 });
+    const condition = rowCondition(table, present(before, 'row before'));
+    if (row === null) statements.push({ text: `DELETE FROM ${table.source} "!" WHERE ${condition}`, rows: 1 });
+    else
+      statements.push({
+        text: `UPDATE ${table.source} "!" SET ${assignments(table, row)} WHERE ${condition}`,
+        rows: 1,
+      });
   }
-  parts.push(...locks.filter(({ isOwn }) => isOwn).map(lockPart));
-  if (changes.length > 0) parts.push(captureAgain(changes));
-  return parts;
+  statements.push(...locks.filter(({ isOwnRow }) => isOwnRow).map(lockStatement));
+  if (changes.length > 0) statements.push(captureStatement(changes));
+  return statements;
 }
 
 function rowOf(table: TableFacts, text: string): Row {
   return table.columns.length === 0 ? [] : parseRowText(text);
 }
 
-function insertion(table: TableFacts, rows: readonly Row[]): Part {
+function insertStatement(table: TableFacts, rows: readonly Row[]): RestoreStatement {
   const list = table.insertable.length === 0 ? '' : ` (${table.insertable.map(identifier).join(', ')})`;
   const values = rows.map(
     (row) => `(${table.insertable.map((column) => constant(valueIn(table, row, column))).join(', ')})`,
@@ -58,11 +64,11 @@ function assignments(table: TableFacts, row: Row): string {
   return table.updatable.map((column) => `${identifier(column)} = ${constant(valueIn(table, row, column))}`).join(', ');
 }
 
-/** A condition that holds for the row whose text is `text`, and for one that looks the same where a table has no key. */
-function rowIs(table: TableFacts, text: string): string {
+/** Matches the row whose text form is `text`: by key or, in a table without one, any one identical row. */
+function rowCondition(table: TableFacts, text: string): string {
   const row = rowOf(table, text);
   if (table.key.length > 0)
-    return keyIs(
+    return keyCondition(
       table,
       table.key.map((column) => valueIn(table, row, column)),
     );
@@ -70,7 +76,7 @@ function rowIs(table: TableFacts, text: string): string {
     LIMIT 1 FOR UPDATE SKIP LOCKED)`;
 }
 
-function keyIs(table: TableFacts, values: readonly SqlValue[]): string {
+function keyCondition(table: TableFacts, values: readonly SqlValue[]): string {
   return table.key
     .map((column, index) => `"!".${identifier(column)} = ${constant(values[index] ?? null)}`)
     .join(' AND ');
@@ -84,13 +90,17 @@ function constant(value: SqlValue): string {
   return value === null ? 'NULL' : literal(value);
 }
 
-function lockPart({ table, place, key, strength, isKept }: RowLock): Part {
-  // The row may have got another place meanwhile, as a lock that shares the key lets others change the rest.
-  const found = table.key.length > 0 ? keyIs(table, key) : `"!".ctid = '${place}'`;
-  return { text: `SELECT FROM ${table.source} "!" WHERE ${found} FOR ${strength}`, rows: isKept ? null : 1 };
+function lockStatement({ table, ctid, key, strength, isKeptByUpdate }: RowLock): RestoreStatement {
+  // Prefer the key: KEY SHARE lets other sessions update the row, which changes its ctid.
+  const condition = table.key.length > 0 ? keyCondition(table, key) : `"!".ctid = '${ctid}'`;
+  return {
+    text: `SELECT FROM ${table.source} "!" WHERE ${condition} FOR ${strength}`,
+    rows: isKeptByUpdate ? null : 1,
+  };
 }
 
-function captureAgain(changes: readonly Row[]): Part {
+/** The capture trigger is disabled too, so its rows are restored explicitly. */
+function captureStatement(changes: readonly Row[]): RestoreStatement {
   const values = changes.map((change) => `(${change.slice(0, 6).map(constant).join(', ')})`).join(', ');
   return {
     text: `INSERT INTO inbox_sim.capture (seq, database, relation, kind, before, after) OVERRIDING SYSTEM VALUE VALUES ${values}`,

@@ -1,30 +1,29 @@
 import { assert, present } from '../../base/assert.js';
 
-/** What a backend waits for, as PostgreSQL's `LOCKTAG` says it, and how it wants it. */
+/** PostgreSQL's `LOCKTAG` of the lock that the backend waits for, and the requested mode. */
 export interface LockTag {
   /** `LockTagType`; see {@link lockKinds}. */
   readonly kind: number;
-  /** The four fields, whose meaning depends on the kind; of a transaction the first is its id. */
+  /** Their meaning depends on the kind. For a transaction lock, the first is the transaction id. */
   readonly fields: readonly [number, number, number, number];
   /** `LOCKMODE`, from 1 (AccessShareLock) to 8 (AccessExclusiveLock). */
   readonly mode: number;
 }
 
-/** The kinds of `LockTagType` that are looked at here. */
+/** The values of `LockTagType` that this folder handles. */
 export const lockKinds = { relation: 0, transaction: 5, advisory: 10 } as const;
 
-/** A module's imports, and what it exports, by their names. */
 type Imports = Record<string, Record<string, unknown>>;
 type ServerExports = Readonly<Record<string, unknown>>;
 
-/** An instance of PostgreSQL's module. Its memory gets another buffer whenever it grows. */
+/** An instance of PostgreSQL's WebAssembly module. `memory.buffer` is replaced whenever the memory grows. */
 interface ServerInstance {
   exports: ServerExports;
   module: unknown;
   readonly memory: { readonly buffer: ArrayBuffer };
 }
 
-/** What of Node's global object is used here; its types come with those of browsers, which nothing else needs. */
+/** Declared here because TypeScript has these types only in its DOM library, which nothing else needs. */
 declare const WebAssembly: {
   instantiate(source: unknown, imports?: Imports): Promise<unknown>;
   readonly Instance: new (...never: never[]) => { readonly exports: ServerExports };
@@ -32,36 +31,36 @@ declare const WebAssembly: {
   readonly Memory: new (...never: never[]) => { readonly buffer: ArrayBuffer };
 };
 
-/** Where things lie in PostgreSQL's memory: `PGPROC` is looked through so far for a pointer to a lock. */
-const procBytes = 400;
+/** How much of `PGPROC` is searched for the `waitLock` pointer. */
+const procScanBytes = 400;
 const tagBytes = 16;
 const lowestPointer = 1024;
-/** From `PGPROC.waitLock` to `PGPROC.waitLockMode`; between them lies `waitProcLock`. */
-const modeBehindLock = 8;
-/** `TransamVariablesData.nextXid` lies behind `nextOid` and `oidCount`. */
+/** The distance from `PGPROC.waitLock` to `PGPROC.waitLockMode`; `waitProcLock` is between them. */
+const waitLockModeOffset = 8;
+/** `TransamVariablesData.nextXid` follows `nextOid` and `oidCount`. */
 const nextXidOffset = 8;
-/** `XACT_REPEATABLE_READ`; below it is READ COMMITTED. */
+/** `XACT_REPEATABLE_READ`; only SERIALIZABLE is higher. */
 const repeatableRead = 2;
 
-/** The advisory lock on which it is tried. */
-const triedKey = 1_234_567_891;
+/** The advisory lock that the self-test waits for. */
+const selfTestKey = 1_234_567_891;
 
 /**
- * Recognises that the one backend of PGlite is about to wait for a lock, and makes it give up. Left alone it would spin for
- * ever: nobody else is there to give the lock back, and no timer would end it. PostgreSQL calls `ProcSleep` through the
- * imported function `invoke_ii`, because it has to catch an error of it; before that it has noted in its `PGPROC` which
- * lock it waits for. So whoever stands round that import sees every wait just before it begins. Told that its query has
- * been cancelled, PostgreSQL then ends it by itself, with 57014.
+ * Detects that PGlite's backend is about to wait for a lock, and cancels the statement. Otherwise it would spin
+ * forever: there is no other backend to release the lock, and no timer fires.
+ *
+ * PostgreSQL sets `PGPROC.waitLock` and then calls `ProcSleep` inside a PG_TRY, which compiles to a call of the import
+ * `invoke_ii`. A wrapper around that import therefore sees each wait just before it starts. It sets the cancel flags,
+ * and PostgreSQL fails the statement with 57014.
  */
 export class LockWaits {
-  /** The one that was the last to call; the others were there for `initdb` alone. */
+  /** The instance that called the import last; earlier ones only ran `initdb`. */
   #instance: ServerInstance | null = null;
   #view: DataView<ArrayBuffer> | null = null;
-  /** Where the exported variables lie; that stays. */
+  /** Caches the addresses of exported variables, which are fixed for an instance. */
   readonly #addresses = new Map<string, number>();
-  /** Where `PGPROC` has the pointer to the lock that is waited for; null while that is to be found out. */
   #offset: number | null;
-  #looking = false;
+  #isWatching = false;
   #wait: LockTag | null = null;
 
   private constructor(offset: number | null) {
@@ -69,18 +68,19 @@ export class LockWaits {
   }
 
   /**
-   * Calls `start`, which instantiates PostgreSQL's module, and stands round the module's import from then on. `offset` is
-   * what {@link isRecognised} has found; null for a build of which nobody knows it.
+   * Calls `start`, which must instantiate PostgreSQL's module, and wraps the module's import. `offset` comes from an
+   * earlier {@link selfTest} of the same PGlite build; pass null if it is unknown.
    */
   static async around<T>(start: () => Promise<T>, offset: number | null): Promise<[T, LockWaits]> {
     const waits = new LockWaits(offset);
     const { instantiate } = WebAssembly;
     WebAssembly.instantiate = async (source, imports) => {
-      const made = waits.#standRound(imports?.env);
+      const wrapped = waits.#wrapInvoke(imports?.env);
       const result = await instantiate.call(WebAssembly, source, imports);
       const { instance, module } =
         result instanceof WebAssembly.Instance ? { instance: result, module: source } : Object(result);
-      if (made && instance instanceof WebAssembly.Instance) Object.assign(made, { exports: instance.exports, module });
+      if (wrapped && instance instanceof WebAssembly.Instance)
+        Object.assign(wrapped, { exports: instance.exports, module });
       return result;
     };
     try {
@@ -95,88 +95,88 @@ export class LockWaits {
     return this.#instance?.module ?? null;
   }
 
-  /** Where the pointer was found; null before. */
+  /** The offset of `waitLock` in `PGPROC`; null until it is known. */
   get offset(): number | null {
     return this.#offset;
   }
 
-  /** The first transaction id that has not been given to any transaction. */
+  /** The next transaction id that PostgreSQL will assign. */
   nextXid(): number {
     return this.#uint32(this.#uint32(this.#address('TransamVariables')) + nextXidOffset);
   }
 
-  /** Whether the transaction that is open has one snapshot for all its statements. */
+  /** Whether the open transaction is REPEATABLE READ or SERIALIZABLE. */
   keepsSnapshot(): boolean {
     return this.#uint32(this.#address('XactIsoLevel')) >= repeatableRead;
   }
 
-  /** Calls `statement` and answers what it would have had to wait for, so that it was cancelled; null where it did not. */
+  /** Runs `statement` and cancels it if it has to wait. `wait` is the lock that it needed, or null. */
   during<T>(statement: () => T): { readonly reply: T; readonly wait: LockTag | null } {
     this.#wait = null;
-    this.#looking = this.#offset !== null;
+    this.#isWatching = this.#offset !== null;
     try {
       return { reply: statement(), wait: this.#wait };
     } finally {
-      this.#looking = false;
+      this.#isWatching = false;
     }
   }
 
   /**
-   * Looks whether a wait is recognised in this build of PostgreSQL, with what finds out where the pointer is if nobody has
-   * before. `run` sends one text; at least one transaction can be prepared, and none is open.
+   * Provokes a wait and returns whether it was detected. Finds {@link offset} if that is unknown. `run` executes SQL.
+   * Needs an idle backend and a free slot for a prepared transaction.
    */
   isRecognised(run: (text: string) => void): boolean {
-    if (!this.#hasAll()) return false;
-    const lock = `SELECT pg_advisory_xact_lock(${triedKey})`;
+    if (!this.#hasRequiredExports()) return false;
+    const lock = `SELECT pg_advisory_xact_lock(${selfTestKey})`;
     run(`BEGIN; ${lock}`);
     run("PREPARE TRANSACTION 'inbox_sim_tried'");
     this.#wait = null;
-    this.#looking = true;
+    this.#isWatching = true;
     run(lock);
-    this.#looking = false;
+    this.#isWatching = false;
     run("ROLLBACK PREPARED 'inbox_sim_tried'");
     const { kind, fields } = (this.#wait as LockTag | null) ?? { kind: 0, fields: [] };
-    return kind === lockKinds.advisory && fields[2] === triedKey;
+    return kind === lockKinds.advisory && fields[2] === selfTestKey;
   }
 
-  #hasAll(): boolean {
+  #hasRequiredExports(): boolean {
     const names = ['MyProc', 'MyLatch', 'QueryCancelPending', 'InterruptPending', 'TransamVariables', 'XactIsoLevel'];
     return names.every((name) => this.#instance?.exports[name] instanceof WebAssembly.Global);
   }
 
-  /** Stands round the import of a module that is about to be instantiated; null for one that is not PostgreSQL's. */
-  #standRound(env: Imports[string] | undefined): ServerInstance | null {
+  /** Wraps `invoke_ii` before a module is instantiated. Returns null if the module is not PostgreSQL. */
+  #wrapInvoke(env: Imports[string] | undefined): ServerInstance | null {
     const invoke = env?.invoke_ii;
     if (!env || typeof invoke !== 'function' || !(env.memory instanceof WebAssembly.Memory)) return null;
     const instance: ServerInstance = { exports: {}, module: null, memory: env.memory };
     env.invoke_ii = (index: number, argument: number): unknown => {
       if (this.#instance !== instance) this.#addresses.clear();
       this.#instance = instance;
-      if (this.#looking && this.#wait === null) this.#look();
+      if (this.#isWatching && this.#wait === null) this.#cancelIfWaiting();
       return invoke(index, argument);
     };
     return instance;
   }
 
-  #look(): void {
-    this.#offset ??= this.#pointerTo(triedKey);
+  #cancelIfWaiting(): void {
+    this.#offset ??= this.#findWaitLockOffset(selfTestKey);
     if (this.#offset === null) return;
     const at = this.#uint32(this.#address('MyProc')) + this.#offset;
     const lock = this.#uint32(at);
     if (lock === 0) return;
     this.#wait = this.#tagAt(lock, at);
-    // The latch is set, so that the wait for it returns at once; what looks for interrupts there finds one.
-    this.#set(this.#address('QueryCancelPending'));
-    this.#set(this.#address('InterruptPending'));
-    this.#set(this.#uint32(this.#address('MyLatch')));
+    // With the latch set, the sleep returns at once, and the interrupt check after it finds the cancel request.
+    this.#setFlag(this.#address('QueryCancelPending'));
+    this.#setFlag(this.#address('InterruptPending'));
+    this.#setFlag(this.#uint32(this.#address('MyLatch')));
   }
 
-  /** Where `PGPROC` points to the advisory lock `key`. */
-  #pointerTo(key: number): number | null {
+  /** Searches `PGPROC` for a pointer to the advisory lock `key`. */
+  #findWaitLockOffset(key: number): number | null {
     const proc = this.#uint32(this.#address('MyProc'));
-    for (let offset = 0; offset < procBytes; offset += 4) {
+    for (let offset = 0; offset < procScanBytes; offset += 4) {
       const pointer = this.#uint32(proc + offset);
-      if (pointer < lowestPointer || pointer + tagBytes > this.#bytes().byteLength) continue;
+      if (pointer < lowestPointer || pointer + tagBytes > this.#memory().byteLength) continue;
       const { kind, fields } = this.#tagAt(pointer, proc + offset);
       if (kind === lockKinds.advisory && fields[2] === key) return offset;
     }
@@ -184,18 +184,18 @@ export class LockWaits {
   }
 
   #tagAt(lock: number, pointer: number): LockTag {
-    const view = this.#bytes();
+    const view = this.#memory();
     const [first, second, third] = [0, 4, 8].map((offset) => view.getUint32(lock + offset, true));
     return {
       kind: view.getUint8(lock + 14),
       fields: [first ?? 0, second ?? 0, third ?? 0, view.getUint16(lock + 12, true)],
-      mode: this.#uint32(pointer + modeBehindLock),
+      mode: this.#uint32(pointer + waitLockModeOffset),
     };
   }
 
   #address(name: string): number {
-    const known = this.#addresses.get(name);
-    if (known !== undefined) return known;
+    const cached = this.#addresses.get(name);
+    if (cached !== undefined) return cached;
     const found = this.#instance?.exports[name];
     assert(found instanceof WebAssembly.Global, `PostgreSQL exports no ${name}`);
     const address = Number(found.value);
@@ -204,14 +204,14 @@ export class LockWaits {
   }
 
   #uint32(at: number): number {
-    return this.#bytes().getUint32(at, true);
+    return this.#memory().getUint32(at, true);
   }
 
-  #set(at: number): void {
-    this.#bytes().setInt32(at, 1, true);
+  #setFlag(at: number): void {
+    this.#memory().setInt32(at, 1, true);
   }
 
-  #bytes(): DataView<ArrayBuffer> {
+  #memory(): DataView<ArrayBuffer> {
     const { buffer } = present(this.#instance, 'PostgreSQL').memory;
     const view = this.#view?.buffer === buffer ? this.#view : new DataView(buffer);
     this.#view = view;

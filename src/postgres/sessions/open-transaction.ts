@@ -6,76 +6,75 @@ import type { TableLock, TransactionImage } from './transaction-image.js';
 
 interface Savepoint {
   readonly name: string;
-  /** Whatever has been written behind it and not rolled back has this transaction id or a higher one. */
+  /** Live writes made after the savepoint have this transaction id or a higher one. */
   xid: number;
 }
 
-/** Locks rows, as far as its words tell; a function may do so too. */
+/** Matches a locking clause such as FOR UPDATE. A statement without one may still lock rows in a function. */
 export const lockingRead = /\bfor\s+(?:update|no\s+key|share|key)\b/i;
 
-/** It sets nothing; a program's BEGIN has no text. */
+/** A BEGIN without options. The `begin` call of a program has an empty text. */
 const plainBegin = /^\s*(?:begin\s*;?\s*)?$/i;
 
-/** What PostgreSQL answers to statements after which a transaction is no longer what its rows and locks tell. */
-const unseenTags = ['DECLARE CURSOR', 'SET CONSTRAINTS'];
+/** Command tags of statements that create state which an image cannot restore. */
+const unrestorableTags = ['DECLARE CURSOR', 'SET CONSTRAINTS'];
 
-/** A transaction that a session has open, as far as it can be followed from outside. */
+/** Tracks a session's open transaction, active or parked, from its statements and their command tags. */
 export class OpenTransaction {
   readonly savepoints: Savepoint[] = [];
-  /** It has something that would be lost if it were taken up again: from then on it can only be ended. */
-  onlyEnds = false;
-  /** Nothing has been done in it since a plain BEGIN, so that another one can take its place. */
+  /** Unparking would lose some of its state, so once parked it can only commit or roll back. */
+  canOnlyEnd = false;
+  /** Nothing has run since a plain BEGIN, so a new BEGIN restores it. */
   isUntouched: boolean;
-  /** Statements in it may have changed settings until its end. */
+  /** It may have changed settings, for example with SET LOCAL. */
   changesSettings = false;
-  /** It may have locked rows and then changed them, which shows on the pages of its tables alone. */
+  /** It may have locked rows and then changed them. Finding those locks takes a scan of all pages of a table. */
   locksRows = false;
-  /** The locks of whole tables that it had when it was parked last. */
-  tables: readonly TableLock[] = [];
-  /** Which of all transactions that hold something it was, in the order in which they began to; null before. */
+  /** The table locks that it held when it was last parked. */
+  tableLocks: readonly TableLock[] = [];
+  /** Orders transactions by when they were first prepared; null until then. */
   rank: number | null = null;
-  /** What it holds, while it is parked; null while the backend has it open. */
+  /** Set while it is parked. */
   image: TransactionImage | null = null;
 
   constructor(
-    /** The ids of the transaction and of what is nested in it begin here. */
+    /** The lower bound for the ids of the transaction and its subtransactions. */
     public firstXid: number,
-    /** What its `now()` answers. */
+    /** The value of `now()`. */
     readonly clock: Instant,
-    /** The statement that has begun it. */
-    first: string,
+    beginText: string,
   ) {
-    this.isUntouched = plainBegin.test(first);
+    this.isUntouched = plainBegin.test(beginText);
   }
 
-  /** A statement has been answered with `tag`; the next transaction id is `nextXid`. */
-  follow(text: string, tag: string, nextXid: number): void {
+  /** Call after each statement, with its command tag (empty after an error). */
+  recordStatement(text: string, tag: string, nextXid: number): void {
     this.isUntouched = false;
-    if (unseenTags.includes(tag)) this.onlyEnds = true;
+    if (unrestorableTags.includes(tag)) this.canOnlyEnd = true;
     if (tag === 'SAVEPOINT' || lockingRead.test(text)) this.locksRows = true;
-    if (tag === 'SAVEPOINT') this.savepoints.push({ name: nameIn(text), xid: nextXid });
+    if (tag === 'SAVEPOINT') this.savepoints.push({ name: savepointNameOf(text), xid: nextXid });
     if (tag !== 'RELEASE' && tag !== 'ROLLBACK') return;
-    const at = this.savepoints.findLastIndex(({ name }) => name === nameIn(text));
-    // A name with escapes is not read here.
-    if (at < 0) this.onlyEnds = true;
+    const at = this.savepoints.findLastIndex(({ name }) => name === savepointNameOf(text));
+    // The name was not recognised, for example because it has escapes.
+    if (at < 0) this.canOnlyEnd = true;
     else this.savepoints.length = tag === 'RELEASE' ? at : at + 1;
   }
 
-  /** How many savepoints stand before what the transaction with this id has written. */
+  /** The number of savepoints that were set before the writes of subtransaction `xid`. */
   levelOf(xid: number): number {
     return this.savepoints.filter((savepoint) => savepoint.xid <= xid).length;
   }
 }
 
-/** The name of the savepoint that a statement sets, releases or goes back to. */
-function nameIn(text: string): string {
+/** `text` is a SAVEPOINT, RELEASE or ROLLBACK TO. */
+function savepointNameOf(text: string): string {
   const last = splitStatements(text)[0]?.tokens.at(-1);
   assert(last !== undefined, `no savepoint in ${text}`);
   return last.value;
 }
 
-/** Whether `text` goes back to a savepoint, so that the transaction lives on. */
-export function goesBack(text: string): boolean {
+/** Tells ROLLBACK TO from other statements with the command tag ROLLBACK. */
+export function isRollbackToSavepoint(text: string): boolean {
   return (
     splitStatements(text)[0]
       ?.tokens.slice(1, 3)
@@ -83,8 +82,8 @@ export function goesBack(text: string): boolean {
   );
 }
 
-/** How `call` ends a transaction for good; null for whatever else it does. */
-export function endOf({ kind, text }: SessionCall): 'COMMIT' | 'ROLLBACK' | null {
+/** Recognises a plain COMMIT or ROLLBACK. Null for anything else, including AND CHAIN and ROLLBACK TO. */
+export function transactionEndOf({ kind, text }: SessionCall): 'COMMIT' | 'ROLLBACK' | null {
   if (kind === 'commit') return 'COMMIT';
   if (kind === 'rollback') return 'ROLLBACK';
   if (kind !== 'execute' || !/commit|end|rollback|abort/i.test(text)) return null;

@@ -1,20 +1,20 @@
 import { SERVER_ONLY } from '../../model/refusal.js';
 import { describeStatement } from '../sql/statement.js';
 
-/** What shows the server's own view of its sessions, which here is another one than on a server. */
-const views =
+/** System views and functions that would show one backend and prepared transactions instead of the sessions. */
+const sessionViews =
   /\bpg_(?:locks|lock_status|blocking_pids|prepared_xacts?|stat_activity|stat_get_\w+|isolation_test\w*)\b/i;
 
-/** Words of statements that may be refused for {@link SERVER_ONLY}; most have none of them and need no closer look. */
+/** A quick filter for {@link SERVER_ONLY}, so that most statements need no parsing. */
 const mayNeedSession = /advisory|currval|lastval|prepare|execute|deallocate|\bhold\b/i;
 
-/** The words of `text` that need a session of its own; null for most statements. */
+/** The words in `text` that need a dedicated backend, such as `currval`; null if there are none. */
 export function needsOwnSession(text: string): string | null {
   const { refusal } = mayNeedSession.test(text) ? describeStatement(text) : { refusal: null };
   return refusal && SERVER_ONLY.includes(refusal.code) ? refusal.words : null;
 }
 
-/** Why a statement is refused as long as another session has a transaction open; null for most statements. */
+/** The reason to refuse a statement while another session has an open transaction; null if it may run. */
 export function refusedBeside(text: string): 'views' | null {
-  return views.test(text) ? 'views' : null;
+  return sessionViews.test(text) ? 'views' : null;
 }

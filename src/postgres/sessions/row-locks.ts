@@ -1,29 +1,29 @@
 import { assert } from '../../base/assert.js';
 
-/** Lets the server's own role read a page of a table; it is a function of the extension `pageinspect`. */
+/** Installs `get_raw_page` from the extension `pageinspect`, for the server role only. */
 export const rawPageSql = `
 CREATE FUNCTION inbox_sim.get_raw_page(text, bigint) RETURNS bytea
   LANGUAGE c STRICT PARALLEL RESTRICTED AS '$libdir/pageinspect', 'get_raw_page_1_9';
 REVOKE EXECUTE ON FUNCTION inbox_sim.get_raw_page FROM PUBLIC;
 `;
 
-/** How strongly a row is locked, weakest first. */
+/** Row lock strengths, weakest first. */
 export const lockStrengths = ['KEY SHARE', 'SHARE', 'NO KEY UPDATE', 'UPDATE'] as const;
 export type LockStrength = (typeof lockStrengths)[number];
 
-/** A version of a row on a page that somebody has locked, or has written a later version of after locking it. */
+/** A row version whose `xmax` is set: a transaction has locked, updated or deleted it. */
 export interface LockedTuple {
-  /** Where it lies, as in `(0,1)`. */
-  readonly place: string;
-  /** Where the version lies that comes after it; its own place where there is none. */
+  /** For example `(0,1)`. */
+  readonly ctid: string;
+  /** The ctid of the next version; equal to `ctid` if there is none. */
   readonly next: string;
-  /** The id of the transaction that has written it. */
+  /** The transaction that wrote this version. */
   readonly xmin: number;
-  /** The id of the transaction that locks it, or of the multixact. */
+  /** The transaction or multixact that locks it. */
   readonly xmax: number;
-  /** Null for a multixact, whose members have a strength each. */
+  /** Null for a multixact, in which each member has its own strength. */
   readonly strength: LockStrength | null;
-  /** Whether `xmax` has also written a later version; it then has kept as strong a lock as it had before. */
+  /** Whether `xmax` updated or deleted the row. The change keeps the strength of an earlier lock. */
   readonly isChanged: boolean;
 }
 
@@ -31,15 +31,15 @@ const headerBytes = 24;
 const lowerOffset = 12;
 const pointerBytes = 4;
 const normalPointer = 1;
-/** In a tuple's header: xmin, xmax, cid, ctid, infomask2, infomask. */
+/** Offsets in a tuple header, whose fields are xmin, xmax, cid, ctid, infomask2, infomask. */
 const xmaxOffset = 4;
 const nextOffset = 12;
 const infomask2Offset = 18;
 const infomaskOffset = 20;
 const bits = { keyShare: 0x10, exclusive: 0x40, lockOnly: 0x80, invalid: 0x800, multi: 0x1000, keysUpdated: 0x2000 };
 
-/** What is locked on page `block` (PostgreSQL's `htup_details.h` and `bufpage.h`). */
-export function lockedTuples(page: HexPage, block: number): LockedTuple[] {
+/** Parses heap page number `block`. The layout is in PostgreSQL's `htup_details.h` and `bufpage.h`. */
+export function parseLockedTuples(page: HexPage, block: number): LockedTuple[] {
   const locks: LockedTuple[] = [];
   const lines = (readUint16(page, lowerOffset) - headerBytes) / pointerBytes;
   for (let line = 1; line <= lines; line++) {
@@ -52,8 +52,8 @@ export function lockedTuples(page: HexPage, block: number): LockedTuple[] {
     if (xmax === 0 || (mask & bits.invalid) !== 0) continue;
     const isMulti = (mask & bits.multi) !== 0;
     locks.push({
-      place: `(${block},${line})`,
-      next: nextOf(page, at + nextOffset),
+      ctid: `(${block},${line})`,
+      next: readCtid(page, at + nextOffset),
       xmin: readUint32(page, at),
       xmax,
       strength: isMulti ? null : strengthOf(mask, mask2),
@@ -63,14 +63,14 @@ export function lockedTuples(page: HexPage, block: number): LockedTuple[] {
   return locks;
 }
 
-/** An item pointer: the block in two halves, the higher one first, and the line. */
-function nextOf(page: HexPage, at: number): string {
+/** An item pointer has three 16-bit fields: the high and low half of the block number, then the line number. */
+function readCtid(page: HexPage, at: number): string {
   const block = readUint16(page, at) * 0x10000 + readUint16(page, at + 2);
   return `(${block},${readUint16(page, at + 4)})`;
 }
 
 function strengthOf(mask: number, mask2: number): LockStrength {
-  // Whoever writes another version locks as for an update, whatever these bits say.
+  // An update or delete holds at least NO KEY UPDATE, regardless of the lock bits.
   if ((mask & bits.lockOnly) === 0) return (mask2 & bits.keysUpdated) === 0 ? 'NO KEY UPDATE' : 'UPDATE';
   if ((mask & bits.exclusive) === 0) return 'KEY SHARE';
   if ((mask & bits.keyShare) !== 0) return 'SHARE';
@@ -84,7 +84,7 @@ const memberStrengths: Readonly<Record<string, LockStrength>> = {
   forupd: 'UPDATE',
 };
 
-/** The strength of a member of a multixact, as `pg_get_multixact_members` names it; null of one that changes the row. */
+/** Translates a mode from `pg_get_multixact_members`. Null for a member that changed the row. */
 export function strengthOfMember(mode: string): LockStrength | null {
   return memberStrengths[mode] ?? null;
 }

@@ -3,20 +3,20 @@ import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import { literal } from '../sql/quote.js';
 
-/** Where a sequence stands. */
+/** A rollback does not undo `nextval`. To give a retry the same values, sequences are saved and set back. */
 export interface SequenceState {
-  /** With its schema, as SQL names it. */
+  /** Schema-qualified, ready for use in SQL. */
   readonly name: string;
   readonly lastValue: bigint;
   readonly called: boolean;
 }
 
-/** Where the sequences `names` stand, and the one behind the UUIDs. */
+/** Also reads `inbox_sim.uuid`, the sequence that generates UUIDs. */
 export function readSequences(backend: Backend, identity: BackendIdentity, names: readonly string[]): SequenceState[] {
-  const each = [...names, 'inbox_sim.uuid'].map(
+  const selects = [...names, 'inbox_sim.uuid'].map(
     (name) => `SELECT ${literal(name)}, last_value, is_called FROM ${name}`,
   );
-  const { rows } = present(backend.script(identity.aside(each.join(' UNION ALL '))).results[1], 'sequences');
+  const { rows } = present(backend.script(identity.aside(selects.join(' UNION ALL '))).results[1], 'sequences');
   return rows.map(([name, lastValue, called]) => ({
     name: present(name, 'sequence'),
     lastValue: BigInt(present(lastValue, 'last value')),
@@ -24,15 +24,14 @@ export function readSequences(backend: Backend, identity: BackendIdentity, names
   }));
 }
 
-/** Those of `before` that stand somewhere else in `after`. */
-export function movedSequences(before: readonly SequenceState[], after: readonly SequenceState[]): SequenceState[] {
+/** The entries of `before` that differ in `after`. */
+export function changedSequences(before: readonly SequenceState[], after: readonly SequenceState[]): SequenceState[] {
   return before.filter(({ name, lastValue, called }) => {
     const now = after.find((state) => state.name === name);
     return now?.lastValue !== lastValue || now.called !== called;
   });
 }
 
-/** Sets sequences to where they stood. */
 export function setSequences(backend: Backend, identity: BackendIdentity, states: readonly SequenceState[]): void {
   if (states.length === 0) return;
   const calls = states.map(
@@ -42,8 +41,8 @@ export function setSequences(backend: Backend, identity: BackendIdentity, states
   present(failure ? undefined : states, 'sequences set');
 }
 
-/** For each of `states` where it stands further: there, or in `others`. */
-export function furthest(states: readonly SequenceState[], others: readonly SequenceState[]): SequenceState[] {
+/** For each sequence in `states`, the higher of its states in the two lists. */
+export function maxSequences(states: readonly SequenceState[], others: readonly SequenceState[]): SequenceState[] {
   return states.map((state) => {
     const other = others.find(({ name }) => name === state.name);
     if (!other) return state;

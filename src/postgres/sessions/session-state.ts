@@ -1,54 +1,51 @@
 import type { Instant } from '../../base/time.js';
 import type { SessionCall } from '../session-call.js';
-import type { AwaitedKey, AwaitedParent, AwaitedRow, AwaitedRows } from './awaited-rows.js';
+import type { LockRequest } from './lock-request.js';
 import type { OpenTransaction } from './open-transaction.js';
 import type { SequenceState } from './sequences.js';
-import type { TableLock } from './transaction-image.js';
-import type { AwaitedForm } from './waiting-form.js';
+import type { ReferencedRow, TargetRows } from './target-rows.js';
+import type { BlockedForm } from './waiting-form.js';
 
-/** A transaction that PostgreSQL keeps for nobody in particular, until somebody takes it up or ends it. */
-export interface Prepared {
+/** A transaction after PREPARE TRANSACTION: it keeps its rows and locks but no longer occupies the backend. */
+export interface PreparedTransaction {
   readonly gid: string;
-  /** It and what is nested in it have the ids from here on ... */
+  /** It and its subtransactions have ids from `firstXid` up to, but not including, `endXid`. */
   readonly firstXid: number;
-  /** ... and before this one. */
   readonly endXid: number;
 }
 
-/** A session as the one backend knows it. */
 export interface SessionState {
   readonly id: number;
   readonly name: string;
   readonly database: string;
   transaction: OpenTransaction | null;
-  /** What it holds while somebody else has the backend; also what a blocked statement outside a transaction has taken. */
-  prepared: Prepared | null;
-  /** Its statement that waits for other sessions. */
-  blocked: Blocked | null;
-  /** {@link Blocked.order} of that statement while it is sent again; null at any other time. */
+  /** Holds the rows and locks of its parked transaction, or those of a blocked autocommit INSERT. */
+  prepared: PreparedTransaction | null;
+  blocked: BlockedStatement | null;
+  /** Keeps {@link BlockedStatement.order} during a retry, while `blocked` is null. Otherwise null. */
   place: number | null;
 }
 
-/** A statement that waits for other sessions. */
-export interface Blocked {
+/** A statement that was cancelled at a lock and waits for its retry. */
+export interface BlockedStatement {
   readonly call: SessionCall;
-  /** Its place among all that have blocked. */
+  /** Orders statements by when they first blocked. */
   readonly order: number;
-  /** What its `now()` answers. */
+  /** The value of `now()`. */
   readonly clock: Instant;
-  readonly form: AwaitedForm;
-  /** Where sequences stood before it drew from them. */
-  readonly sequences: readonly SequenceState[];
-  /** {@link Rest.drawn}. */
-  readonly drawn: readonly SequenceState[];
-  /** The rows that it may still find; null for a statement that looks for none. */
-  readonly rows: AwaitedRows | null;
-  /** The row that its own one refers to, where it is that one that it waits for. */
-  readonly parent: AwaitedParent | null;
-  /** What it waits for, where others may stand in the same queue. */
-  awaited: AwaitedRow | AwaitedKey | TableLock | null;
+  readonly form: BlockedForm;
+  /** The sequences that it used, in their state before the first attempt. */
+  readonly sequencesBefore: readonly SequenceState[];
+  /** See `RetryPlan.sequencesAfter`. */
+  readonly sequencesAfter: readonly SequenceState[];
+  /** Set if an UPDATE, DELETE or locking SELECT waits for a row. */
+  readonly rows: TargetRows | null;
+  /** Set if an INSERT waits in a foreign key check. */
+  readonly parent: ReferencedRow | null;
+  /** Null if it joins no queue and only waits for a transaction to end. */
+  request: LockRequest | null;
   /** The sessions that it waits for directly. */
   waitsFor: readonly SessionState[];
-  /** Something has happened since, after which it may go on. */
-  due: boolean;
+  /** One of those sessions may have released the lock. */
+  shouldRetry: boolean;
 }

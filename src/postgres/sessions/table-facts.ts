@@ -2,36 +2,36 @@ import { present } from '../../base/assert.js';
 import type { Backend } from '../pglite/backend.js';
 import { identifier, literal } from '../sql/quote.js';
 
-/** A table as its rows are read, written and locked one by one; also a partition. */
+/** Catalogue data needed to read, write and lock single rows of a table or partition. */
 export interface TableFacts {
   readonly name: string;
-  /** With its schema, as SQL names it. */
+  /** The schema-qualified, quoted name. */
   readonly target: string;
-  /** The same, for its own rows alone: those of a partitioned table lie in its partitions. */
+  /** `ONLY target`, or just `target` for a partitioned table, whose rows are in its partitions. */
   readonly source: string;
-  /** In the order in which a query shows them. */
+  /** In the order of `SELECT *`. */
   readonly columns: readonly string[];
-  /** Those that can be written, and those that an UPDATE can write. */
+  /** All but generated columns. `updatable` also omits GENERATED ALWAYS identity columns. */
   readonly insertable: readonly string[];
   readonly updatable: readonly string[];
-  /** By which a row is known: those of the primary key, or of another key without nulls; empty where it has none. */
+  /** The columns that identify a row: the primary key, or else a unique NOT NULL key. Empty if there is neither. */
   readonly key: readonly string[];
-  /** Columns of any unique index: whoever changes them may lock the row more strongly. */
-  readonly keyColumns: ReadonlySet<string>;
-  /** The unique indexes, in the order in which an INSERT looks into them. */
+  /** The columns of all unique indexes. Updating one may take a stronger row lock. */
+  readonly uniqueColumns: ReadonlySet<string>;
+  /** Unique and exclusion indexes, in the order in which an INSERT checks them. */
   readonly uniqueIndexes: readonly string[];
-  /** Whether an author's triggers or rules run with its rows, or partitions and children share them. */
+  /** True if it has no user triggers, rules or child tables, and is neither partitioned nor a partition. */
   readonly isPlain: boolean;
 }
 
-/** What parking has to know of the tables of a database. Nobody can change it any more. */
+/** Catalogue data of one database. It can be cached, because sessions cannot change the schema. */
 export interface DatabaseFacts {
   readonly byOid: ReadonlyMap<string, TableFacts>;
   readonly byName: ReadonlyMap<string, TableFacts>;
-  /** With their schemas, as SQL names them. */
+  /** Names, ready for use in SQL. */
   readonly sequences: readonly string[];
-  /** Whether some constraint or trigger waits for the end of the transaction. */
-  readonly defers: boolean;
+  /** Whether any constraint or trigger is INITIALLY DEFERRED. */
+  readonly hasDeferredChecks: boolean;
 }
 
 interface Column {
@@ -41,7 +41,7 @@ interface Column {
   readonly notNull: boolean;
 }
 
-/** Asks the catalogue about the schema `database`, as the server and with no transaction open. */
+/** Reads the catalogue for the schema named `database`. */
 export function readTableFacts(backend: Backend, database: string): DatabaseFacts {
   const schema = `${literal(identifier(database))}::regnamespace`;
   const columns = readColumns(backend, schema);
@@ -56,19 +56,19 @@ export function readTableFacts(backend: Backend, database: string): DatabaseFact
     const [id, name] = [present(oid, 'oid'), present(found, 'name')];
     return [
       id,
-      tableFacts(database, name, kind === 'p', special !== 't', columns.get(id) ?? [], indexes.get(id) ?? []),
+      buildTableFacts(database, name, kind === 'p', special !== 't', columns.get(id) ?? [], indexes.get(id) ?? []),
     ];
   });
   return {
     byOid: new Map(tables),
     byName: new Map(tables.map(([, table]) => [table.name, table])),
-    sequences: namesOf(
+    sequences: queryNames(
       backend,
       `SELECT c.oid::regclass::text FROM pg_catalog.pg_class c WHERE c.relnamespace = ${schema} AND c.relkind = 'S'
          AND c.relname NOT LIKE '!inbox\\_sim\\_%' ORDER BY c.oid`,
     ),
-    defers:
-      namesOf(
+    hasDeferredChecks:
+      queryNames(
         backend,
         `SELECT t.tgname FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_class c ON c.oid = t.tgrelid
          WHERE c.relnamespace = ${schema} AND t.tginitdeferred LIMIT 1`,
@@ -76,7 +76,7 @@ export function readTableFacts(backend: Backend, database: string): DatabaseFact
   };
 }
 
-function tableFacts(
+function buildTableFacts(
   database: string,
   name: string,
   isPartitioned: boolean,
@@ -85,15 +85,15 @@ function tableFacts(
   indexes: readonly UniqueIndex[],
 ): TableFacts {
   const target = `${identifier(database)}.${identifier(name)}`;
-  const written = columns.filter(({ generated }) => !generated);
+  const writable = columns.filter(({ generated }) => !generated);
   return {
     ...{ name, target, isPlain },
     source: isPartitioned ? target : `ONLY ${target}`,
     columns: columns.map((column) => column.name),
-    insertable: written.map((column) => column.name),
-    updatable: written.filter(({ identity }) => identity !== 'a').map((column) => column.name),
+    insertable: writable.map((column) => column.name),
+    updatable: writable.filter(({ identity }) => identity !== 'a').map((column) => column.name),
     key: (indexes.find(({ isPrimary }) => isPrimary) ?? indexes.find(({ isKey }) => isKey))?.columns ?? [],
-    keyColumns: new Set(indexes.flatMap((index) => index.columns)),
+    uniqueColumns: new Set(indexes.flatMap((index) => index.columns)),
     uniqueIndexes: indexes.map((index) => index.name),
   };
 }
@@ -121,7 +121,7 @@ function readColumns(backend: Backend, schema: string): Map<string, Column[]> {
 interface UniqueIndex {
   readonly name: string;
   readonly isPrimary: boolean;
-  /** Whether its columns alone tell any row of the table. */
+  /** Whether it identifies every row: not partial, no expressions, no nullable columns. */
   readonly isKey: boolean;
   readonly columns: readonly string[];
 }
@@ -139,14 +139,14 @@ function readIndexes(
      WHERE c.relnamespace = ${schema} AND (i.indisunique OR i.indisexclusion) ORDER BY i.indexrelid`,
   );
   const indexes = new Map<string, UniqueIndex[]>();
-  for (const [found, name, isPrimary, isWhole, list] of rows) {
+  for (const [found, name, isPrimary, isSimple, list] of rows) {
     const oid = present(found, 'oid');
     const names = list === null || list === undefined ? [] : list.split('\u0001');
     const notNull = names.every((each) => columns.get(oid)?.some((column) => column.name === each && column.notNull));
     const index = {
       name: present(name, 'index'),
       isPrimary: isPrimary === 't',
-      isKey: isWhole === 't' && names.length > 0 && notNull,
+      isKey: isSimple === 't' && names.length > 0 && notNull,
       columns: names,
     };
     indexes.set(oid, [...(indexes.get(oid) ?? []), index]);
@@ -154,6 +154,6 @@ function readIndexes(
   return indexes;
 }
 
-function namesOf(backend: Backend, query: string): string[] {
+function queryNames(backend: Backend, query: string): string[] {
   return backend.runInternal(query).rows.map(([name]) => present(name, 'name'));
 }

@@ -1,55 +1,54 @@
 import { perform, type SessionCall } from '../session-call.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import { lockKinds } from './lock-waits.js';
+import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
-import type { Shared } from './shared.js';
-import { blockersOf, firstOwnObject, locksIn, mayWaitForTable, probeOf } from './table-locks.js';
+import { blockersOf, firstUserOid, mayWaitForTable, parseTableLocks, probeMethodOf } from './table-locks.js';
 import type { TableLock } from './transaction-image.js';
 
-/** The lock of a table that a statement waits for, and the sessions that keep it from it. */
 export interface TableWait {
   readonly lock: TableLock;
   readonly blockers: readonly SessionState[];
 }
 
-const trial = '"inbox_sim trial"';
+const probeName = '"inbox_sim trial"';
 
 /**
- * The table lock that `call` would have to wait for; null where it waits for none. Many sessions speak through one backend, and
- * PostgreSQL does not know what a parked transaction has only read, nor who stands in a queue. So the statement is tried: its
- * locks are read, and all of it is undone. The backend has been given to `session`.
+ * Returns the table lock that `call` would wait for, or null. PostgreSQL cannot decide this alone: parking loses the
+ * locks of plain reads, and cancelled statements leave its lock queues. So this tries the statement, reads its locks,
+ * rolls back, and compares them with the recorded ones. The backend must be switched to `session`.
  */
-export function tableWaitOf(
-  { backend, parking, sessions, bounds }: Shared,
+export function probeTableWait(
+  { backend, parking, sessions, bounds }: SessionServices,
   session: SessionState,
   call: SessionCall,
-  isOpen: boolean,
+  inTransaction: boolean,
 ): TableWait | null {
   const { text } = call;
   if (call.kind !== 'execute' || !mayWaitForTable(session, text, sessions.values())) return null;
   const facts = parking.facts(session.database);
-  const isPrepared = probeOf(text) === 'prepare';
+  const usesPrepare = probeMethodOf(text) === 'prepare';
   // PostgreSQL refuses LOCK TABLE outside a transaction.
-  if (!isOpen && isWord(splitStatements(text)[0]?.tokens[0], 'lock')) return null;
-  const readLocks = () => locksIn(backend.runInternal(ownLocks).rows, facts);
-  backend.runInternal(isOpen ? `SAVEPOINT ${trial}` : 'BEGIN');
-  const held = [...(session.transaction?.tables ?? []), ...readLocks()];
+  if (!inTransaction && isWord(splitStatements(text)[0]?.tokens[0], 'lock')) return null;
+  const readLocks = () => parseTableLocks(backend.runInternal(backendLocksSql).rows, facts);
+  backend.runInternal(inTransaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
+  const held = [...(session.transaction?.tableLocks ?? []), ...readLocks()];
   const { reply, wait } = backend.waits.during(() =>
-    isPrepared ? backend.script(`PREPARE ${trial} AS ${text}`) : perform(backend, call, bounds),
+    usesPrepare ? backend.script(`PREPARE ${probeName} AS ${text}`) : perform(backend, call, bounds),
   );
   const awaited = wait?.kind === lockKinds.relation ? facts.byOid.get(String(wait.fields[1])) : undefined;
   const taken = reply.failure ? [] : readLocks();
-  backend.runInternal(isOpen ? `ROLLBACK TO ${trial}; RELEASE ${trial}` : 'ROLLBACK');
-  if (isPrepared && !reply.failure) backend.runInternal(`DEALLOCATE ${trial}`);
+  backend.runInternal(inTransaction ? `ROLLBACK TO ${probeName}; RELEASE ${probeName}` : 'ROLLBACK');
+  if (usesPrepare && !reply.failure) backend.runInternal(`DEALLOCATE ${probeName}`);
   const isHeld = (lock: TableLock) => held.some(({ table, mode }) => table === lock.table && mode === lock.mode);
   const wanted = awaited && wait ? [{ table: awaited.name, mode: wait.mode }] : taken.filter((lock) => !isHeld(lock));
-  const place = ({ table }: TableLock) => text.toLowerCase().indexOf(table.toLowerCase());
-  for (const lock of wanted.toSorted((one, other) => place(one) - place(other))) {
+  const positionOf = ({ table }: TableLock) => text.toLowerCase().indexOf(table.toLowerCase());
+  for (const lock of wanted.toSorted((one, other) => positionOf(one) - positionOf(other))) {
     const blockers = blockersOf(session, lock, held, sessions.values());
     if (blockers.length > 0) return { lock, blockers };
   }
   return null;
 }
 
-const ownLocks = `SELECT relation, mode FROM pg_catalog.pg_lock_status()
-  WHERE pid = pg_catalog.pg_backend_pid() AND granted AND relation >= ${firstOwnObject}`;
+const backendLocksSql = `SELECT relation, mode FROM pg_catalog.pg_lock_status()
+  WHERE pid = pg_catalog.pg_backend_pid() AND granted AND relation >= ${firstUserOid}`;

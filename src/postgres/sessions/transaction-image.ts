@@ -2,56 +2,55 @@ import type { Row } from '../../model/sql.js';
 import type { LockStrength } from './row-locks.js';
 import type { TableFacts } from './table-facts.js';
 
-/** A row that a transaction has locked and not changed. */
+/** A row lock that rewriting the transaction's changes would not restore. */
 export interface RowLock {
   readonly table: TableFacts;
-  /** Where it lay, as in `(0,1)`. */
-  readonly place: string;
-  /** The values of the table's key; empty where it has none. */
+  /** The row's ctid at the time of parking, such as `(0,1)`. */
+  readonly ctid: string;
+  /** The row's key values; empty if the table has no key. */
   readonly key: Row;
   readonly strength: LockStrength;
-  /** Whether the transaction has written the row itself, so that it is there only when that has been put back. */
-  readonly isOwn: boolean;
+  /** The transaction wrote the row itself, so the lock can be taken only after the changes are restored. */
+  readonly isOwnRow: boolean;
   /**
-   * Whether the transaction has then changed the row and keeps so strong a lock; where it has changed the key, that is as
-   * strong by itself, and nothing is found by the key any more.
+   * The transaction updated the row while holding this lock. If the update changed the key, locking by `key` finds no
+   * row. That is harmless, because such an update takes the strongest lock anyway.
    */
-  readonly isKept: boolean;
+  readonly isKeptByUpdate: boolean;
 }
 
-/** A lock of a whole table. */
 export interface TableLock {
-  /** The table's name; each database has its own. */
+  /** Unqualified, so unique only within a database. */
   readonly table: string;
   /** `LOCKMODE`, from 1 (ACCESS SHARE) to 8 (ACCESS EXCLUSIVE). */
   readonly mode: number;
 }
 
-/** An advisory lock that lasts as long as its transaction. */
+/** A transaction-level advisory lock. */
 export interface AdvisoryLock {
-  /** As the arguments of the function that takes it. */
+  /** The arguments of `pg_advisory_xact_lock`, as SQL. */
   readonly key: string;
-  /** The same as the server names it: the two halves of the key, and how many keys it has. */
+  /** `classid objid objsubid` from `pg_locks`, for comparison with a lock tag. */
   readonly name: string;
-  /** `LOCKMODE`: 5 is shared, 7 is not. */
+  /** `LOCKMODE`: 5 is shared, 7 is exclusive. */
   readonly mode: number;
 }
 
-/** What has been written and locked behind a savepoint, or before the first one. */
-export interface Level {
-  /** Rows of `inbox_sim.capture`, in their order. */
+/** The writes and row locks from one savepoint (or BEGIN) to the next. */
+export interface SavepointLevel {
+  /** Rows of `inbox_sim.capture`, oldest first. */
   readonly changes: readonly Row[];
   readonly locks: readonly RowLock[];
 }
 
-/** All that a transaction holds, so that another one can hold the same. */
+/** Everything needed to rebuild a parked transaction in a new one. */
 export interface TransactionImage {
-  /** One more than there are savepoints. */
-  readonly levels: readonly Level[];
+  /** One for BEGIN and one for each savepoint. */
+  readonly levels: readonly SavepointLevel[];
   readonly advisory: readonly AdvisoryLock[];
-  /** Names and values of settings that end with the transaction. */
+  /** Changed settings; they are restored as transaction-local. */
   readonly settings: readonly (readonly [name: string, value: string])[];
   readonly readOnly: boolean;
-  /** The last error has left it aborted: behind the last savepoint, or all of it. */
+  /** An error has aborted the transaction, or its part since the last savepoint. */
   readonly aborted: boolean;
 }

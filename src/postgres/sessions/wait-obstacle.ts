@@ -1,26 +1,26 @@
 import type { WaitObstacle } from '../../model/refusal.js';
 import { isPlainCall } from '../sql/plain-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
-import { formWithQueries } from './frozen-queries.js';
+import { formIgnoringSubqueries } from './inline-subqueries.js';
 import type { DatabaseFacts } from './table-facts.js';
 
-/** Every SELECT has a FROM, so that word is blamed last. */
+/** FROM comes last: every locking SELECT has one, so it is the least likely cause. */
 const clauses = ['join', 'using', 'union', 'group', 'having', 'distinct', 'from'];
 
-/** The first thing in `text` for which it may not wait. `found` says that a subquery could not stand alone. */
-export function obstacleIn(text: string, facts: DatabaseFacts, found?: 'query'): WaitObstacle | undefined {
+/** Finds the part of a statement to name when its wait is refused. Pass `knownKind` if inlining a subquery failed. */
+export function findObstacle(text: string, facts: DatabaseFacts, knownKind?: 'query'): WaitObstacle | undefined {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   const [first] = tokens;
   if (isWord(first, 'with')) return { kind: 'clause', words: 'WITH' };
   if (!isWord(first, 'insert', 'update', 'delete', 'select')) {
     return { kind: 'statement', words: first?.text.toUpperCase() ?? '' };
   }
-  if (found) return { kind: found, words: 'SELECT' };
+  if (knownKind) return { kind: knownKind, words: 'SELECT' };
   const call = tokens.findIndex(
     (token, index) =>
       index > 2 && isOperator(token, '(') && !isPlainCall(tokens[index - 1]) && tokens[index - 2]?.value !== 'into',
   );
-  const form = formWithQueries(text);
+  const form = formIgnoringSubqueries(text);
   if (!form) {
     if (call >= 0) return { kind: 'function', words: tokens[call - 1]?.text ?? '' };
     const has = (word: string) => tokens.some((token) => isWord(token, word));
@@ -32,7 +32,7 @@ export function obstacleIn(text: string, facts: DatabaseFacts, found?: 'query'):
   if (!table && 'table' in form) return { kind: 'view', words: form.table };
   if (!table) return { kind: 'statement', words: first?.text.toUpperCase() ?? '' };
   if (!table.isPlain) return { kind: 'table', words: table.name };
-  const column = 'setColumns' in form ? form.setColumns.find((name) => table.keyColumns.has(name)) : undefined;
+  const column = 'setColumns' in form ? form.setColumns.find((name) => table.uniqueColumns.has(name)) : undefined;
   if (column !== undefined) return { kind: 'key-column', words: column };
   return table.key.length === 0 ? { kind: 'no-key', words: table.name } : { kind: 'rows', words: table.name };
 }

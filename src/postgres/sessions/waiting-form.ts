@@ -5,60 +5,56 @@ import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { type LockStrength, lockStrengths } from './row-locks.js';
 
 /**
- * A statement that may wait for another session: cancelled while it waits and sent again when it may go on, it comes to
- * what it would have come to. The texts have the statement's own parameters.
+ * The shapes of statements that may wait: for these, cancelling and retrying gives the same result as a real wait. The
+ * SQL that a form generates keeps the statement's parameter numbers.
  */
 export type WaitingForm = InsertForm | RowsForm | { readonly kind: 'advisory' };
 
-/** Any statement may wait for the lock of a whole table: PostgreSQL takes that before it does anything else. */
-export type AwaitedForm = WaitingForm | { readonly kind: 'table' };
+/** A wait for a table lock needs no particular shape, because PostgreSQL takes that lock before it touches a row. */
+export type BlockedForm = WaitingForm | { readonly kind: 'table' };
 
 export interface InsertForm {
   readonly kind: 'insert';
   readonly table: string;
-  /** Whether a row that is in the way is met by ON CONFLICT. */
   readonly onConflict: boolean;
   readonly rows: number;
-  /** The statement for some of its rows alone, by their numbers from 0. */
-  only(rows: readonly number[]): string;
+  /** The INSERT with only the VALUES rows at these zero-based indexes. */
+  withRows(rows: readonly number[]): string;
 }
 
-/** UPDATE, DELETE or a locking SELECT of one table, whose rows can be told beforehand. */
+/** An UPDATE, DELETE or locking SELECT on one table, whose rows a plain query can list in advance. */
 export interface RowsForm {
   readonly kind: 'update' | 'delete' | 'lock';
   readonly table: string;
-  /** How strongly it locks the rows; of an UPDATE, as long as it leaves the values of {@link setColumns} in unique indexes alone. */
+  /** For an UPDATE, this holds only if none of {@link setColumns} is in a unique index. */
   readonly strength: LockStrength;
   readonly setColumns: readonly string[];
-  /** What the table is called within the statement, as SQL. */
+  /** The table's alias or name, as written in the statement. */
   readonly alias: string;
-  /** A query of the rows that the statement finds, in the order in which it comes to them. Each row ends with `columns`. */
+  /** A query for the matching rows, in the order in which the statement visits them. Each ends with `columns`. */
   rowsQuery(columns: string): string;
-  /**
-   * The statement for those of its rows alone for which `condition` holds too. A locking read comes to them, and answers them,
-   * in the order of the expression `place`.
-   */
-  among(condition: string, place: string): string;
+  /** The statement with `condition` added to its WHERE. A locking SELECT is ordered by the expression `position`. */
+  restrictTo(condition: string, position: string): string;
 }
 
-/** Words that follow a table, and are therefore no name for it. */
-const behindTable = [
+/** Keywords that must not be mistaken for a table alias. */
+const keywordsAfterTable = [
   ...['set', 'where', 'values', 'default', 'on', 'returning', 'order', 'limit', 'for', 'overriding', 'select', 'using'],
   ...['offset', 'fetch', 'cross', 'natural', 'left', 'right', 'full', 'inner', 'join', 'group', 'having', 'window'],
   ...['union', 'intersect', 'except', 'from', 'tablesample'],
 ];
 
-/** The form of `text`; null for any other statement. What `tokens` leaves out of the text is not judged. */
-export function waitingForm(text: string, tokens = splitStatements(text)[0]?.tokens ?? []): WaitingForm | null {
+/** Returns null if the statement has no supported form. Parts of `text` that `tokens` omits are not checked. */
+export function parseWaitingForm(text: string, tokens = splitStatements(text)[0]?.tokens ?? []): WaitingForm | null {
   const [first] = tokens;
-  if (isWord(first, 'insert')) return insertForm(text, tokens);
-  if (isWord(first, 'update')) return updateForm(text, tokens);
-  if (isWord(first, 'delete')) return deleteForm(text, tokens);
-  if (isWord(first, 'select')) return isAdvisory(tokens) ? { kind: 'advisory' } : lockForm(text, tokens);
+  if (isWord(first, 'insert')) return parseInsert(text, tokens);
+  if (isWord(first, 'update')) return parseUpdate(text, tokens);
+  if (isWord(first, 'delete')) return parseDelete(text, tokens);
+  if (isWord(first, 'select')) return isAdvisory(tokens) ? { kind: 'advisory' } : parseLockingRead(text, tokens);
   return null;
 }
 
-/** How deep each token lies in parentheses and brackets; these themselves lie outside. */
+/** The nesting depth of each token. A parenthesis or bracket has the depth of the tokens outside it. */
 function depthsOf(tokens: readonly Token[]): number[] {
   let depth = 0;
   return tokens.map((token) => {
@@ -69,13 +65,13 @@ function depthsOf(tokens: readonly Token[]): number[] {
   });
 }
 
-/** The table that is named at `at`, what it is called, and where the rest begins; null where that is not plain. */
+/** Parses `[ONLY] [schema.]table [[AS] alias]`. `next` is the index of the token after it. */
 function tableAt(
   tokens: readonly Token[],
   at: number,
 ): { readonly name: string; readonly alias: string; readonly next: number } | null {
   let next = isWord(tokens[at], 'only') ? at + 1 : at;
-  // A session can name no other schema than its own.
+  // Skip the schema: a session can only name its own.
   if (isOperator(tokens[next + 1], '.')) next += 2;
   const name = tokens[next];
   if (name?.kind !== 'word' && name?.kind !== 'identifier') return null;
@@ -85,7 +81,7 @@ function tableAt(
   const candidate = tokens[next];
   if (
     candidate &&
-    (candidate.kind === 'identifier' || (candidate.kind === 'word' && !behindTable.includes(candidate.value)))
+    (candidate.kind === 'identifier' || (candidate.kind === 'word' && !keywordsAfterTable.includes(candidate.value)))
   ) {
     alias = candidate;
     next++;
@@ -93,7 +89,7 @@ function tableAt(
   return { name: name.value, alias: alias.text, next };
 }
 
-function insertForm(text: string, tokens: readonly Token[]): InsertForm | null {
+function parseInsert(text: string, tokens: readonly Token[]): InsertForm | null {
   if (!isWord(tokens[1], 'into')) return null;
   const table = tableAt(tokens, 2);
   if (!table) return null;
@@ -103,8 +99,8 @@ function insertForm(text: string, tokens: readonly Token[]): InsertForm | null {
   const end = tokens.findIndex(
     (token, index) => index > values && depths[index] === 0 && isWord(token, 'on', 'returning'),
   );
-  const last = endBefore(tokens, end);
-  // Rows that are numbered or cut off do not stand alone.
+  const last = indexOrEnd(tokens, end);
+  // With ORDER BY or LIMIT, the rows cannot be inserted separately.
   if (
     tokens.slice(values, last).some((token, index) => depths[values + index] === 0 && isWord(token, 'limit', 'order'))
   )
@@ -113,100 +109,111 @@ function insertForm(text: string, tokens: readonly Token[]): InsertForm | null {
     index > values && index < last && depths[index] === 0 && isOperator(token, ',') ? [index] : [],
   );
   const bounds = [values, ...commas, last];
-  const each = bounds
+  const rowTexts = bounds
     .slice(1)
     .map((end, index) => text.slice(tokens[(bounds[index] ?? 0) + 1]?.start, tokens[end - 1]?.end));
-  const [before, behind] = [text.slice(0, tokens[values]?.end), text.slice(tokens[last - 1]?.end)];
+  const [prefix, suffix] = [text.slice(0, tokens[values]?.end), text.slice(tokens[last - 1]?.end)];
   return {
     ...{ kind: 'insert', table: table.name, onConflict: isWord(tokens[end], 'on'), rows: commas.length + 1 },
-    only: (rows) => `${before} ${rows.map((row) => each[row]).join(', ')}${behind}`,
+    withRows: (rows) => `${prefix} ${rows.map((row) => rowTexts[row]).join(', ')}${suffix}`,
   };
 }
 
-function updateForm(text: string, tokens: readonly Token[]): RowsForm | null {
+function parseUpdate(text: string, tokens: readonly Token[]): RowsForm | null {
   const table = tableAt(tokens, 1);
   if (!table || !isWord(tokens[table.next], 'set')) return null;
   const depths = depthsOf(tokens);
-  const outside = (...words: string[]) =>
+  const findTopLevel = (...words: string[]) =>
     tokens.findIndex((token, index) => index > table.next && depths[index] === 0 && isWord(token, ...words));
-  const set = tokens.slice(table.next + 1, endBefore(tokens, outside('where', 'returning')));
-  if (outside('from') >= 0 || !isPlain(tokens, table.next)) return null;
+  const set = tokens.slice(table.next + 1, indexOrEnd(tokens, findTopLevel('where', 'returning')));
+  if (findTopLevel('from') >= 0 || !isPlain(tokens, table.next)) return null;
   const setColumns = set.flatMap((token, index) => {
-    const begins = index === 0 || isOperator(set[index - 1], ',') || isOperator(set[index - 1], '(');
-    return begins && (token.kind === 'word' || token.kind === 'identifier') ? [token.value] : [];
+    const startsTarget = index === 0 || isOperator(set[index - 1], ',') || isOperator(set[index - 1], '(');
+    return startsTarget && (token.kind === 'word' || token.kind === 'identifier') ? [token.value] : [];
   });
-  return rowsForm('update', text, tokens, table, { strength: 'NO KEY UPDATE', setColumns, ends: ['returning'] });
+  return buildRowsForm('update', text, tokens, table, {
+    strength: 'NO KEY UPDATE',
+    setColumns,
+    endKeywords: ['returning'],
+  });
 }
 
-function deleteForm(text: string, tokens: readonly Token[]): RowsForm | null {
+function parseDelete(text: string, tokens: readonly Token[]): RowsForm | null {
   const table = isWord(tokens[1], 'from') ? tableAt(tokens, 2) : null;
   if (!table || !isPlain(tokens, table.next)) return null;
-  return rowsForm('delete', text, tokens, table, { strength: 'UPDATE', setColumns: [], ends: ['returning'] });
+  return buildRowsForm('delete', text, tokens, table, {
+    strength: 'UPDATE',
+    setColumns: [],
+    endKeywords: ['returning'],
+  });
 }
 
-function lockForm(text: string, tokens: readonly Token[]): RowsForm | null {
+function parseLockingRead(text: string, tokens: readonly Token[]): RowsForm | null {
   const depths = depthsOf(tokens);
   const from = tokens.findIndex((token, index) => depths[index] === 0 && isWord(token, 'from'));
   const table = from < 0 ? null : tableAt(tokens, from + 1);
   if (!table || !isPlain(tokens, 1)) return null;
   const lock = tokens.findIndex((token, index) => index > from && depths[index] === 0 && isWord(token, 'for'));
   const strength = lock < 0 ? null : strengthAt(tokens, lock + 1);
-  const begins = lock === table.next || isWord(tokens[table.next], 'where', 'order', 'limit', 'fetch');
+  const hasOneTable = lock === table.next || isWord(tokens[table.next], 'where', 'order', 'limit', 'fetch');
   // The rows that OFFSET skips are locked too.
-  if (strength === null || !begins || tokens.some((token) => isWord(token, 'offset'))) return null;
-  return rowsForm('lock', text, tokens, table, { strength, setColumns: [], ends: ['order', 'limit', 'fetch', 'for'] });
+  if (strength === null || !hasOneTable || tokens.some((token) => isWord(token, 'offset'))) return null;
+  return buildRowsForm('lock', text, tokens, table, {
+    strength,
+    setColumns: [],
+    endKeywords: ['order', 'limit', 'fetch', 'for'],
+  });
 }
 
 function strengthAt(tokens: readonly Token[], at: number): LockStrength | null {
   const words = tokens.slice(at, at + 3).map(({ value }) => value.toUpperCase());
-  // The longest name first: UPDATE is the end of NO KEY UPDATE.
   const found = lockStrengths.toReversed().find((strength) => words.join(' ').startsWith(strength));
-  const others = tokens.slice(at).some((token) => isWord(token, 'for'));
-  return others ? null : (found ?? null);
+  const hasSecondClause = tokens.slice(at).some((token) => isWord(token, 'for'));
+  return hasSecondClause ? null : (found ?? null);
 }
 
-function endBefore(tokens: readonly Token[], at: number): number {
+function indexOrEnd(tokens: readonly Token[], at: number): number {
   return at < 0 ? tokens.length : at;
 }
 
-function rowsForm(
+function buildRowsForm(
   kind: RowsForm['kind'],
   text: string,
   tokens: readonly Token[],
   table: { readonly name: string; readonly alias: string; readonly next: number },
-  { ends, ...rest }: Pick<RowsForm, 'strength' | 'setColumns'> & { readonly ends: readonly string[] },
+  { endKeywords, ...rest }: Pick<RowsForm, 'strength' | 'setColumns'> & { readonly endKeywords: readonly string[] },
 ): RowsForm | null {
   const depths = depthsOf(tokens);
   const find = (...words: string[]) =>
     tokens.findIndex((token, index) => index >= table.next && depths[index] === 0 && isWord(token, ...words));
   const where = find('where');
-  const end = endBefore(tokens, find(...ends));
+  const end = indexOrEnd(tokens, find(...endKeywords));
   if (where >= 0 && (where > end || isWord(tokens[where + 1], 'current'))) return null;
   const textFrom = (from: number, to: number) => text.slice(tokens[from]?.start, tokens[to - 1]?.end);
   const condition = where < 0 ? null : textFrom(where + 1, end);
   const order = kind === 'lock' ? find('order') : -1;
-  const orderEnd = kind === 'lock' ? endBefore(tokens, find('limit', 'fetch', 'for')) : -1;
+  const orderEnd = kind === 'lock' ? indexOrEnd(tokens, find('limit', 'fetch', 'for')) : -1;
   const orderBy = order < 0 ? '' : ` ${textFrom(order, orderEnd)}`;
-  const begin =
+  const tableStart =
     kind === 'update' ? 1 : tokens.findIndex((token, index) => depths[index] === 0 && isWord(token, 'from')) + 1;
   // ORDER BY may refer to the select list, by a name or a number.
-  const list = order >= 0 && begin > 2 ? `${textFrom(1, begin - 1)}, ` : '';
-  const head = textFrom(begin, table.next);
-  const before = text.slice(0, tokens[(where < 0 ? end : where) - 1]?.end);
+  const selectList = order >= 0 && tableStart > 2 ? `${textFrom(1, tableStart - 1)}, ` : '';
+  const tableSql = textFrom(tableStart, table.next);
+  const prefix = text.slice(0, tokens[(where < 0 ? end : where) - 1]?.end);
   const tail = kind === 'lock' ? orderEnd : end;
-  const behind = tail < tokens.length ? ` ${text.slice(tokens[tail]?.start)}` : '';
+  const suffix = tail < tokens.length ? ` ${text.slice(tokens[tail]?.start)}` : '';
   return {
     ...{ kind, table: table.name, alias: table.alias, ...rest },
     rowsQuery: (columns) =>
-      `SELECT ${list}${columns} FROM ${head}${condition === null ? '' : ` WHERE ${condition}`}${orderBy}`,
-    among: (extra, place) => {
-      const rows = `${before} WHERE ${condition === null ? '' : `(${condition}) AND `}${extra}`;
-      return `${rows}${kind === 'lock' ? ` ORDER BY ${place}` : ''}${behind}`;
+      `SELECT ${selectList}${columns} FROM ${tableSql}${condition === null ? '' : ` WHERE ${condition}`}${orderBy}`,
+    restrictTo: (extra, position) => {
+      const rows = `${prefix} WHERE ${condition === null ? '' : `(${condition}) AND `}${extra}`;
+      return `${rows}${kind === 'lock' ? ` ORDER BY ${position}` : ''}${suffix}`;
     },
   };
 }
 
-/** A part of a statement with those of its values alone that it has: of a parameter that is nowhere no type can be told. */
+/** Drops unused parameters and renumbers the rest, because PostgreSQL cannot infer the type of an unused one. */
 export function withUsedParameters(
   part: string,
   values: readonly SqlValue[],

@@ -1,97 +1,104 @@
 import { assert, present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
-import type { WaitObstacle } from '../../model/refusal.js';
 import type { RowChange } from '../../model/sql.js';
 import { type Answer, EngineRefusal, type Executed } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
-import { identifier, literal } from '../sql/quote.js';
-import { type Awaited, awaitedBy, ownerOf, rankOf } from './awaited.js';
-import { AwaitedParent, AwaitedRows, isBehind } from './awaited-rows.js';
-import { findRows } from './find-rows.js';
-import { formWithQueries, withFrozenQueries } from './frozen-queries.js';
-import { type HeldRows, heldRows, holdRows } from './held-rows.js';
-import { furthest, movedSequences, readSequences, setSequences } from './sequences.js';
-import type { SessionScheduler, Turn, Wait } from './session-scheduler.js';
-import type { Blocked, SessionState } from './session-state.js';
-import type { Shared } from './shared.js';
-import { obstacleIn } from './wait-obstacle.js';
-import { type RowsForm, type WaitingForm, waitingForm } from './waiting-form.js';
+import { type ClassifiedWait, classifyWait, ownerOf, rankOf } from './classify-wait.js';
+import { type HeldRows, holdRows, planRetry } from './held-rows.js';
+import { formIgnoringSubqueries, inlineSubqueries } from './inline-subqueries.js';
+import { queuesBehind } from './lock-request.js';
+import { retryStatement } from './retry.js';
+import { changedSequences, readSequences } from './sequences.js';
+import type { SessionScheduler, Wait } from './session-scheduler.js';
+import type { SessionServices } from './session-services.js';
+import type { BlockedStatement, SessionState } from './session-state.js';
+import { findRows, ReferencedRow, TargetRows } from './target-rows.js';
+import { findObstacle } from './wait-obstacle.js';
+import { parseWaitingForm, type RowsForm, type WaitingForm } from './waiting-form.js';
 
-/** What a statement of a session came to that had been blocked. */
+/** The final result of a statement that was blocked. */
 export interface Ended extends Omit<Executed, 'resumed' | 'answer'> {
-  /** The number of the session. */
+  /** The session's id. */
   readonly session: number;
   readonly answer: Exclude<Answer, { kind: 'blocked' }>;
 }
 
-type Outcome = Omit<Executed, 'resumed'>;
+type CallResult = Omit<Executed, 'resumed'>;
 
-/** The statements that wait for other sessions: whom they wait for, and when they go on. */
+interface BlockResult {
+  readonly outcome: CallResult;
+  /** True for a deadlock victim, whose error releases locks. */
+  readonly releases: boolean;
+}
+
+/**
+ * Stands in for PostgreSQL's lock queues, which a cancelled statement has left. Records which sessions each blocked
+ * statement waits for, detects deadlocks, and retries the statement when locks are released.
+ */
 export class Waiting {
   #lastOrder = 0;
 
   constructor(
-    readonly shared: Shared,
-    readonly turns: SessionScheduler,
+    readonly services: SessionServices,
+    readonly scheduler: SessionScheduler,
   ) {}
 
-  /** The statement of `call` waits, for the first time. Returns what its session is told: that, or that it is a victim. */
-  block(session: SessionState, call: SessionCall, wait: Wait, clock: Instant): { outcome: Outcome; releases: boolean } {
+  /** Queues a statement at its first wait. The result is `blocked`, or error 40P01 if it closes a deadlock cycle. */
+  block(session: SessionState, call: SessionCall, wait: Wait, clock: Instant): BlockResult {
     return this.#block(session, call, wait, clock, null);
   }
 
-  /** Somebody who shares a lock must not overtake who waits to have it alone. */
+  /** Refuses a shared advisory lock while any advisory lock has a waiter, because it could jump the queue. */
   check(session: SessionState, { text }: SessionCall): void {
-    const ahead = this.#blocked().find(({ blocked: { awaited } }) => awaited && 'key' in awaited);
+    const ahead = this.#waiters().find(({ blocked: { request } }) => request && 'key' in request);
     if (ahead && /advisory\w*_shared/i.test(text)) throw new EngineRefusal('waits', [session.name, ahead.session.name]);
   }
 
-  /** The statement of `session` stops waiting and ends with an error. */
+  /** Fails the session's blocked statement with SQLSTATE `code`. */
   cancel(session: SessionState, code: string, message: string, clock: Instant): Ended {
     present(session.blocked, `waiting statement of ${session.name}`);
     session.blocked = null;
-    if (!session.transaction) this.turns.drop(session);
-    const { executed } = this.turns.run(session, { kind: 'raise', text: code, parameters: [message] }, clock);
+    if (!session.transaction) this.scheduler.drop(session);
+    const { executed } = this.scheduler.run(session, { kind: 'raise', text: code, parameters: [message] }, clock);
     this.released(session);
     const answer = present(executed.answer, 'answer');
-    assert(answer.kind !== 'blocked', `${session.name} has been cancelled`);
+    assert(answer.kind !== 'blocked', `${session.name} is still blocked after a cancel`);
     return { session: session.id, answer, changes: executed.changes, transaction: executed.transaction };
   }
 
-  /** `session` has given back locks, or has nothing any more. */
+  /** Marks the statements that wait for `session` for a retry. */
   released(session: SessionState): void {
-    for (const { blocked } of this.#blocked()) if (blocked.waitsFor.includes(session)) blocked.due = true;
+    for (const { blocked } of this.#waiters()) if (blocked.waitsFor.includes(session)) blocked.shouldRetry = true;
   }
 
-  /** A session of `database` has committed `changes`. */
   committed(database: string, changes: readonly RowChange[]): void {
-    for (const { session, blocked } of this.#blocked()) {
+    for (const { session, blocked } of this.#waiters()) {
       if (session.database !== database) continue;
-      blocked.rows?.follow(changes);
-      blocked.parent?.follow(changes);
+      blocked.rows?.applyCommitted(changes);
+      blocked.parent?.applyCommitted(changes);
     }
   }
 
-  /** Resumes the statements that can go on, in the order in which they blocked, and those that can go on because of that. */
+  /** Retries the marked statements, oldest first, including those that a retry unblocks. */
   resume(): Ended[] {
     const ended: Ended[] = [];
     for (;;) {
-      const next = this.#blocked().find(({ blocked }) => blocked.due);
+      const next = this.#waiters().find(({ blocked }) => blocked.shouldRetry);
       if (!next) return ended;
-      next.blocked.due = false;
-      const outcome = this.#retry(next.session, next.blocked);
-      if (outcome.answer.kind === 'blocked') continue;
-      const { answer, changes, transaction } = outcome;
+      next.blocked.shouldRetry = false;
+      const result = this.#retry(next.session, next.blocked);
+      if (result.answer.kind === 'blocked') continue;
+      const { answer, changes, transaction } = result;
       ended.push({ session: next.session.id, answer, changes, transaction });
       this.committed(next.session.database, changes);
       this.released(next.session);
     }
   }
 
-  /** It is asked after every call. */
-  #blocked(): { readonly session: SessionState; readonly blocked: Blocked }[] {
-    const blocked: { readonly session: SessionState; readonly blocked: Blocked }[] = [];
-    for (const session of this.shared.sessions.values()) {
+  /** Oldest first. Runs after every call, so keep it cheap. */
+  #waiters(): { readonly session: SessionState; readonly blocked: BlockedStatement }[] {
+    const blocked: { readonly session: SessionState; readonly blocked: BlockedStatement }[] = [];
+    for (const session of this.services.sessions.values()) {
       if (session.blocked) blocked.push({ session, blocked: session.blocked });
     }
     return blocked.sort((one, other) => one.blocked.order - other.blocked.order);
@@ -99,104 +106,120 @@ export class Waiting {
 
   #block(
     session: SessionState,
-    asked: SessionCall,
+    original: SessionCall,
     wait: Wait,
     clock: Instant,
-    before: Blocked | null,
-  ): { outcome: Outcome; releases: boolean } {
-    // A statement that has waited for its table has come to no row yet.
-    const known = before?.form.kind === 'table' ? null : before?.form;
-    const call = known || wait.table ? asked : this.#frozen(session, asked, wait);
-    const form = known ?? (call.kind === 'execute' ? waitingForm(call.text) : null);
-    const awaited = this.#awaited(session, form, wait, call);
-    const order = before?.order ?? ++this.#lastOrder;
-    const waitsFor = this.#waitsFor(session, awaited, order);
+    previous: BlockedStatement | null,
+  ): BlockResult {
+    // A statement that waited for a table lock has not read any row yet, so treat it as new.
+    const previousForm = previous?.form.kind === 'table' ? null : previous?.form;
+    const call = previousForm || wait.table ? original : this.#inlineSubqueries(session, original, wait);
+    const form = previousForm ?? (call.kind === 'execute' ? parseWaitingForm(call.text) : null);
+    const classified = this.#classify(session, form, wait, call);
+    const order = previous?.order ?? ++this.#lastOrder;
+    const waitsFor = this.#directBlockers(session, classified, order);
     if (waitsFor.some((other) => this.#reaches(other, session))) {
-      const { executed, releases } = this.turns.raiseDeadlock(session, clock);
+      const { executed, releases } = this.scheduler.raiseDeadlock(session, clock);
       return { outcome: { ...executed, answer: present(executed.answer, 'deadlock') }, releases };
     }
     const { database } = session;
-    const facts = this.shared.parking.facts(database);
+    const facts = this.services.parking.facts(database);
     const names = facts.sequences;
-    const moved =
-      before?.sequences ??
+    const sequencesBefore =
+      previous?.sequencesBefore ??
       (wait.sequences.length === 0
         ? []
-        : movedSequences(wait.sequences, readSequences(this.shared.backend, this.shared.identity, names)));
-    const rows = 'alias' in awaited.form ? this.#rows(session, awaited.form, awaited, asked, before) : null;
-    const parent = before?.parent ?? this.#parent(session, awaited);
+        : changedSequences(wait.sequences, readSequences(this.services.backend, this.services.identity, names)));
+    const rows =
+      'alias' in classified.form
+        ? this.#findTargetRows(session, classified.form, classified, original, previous)
+        : null;
+    const parent = previous?.parent ?? this.#findReferencedRow(session, classified);
     const transaction = session.transaction ? 'open' : 'none';
-    if (session.transaction?.onlyEnds) throw new EngineRefusal('comes-back', [session.name]);
-    const { held, call: later, drawn } = heldRows(this.shared, session, awaited, call, moved);
-    this.#rest(session, held);
+    if (session.transaction?.canOnlyEnd) throw new EngineRefusal('comes-back', [session.name]);
+    const plan = planRetry(this.services, session, classified, call, sequencesBefore);
+    this.#park(session, plan.held);
     session.blocked = {
-      ...{ call: later, order, clock, form: awaited.form, sequences: moved, drawn, rows, parent },
-      ...{ awaited: awaited.queue, waitsFor, due: false },
+      call: plan.call,
+      order,
+      clock,
+      form: classified.form,
+      sequencesBefore,
+      sequencesAfter: plan.sequencesAfter,
+      rows,
+      parent,
+      request: classified.request,
+      waitsFor,
+      shouldRetry: false,
     };
     const by = waitsFor.toSorted((one, other) => one.id - other.id).map(({ name }) => name);
     return { outcome: { answer: { kind: 'blocked', by }, changes: [], transaction }, releases: false };
   }
 
-  /** The statement with the rows that its subqueries have found in their place. */
-  #frozen(session: SessionState, call: SessionCall, { tag }: Wait): SessionCall {
-    const frozen = call.kind === 'execute' ? withFrozenQueries(this.shared.backend, call) : call;
-    if (frozen) return frozen;
-    const holder = ownerOf(tag?.fields[0] ?? 0, [...this.shared.sessions.values()]);
+  #inlineSubqueries(session: SessionState, call: SessionCall, { tag }: Wait): SessionCall {
+    const inlined = call.kind === 'execute' ? inlineSubqueries(this.services.backend, call) : call;
+    if (inlined) return inlined;
+    const holder = ownerOf(tag?.fields[0] ?? 0, [...this.services.sessions.values()]);
     throw this.#refusal(session, call, holder, 'query');
   }
 
-  #parent(session: SessionState, { holdsRow, relation, place }: Awaited): AwaitedParent | null {
-    if (!holdsRow) return null;
-    const table = present(this.shared.parking.facts(session.database).byName.get(relation ?? ''), 'referenced table');
-    return new AwaitedParent(table, this.shared.parking.rowAt(table, present(place, 'place')));
+  #findReferencedRow(
+    session: SessionState,
+    { isForeignKeyCheck, relation, ctid }: ClassifiedWait,
+  ): ReferencedRow | null {
+    if (!isForeignKeyCheck) return null;
+    const table = present(this.services.parking.facts(session.database).byName.get(relation ?? ''), 'referenced table');
+    return new ReferencedRow(table, this.services.parking.rowAt(table, present(ctid, 'ctid')));
   }
 
   #refusal(
     { name, database }: SessionState,
     { text }: SessionCall,
     holder?: SessionState,
-    found?: 'query',
+    knownKind?: 'query',
   ): EngineRefusal {
-    const obstacle = obstacleIn(text, this.shared.parking.facts(database), found);
+    const obstacle = findObstacle(text, this.services.parking.facts(database), knownKind);
     return new EngineRefusal('waits', [name, ...(holder ? [holder.name] : [])], obstacle);
   }
 
-  /** What the statement waits for, if it is one that may. */
-  #awaited(session: SessionState, form: WaitingForm | null, wait: Wait, call: SessionCall): Awaited {
+  /** Throws a refusal if the wait is not supported. */
+  #classify(session: SessionState, form: WaitingForm | null, wait: Wait, call: SessionCall): ClassifiedWait {
     if (wait.table) {
-      const { lock: queue, blockers: holders } = wait.table;
-      return { form: { kind: 'table' }, queue, place: null, relation: null, holders, holdsRow: false };
+      const { lock: request, blockers: holders } = wait.table;
+      return { form: { kind: 'table' }, request, ctid: null, relation: null, holders, isForeignKeyCheck: false };
     }
-    const { parking, sessions } = this.shared;
+    const { parking, sessions } = this.services;
     const facts = parking.facts(session.database);
-    const awaited =
-      form && awaitedBy(form, wait, facts, [...sessions.values()], (table, place) => parking.keyAt(table, place));
-    const holders = awaited?.holders ?? [...sessions.values()].filter(({ prepared }) => prepared);
-    if (!awaited) {
+    const classified =
+      form && classifyWait(form, wait, facts, [...sessions.values()], (table, ctid) => parking.keyAt(table, ctid));
+    const holders = classified?.holders ?? [...sessions.values()].filter(({ prepared }) => prepared);
+    if (!classified) {
       throw this.#refusal(session, call, holders[0]);
     }
-    const { queue } = awaited;
-    // Who shares the lock already does not stand in the queue for it: those in the queue may be waiting for its end.
-    const isInside = queue && 'place' in queue && parking.hasLocked(session, queue.table, queue.place);
-    return isInside ? { ...awaited, queue: null } : awaited;
+    const { request } = classified;
+    // A session that already has a lock on the row skips the queue, whose members may be waiting for it.
+    const alreadyHolds = request && 'ctid' in request && parking.hasLocked(session, request.table, request.ctid);
+    return alreadyHolds ? { ...classified, request: null } : classified;
   }
 
-  /** Directly, as `pg_blocking_pids` says it. */
-  #waitsFor(session: SessionState, { queue, holders }: Awaited, order: number): SessionState[] {
-    // Of a table the holders are all that are in the way, in the queue too.
-    if (queue && !('place' in queue || 'key' in queue)) return [...holders];
-    const ahead = this.#blocked()
+  /** The sessions that `pg_blocking_pids` would report on a server. */
+  #directBlockers(session: SessionState, { request, holders }: ClassifiedWait, order: number): SessionState[] {
+    // For a table lock, `holders` already includes the sessions queued ahead.
+    if (request && !('ctid' in request || 'key' in request)) return [...holders];
+    const ahead = this.#waiters()
       .filter(
-        ({ session: other, blocked }) => other !== session && blocked.order < order && isBehind(queue, blocked.awaited),
+        ({ session: other, blocked }) =>
+          other !== session && blocked.order < order && queuesBehind(request, blocked.request),
       )
       .map(({ session: other }) => other);
-    if (queue && 'key' in queue) return [...new Set([...holders, ...ahead])];
-    // Whoever stands behind another one waits for that one's place in the queue; of several holders for the first.
+    if (request && 'key' in request) return [...new Set([...holders, ...ahead])];
+    // A queued statement waits for those ahead of it. The head of the queue waits for the oldest holder.
     if (ahead.length > 0) return ahead;
     const first = holders.toSorted((one, other) => rankOf(one) - rankOf(other))[0];
     return [present(first, 'holder')];
   }
 
+  /** Whether `from` waits for `to`, directly or through other sessions. */
   #reaches(from: SessionState, to: SessionState, seen = new Set<SessionState>()): boolean {
     if (from === to) return true;
     if (seen.has(from)) return false;
@@ -204,90 +227,43 @@ export class Waiting {
     return from.blocked?.waitsFor.some((next) => this.#reaches(next, to, seen)) ?? false;
   }
 
-  /** The rows that the statement may find; it has come to none of them before the one that it waits for. */
-  #rows(
+  /** Refuses the wait unless it is for the first row: cancelling has released the locks on any earlier rows. */
+  #findTargetRows(
     session: SessionState,
     form: RowsForm,
-    awaited: Awaited,
-    asked: SessionCall,
-    before: Blocked | null,
-  ): AwaitedRows {
-    const { backend, parking } = this.shared;
+    classified: ClassifiedWait,
+    original: SessionCall,
+    previous: BlockedStatement | null,
+  ): TargetRows {
+    const { backend, parking } = this.services;
     const table = present(parking.facts(session.database).byName.get(form.table), `table ${form.table}`);
-    const written = formWithQueries(asked.text);
-    assert(written !== null && 'alias' in written, `${session.name} waits for rows`);
-    const found = table.key.length === 0 ? [] : findRows(backend, written, table, asked.parameters);
-    const known = before?.rows;
-    const left = known ? known.among(found) : found;
-    if (left[0]?.[0] !== awaited.place) throw this.#refusal(session, asked, awaited.holders[0]);
+    const originalForm = formIgnoringSubqueries(original.text);
+    assert(originalForm !== null && 'alias' in originalForm, `the statement of ${session.name} has no rows form`);
+    const found = table.key.length === 0 ? [] : findRows(backend, originalForm, table, original.parameters);
+    const tracked = previous?.rows;
+    const remaining = tracked ? tracked.intersect(found) : found;
+    if (remaining[0]?.[0] !== classified.ctid) throw this.#refusal(session, original, classified.holders[0]);
     const keys = found.map((row) => row.slice(1));
-    return known ?? new AwaitedRows(form, table, keys);
+    return tracked ?? new TargetRows(form, table, keys);
   }
 
-  /** Takes the backend from `session`; what its statement has taken before it waits is held until it goes on. */
-  #rest(session: SessionState, held: HeldRows | null): void {
-    const { backend, parking } = this.shared;
-    const take = () => holdRows(this.shared, session, present(held, 'rows'));
+  /** Frees the backend, and keeps `held` in a prepared transaction until the retry. */
+  #park(session: SessionState, held: HeldRows | null): void {
+    const { backend, parking } = this.services;
+    const writeRows = () => holdRows(this.services, session, present(held, 'rows'));
     if (session.transaction) {
-      this.turns.makeRoom(session.name, held ? take : undefined);
+      this.scheduler.makeRoom(session.name, held ? writeRows : undefined);
     } else if (held) {
       const firstXid = backend.waits.nextXid();
       backend.runInternal('BEGIN');
-      take();
+      writeRows();
       session.prepared = parking.prepare(session, firstXid);
     }
   }
 
-  /** Sends a statement again that has been blocked. */
-  #retry(session: SessionState, blocked: Blocked): Outcome {
-    const { backend, identity, parking } = this.shared;
-    const { call, rows, clock, sequences, parent } = blocked;
-    const refusal = (kind: WaitObstacle['kind'], words = '') =>
-      new EngineRefusal('waits', [session.name], { kind, words });
-    if (parent?.isReplaced) throw refusal('parent', parent.table.name);
-    if (rows?.needsOldVersions) throw refusal('key-share');
-    if (!session.transaction && session.prepared) {
-      this.turns.makeRoom(session.name);
-      backend.runInternal(identity.asServerSql());
-      parking.release(session, 'ROLLBACK');
-    }
-    this.turns.give(session, clock);
-    // What it draws is what it drew the first time, whatever others have drawn since.
-    const names = sequences.map(({ name }) => name).filter((name) => name !== 'inbox_sim.uuid');
-    const stood = sequences.length === 0 ? [] : readSequences(backend, identity, names);
-    if (movedSequences(blocked.drawn, stood).length > 0) throw refusal('sequence');
-    setSequences(backend, identity, sequences);
-    session.blocked = null;
-    session.place = blocked.order;
-    const turn = this.turns.run(session, rows ? { ...call, text: rows.text() } : call, clock);
-    session.place = null;
-    if (sequences.length > 0) {
-      // An aborted transaction takes no statement of ours either.
-      if (turn.executed.transaction === 'aborted') this.turns.makeRoom(session.name);
-      const current = readSequences(backend, identity, names);
-      setSequences(
-        backend,
-        identity,
-        furthest(stood, current).filter(({ name }) => sequences.some((each) => each.name === name)),
-      );
-    }
-    if (turn.wait) return this.#block(session, call, turn.wait, clock, blocked).outcome;
-    if (rows && turn.executed.transaction === 'open') this.#keepLocks(session, rows, call, turn);
-    return { ...turn.executed, answer: present(turn.executed.answer, 'answer') };
-  }
-
-  /** A row that the statement has waited for stays locked, even where it does not find it any more after that. */
-  #keepLocks(session: SessionState, rows: AwaitedRows, call: SessionCall, { executed }: Turn): void {
-    const { form, keys, table } = rows;
-    if (keys.length === 0 || executed.answer?.kind !== 'done') return;
-    const count = executed.answer.result.rows.length;
-    const found = form.kind === 'lock' ? rows.among(findRows(this.shared.backend, form, table, call.parameters)) : [];
-    // A LIMIT has ended it before it came to the rest.
-    const last = found.length > count ? rows.placeOf(present(found[count - 1], 'last row')) : keys.length - 1;
-    const columns = table.key.map((column) => `"!".${identifier(column)}`).join(', ');
-    const each = keys.slice(0, last + 1).map((key) => `(${key.map((value) => literal(value ?? '')).join(', ')})`);
-    const text = `SELECT FROM ${table.source} "!" WHERE (${columns}) IN (${each.join(', ')}) FOR ${form.strength}`;
-    const { wait } = this.shared.backend.waits.during(() => this.shared.backend.script(text));
-    if (wait) throw new EngineRefusal('waits', [session.name], { kind: 'rows', words: table.name });
+  #retry(session: SessionState, blocked: BlockedStatement): CallResult {
+    const { wait, executed } = retryStatement(this.services, this.scheduler, session, blocked);
+    if (wait) return this.#block(session, blocked.call, wait, blocked.clock, blocked).outcome;
+    return { ...executed, answer: present(executed.answer, 'answer') };
   }
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { waitingForm, withUsedParameters } from '../../../src/postgres/sessions/waiting-form.js';
+import { parseWaitingForm, withUsedParameters } from '../../../src/postgres/sessions/waiting-form.js';
 
 /** What is told of the rows of a form, with an `id` to look for among them. */
 function rowsOf(text: string): unknown {
-  const form = waitingForm(text);
+  const form = parseWaitingForm(text);
   if (!form || form.kind === 'insert' || form.kind === 'advisory') return form;
-  return [form.kind, form.table, form.strength, form.rowsQuery(`${form.alias}.id`), form.among('id = 1', 'place')];
+  return [form.kind, form.table, form.strength, form.rowsQuery(`${form.alias}.id`), form.restrictTo('id = 1', 'place')];
 }
 
 describe('a statement that may wait', () => {
@@ -16,12 +16,12 @@ describe('a statement that may wait', () => {
     ['INSERT INTO t DEFAULT VALUES', 't', false, 1],
     ["INSERT INTO t (a, b) VALUES (1, 'a,b'), ($1, f), (3, (4)) ON CONFLICT DO NOTHING", 't', true, 3],
   ])('%s', (text, table, onConflict, rows) => {
-    expect(waitingForm(text)).toMatchObject({ kind: 'insert', table, onConflict, rows });
+    expect(parseWaitingForm(text)).toMatchObject({ kind: 'insert', table, onConflict, rows });
   });
 
   it('has parts that stand alone where it writes several rows', () => {
-    const form = waitingForm("INSERT INTO t (a, b) VALUES (1, 'a,b'), ($1, f), (3, (4)) ON CONFLICT DO NOTHING");
-    const texts = [[1], [0, 2]].map((rows) => (form?.kind === 'insert' ? form.only(rows) : null));
+    const form = parseWaitingForm("INSERT INTO t (a, b) VALUES (1, 'a,b'), ($1, f), (3, (4)) ON CONFLICT DO NOTHING");
+    const texts = [[1], [0, 2]].map((rows) => (form?.kind === 'insert' ? form.withRows(rows) : null));
     expect(texts).toEqual([
       'INSERT INTO t (a, b) VALUES ($1, f) ON CONFLICT DO NOTHING',
       "INSERT INTO t (a, b) VALUES (1, 'a,b'), (3, (4)) ON CONFLICT DO NOTHING",
@@ -29,7 +29,7 @@ describe('a statement that may wait', () => {
   });
 
   it('may be a call that takes an advisory lock', () => {
-    expect(waitingForm('SELECT pg_advisory_xact_lock($1, 2)')).toEqual({ kind: 'advisory' });
+    expect(parseWaitingForm('SELECT pg_advisory_xact_lock($1, 2)')).toEqual({ kind: 'advisory' });
   });
 
   it.each([
@@ -91,7 +91,7 @@ describe('a statement that may wait', () => {
     'DO $$ BEGIN END $$',
     '',
   ])('is not: %s', (text) => {
-    expect(waitingForm(text)).toBe(null);
+    expect(parseWaitingForm(text)).toBe(null);
   });
 });
 

@@ -8,8 +8,8 @@ import type { ServerIds } from '../server-ids.js';
 import type { Parking } from './parking.js';
 import type { SessionState } from './session-state.js';
 
-/** What the turns of the sessions share. */
-export interface Shared {
+/** The parts of a PGlite instance that the scheduler and the wait queue work with. */
+export interface SessionServices {
   readonly backend: Backend;
   readonly identity: BackendIdentity;
   readonly captured: Captured;

@@ -4,19 +4,19 @@ import { parseRowText } from '../changes/row-text.js';
 import type { Backend } from '../pglite/backend.js';
 import { literal } from '../sql/quote.js';
 import type { OpenTransaction } from './open-transaction.js';
-import { type LockedTuple, type LockStrength, lockedTuples, strengthOfMember } from './row-locks.js';
+import { type LockedTuple, type LockStrength, parseLockedTuples, strengthOfMember } from './row-locks.js';
 import type { TableFacts } from './table-facts.js';
 import type { RowLock } from './transaction-image.js';
 
 interface FoundLock extends RowLock {
-  /** The id of the transaction, or of what is nested in it. */
+  /** The transaction or subtransaction that holds the lock. */
   readonly xid: number;
 }
 
 /**
- * Looks for rows of `tables` that carry the id of the transaction, or of what is nested in it, as that of who locks them.
- * The backend has it open, and the server's role. What it has locked and then changed is looked for where it may have
- * done so; notes in `transaction` where that does not show which row it was.
+ * Finds the row locks of the active transaction. `pg_locks` does not list them, so they are read from the tuple
+ * headers. With `transaction.locksRows`, it also scans old row versions, and sets `transaction.canOnlyEnd` if a lock
+ * there cannot be restored. The backend must be in the server role.
  */
 export function readRowLocks(
   backend: Backend,
@@ -31,35 +31,35 @@ export function readRowLocks(
   return tables.flatMap((table, index) => {
     const { rows } = present(found[index], 'rows');
     if (rows.length === 0 && !transaction.locksRows) return [];
-    return new TableLocks(backend, table, transaction, rows).find();
+    return new RowLockScan(backend, table, transaction, rows).find();
   });
 }
 
-/** The locks of a transaction on the rows of one table. */
-class TableLocks {
+/** Finds a transaction's row locks in one table. */
+class RowLockScan {
   readonly #visible: ReadonlyMap<string, Row>;
 
   constructor(
     readonly backend: Backend,
     readonly table: TableFacts,
     readonly transaction: OpenTransaction,
-    /** Of the versions that the transaction sees: where it lies, and its text. */
+    /** Row versions that the transaction sees, each as `[ctid, text]`. */
     rows: readonly Row[],
   ) {
-    this.#visible = new Map(rows.map((row) => [present(row[0], 'place'), row]));
+    this.#visible = new Map(rows.map((row) => [present(row[0], 'ctid'), row]));
   }
 
   find(): FoundLock[] {
-    const tuples = this.#tuples();
-    const byPlace = new Map(tuples.map((tuple) => [tuple.place, tuple]));
+    const tuples = this.#readTuples();
+    const byCtid = new Map(tuples.map((tuple) => [tuple.ctid, tuple]));
     return tuples.flatMap((tuple) => {
-      const row = this.#visible.get(tuple.place);
-      if (row) return this.#locks(tuple, row[1], tuple.isChanged);
-      return this.transaction.locksRows ? this.#changed(tuple, byPlace) : [];
+      const row = this.#visible.get(tuple.ctid);
+      if (row) return this.#locksOn(tuple, row[1], tuple.isChanged);
+      return this.transaction.locksRows ? this.#locksOnOldVersion(tuple, byCtid) : [];
     });
   }
 
-  #tuples(): LockedTuple[] {
+  #readTuples(): LockedTuple[] {
     const target = literal(this.table.target);
     const blocks = this.transaction.locksRows
       ? `pg_catalog.generate_series(0, pg_catalog.pg_relation_size(${target}) / 8192 - 1)`
@@ -67,49 +67,45 @@ class TableLocks {
     const { rows } = this.backend.runInternal(
       `SELECT b, pg_catalog.encode(inbox_sim.get_raw_page(${target}, b), 'hex') FROM ${blocks} b`,
     );
-    return rows.flatMap(([block, page]) => lockedTuples(present(page, 'page'), Number(block)));
+    return rows.flatMap(([block, page]) => parseLockedTuples(present(page, 'page'), Number(block)));
   }
 
-  /** Who locks the version `tuple`, whose text is `text`. */
-  #locks(tuple: LockedTuple, text: SqlValue | undefined, isChange: boolean): FoundLock[] {
+  /** The transaction's locks on one row version. `text` is the row in text form. */
+  #locksOn(tuple: LockedTuple, text: SqlValue | undefined, isChange: boolean): FoundLock[] {
     const { table, transaction } = this;
-    // Of a row that the transaction has written itself only the strongest lock adds anything to that.
-    const isOwn = tuple.xmin >= transaction.firstXid;
+    // On a row that the transaction wrote itself, only FOR UPDATE adds to the lock of the write.
+    const isOwnRow = tuple.xmin >= transaction.firstXid;
     const single = tuple.strength === null || isChange ? [] : [{ xid: tuple.xmax, strength: tuple.strength }];
     const lockers = tuple.strength === null ? this.#membersOf(tuple.xmax) : single;
-    const isKept = tuple.isChanged && tuple.strength !== null;
+    const isKeptByUpdate = tuple.isChanged && tuple.strength !== null;
     return lockers
-      .filter(({ xid, strength }) => xid >= transaction.firstXid && (!isOwn || strength === 'UPDATE'))
+      .filter(({ xid, strength }) => xid >= transaction.firstXid && (!isOwnRow || strength === 'UPDATE'))
       .filter(({ xid }) => this.#isRunning(xid))
       .map(({ xid, strength }) => ({
         table,
-        place: tuple.place,
+        ctid: tuple.ctid,
         key: this.#keyOf(text),
         strength,
-        isOwn,
-        isKept,
+        isOwnRow,
+        isKeptByUpdate,
         xid,
       }));
   }
 
-  /** What the transaction has locked before it wrote another version: the last one of them tells which row that is. */
-  #changed(tuple: LockedTuple, byPlace: ReadonlyMap<string, LockedTuple>): FoundLock[] {
-    const isUpdate = tuple.next !== tuple.place;
+  /** Locks taken before the row was changed. Follows the update chain to the visible version to get the key. */
+  #locksOnOldVersion(tuple: LockedTuple, byCtid: ReadonlyMap<string, LockedTuple>): FoundLock[] {
+    const isUpdate = tuple.next !== tuple.ctid;
     const keptStrong = tuple.strength === 'UPDATE' && isUpdate && tuple.xmax >= this.transaction.firstXid;
     if (tuple.strength !== null && !keptStrong) return [];
     let last = tuple.next;
-    for (
-      let next = byPlace.get(last);
-      next && next.next !== last && !this.#visible.has(last);
-      next = byPlace.get(last)
-    ) {
+    for (let next = byCtid.get(last); next && next.next !== last && !this.#visible.has(last); next = byCtid.get(last)) {
       last = next.next;
     }
     const row = this.#visible.get(last);
-    const locks = this.#locks(tuple, row?.[1], !keptStrong);
-    // The row is gone, or has another beginning within the transaction.
-    if (locks.some(({ isOwn }) => isOwn || !row)) this.transaction.onlyEnds = true;
-    return locks.filter(({ isOwn }) => row && !isOwn);
+    const locks = this.#locksOn(tuple, row?.[1], !keptStrong);
+    // The lock cannot be retaken if the row is deleted, or if the transaction itself wrote the locked version.
+    if (locks.some(({ isOwnRow }) => isOwnRow || !row)) this.transaction.canOnlyEnd = true;
+    return locks.filter(({ isOwnRow }) => row && !isOwnRow);
   }
 
   #keyOf(text: SqlValue | undefined): Row {
@@ -128,12 +124,12 @@ class TableLocks {
     });
   }
 
-  /** False for what has been rolled back to a savepoint: its locks are still written on the rows. */
+  /** False for a subtransaction that was rolled back; its locks are void but remain in the tuple headers. */
   #isRunning(xid: number): boolean {
     return this.backend.runInternal(`SELECT pg_catalog.pg_xact_status('${xid}')`).rows[0]?.[0] === 'in progress';
   }
 }
 
-function blockOf(place: string): number {
-  return Number(place.slice(1, place.indexOf(',')));
+function blockOf(ctid: string): number {
+  return Number(ctid.slice(1, ctid.indexOf(',')));
 }

@@ -1,0 +1,47 @@
+import type { LockStrength } from './row-locks.js';
+import type { TableLock } from './transaction-image.js';
+
+export type LockRequest = RowLockRequest | AdvisoryLockRequest | TableLock;
+
+/** A row lock that a statement waits for. Requests for the same row form a queue. */
+export interface RowLockRequest {
+  readonly table: string;
+  readonly ctid: string;
+  readonly strength: LockStrength;
+}
+
+/** An advisory lock that a statement waits for. */
+export interface AdvisoryLockRequest {
+  readonly key: string;
+  /** `LOCKMODE`: 5 is shared, 7 is exclusive. */
+  readonly mode: number;
+}
+
+/**
+ * PostgreSQL's conflict table for row locks. It also applies between waiters: each holds its queue position with a
+ * tuple lock, and those conflict in the same way (`tupleLockExtraInfo`).
+ */
+export function rowLocksConflict(one: LockStrength, other: LockStrength): boolean {
+  const pair = [one, other];
+  if (pair.includes('UPDATE')) return true;
+  if (pair.includes('KEY SHARE')) return false;
+  return pair.includes('NO KEY UPDATE');
+}
+
+/** Whether `later` has to queue behind `earlier`. Always false for table locks, which `blockersOf` handles. */
+export function queuesBehind(later: LockRequest | null, earlier: LockRequest | null): boolean {
+  if (!earlier || !later) return false;
+  if ('key' in earlier)
+    return 'key' in later && earlier.key === later.key && advisoryLocksConflict(earlier.mode, later.mode);
+  if (!('ctid' in earlier && 'ctid' in later)) return false;
+  return (
+    earlier.table === later.table && earlier.ctid === later.ctid && rowLocksConflict(earlier.strength, later.strength)
+  );
+}
+
+const exclusiveMode = 7;
+
+/** Compares the `LOCKMODE`s of two advisory locks on the same key. */
+export function advisoryLocksConflict(one: number, other: number): boolean {
+  return one === exclusiveMode || other === exclusiveMode;
+}
