@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { type Document, isSeq, parseDocument } from 'yaml';
 import { runBranch } from '../../src/engine/run.js';
@@ -6,18 +5,20 @@ import { FAULT_KINDS } from '../../src/model/fault.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { scenarioSchema } from '../../src/scenario/schema.js';
 import { openServer } from '../support/server.js';
+import { codeBlocks, readText } from './pages.js';
 
-const page = readFileSync(new URL('../../scenarios/README.md', import.meta.url), 'utf8');
-const snippets = [...page.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, yaml = '']) => yaml);
-const [whole = '', ...parts] = snippets;
+const page = readText('docs/scenario-language.md');
+const snippets = codeBlocks(page, 'yaml');
+const introductory = codeBlocks(readText('docs/writing-scenarios.md'), 'yaml');
+const [whole = '', ...parts] = [...snippets, ...introductory];
 
 const server = openServer();
 afterAll(() => server.close());
 
-/** Scalars stay the texts that they are written as. */
+/** Keeps every scalar as a string. */
 const asWritten = { schema: 'failsafe' } as const;
 
-/** The whole scenario of the page with the keys of a part in the place of its own; what it judged belongs to it alone. */
+/** Completes a partial example with the setup of the page's first example. */
 function withPart(part: string): string {
   const scenario = parseDocument(whole, asWritten);
   for (const key of ['steps', 'end', 'invariants']) scenario.delete(key);
@@ -31,9 +32,9 @@ function withPart(part: string): string {
 }
 
 test.each([
-  ['the whole', whole] as const,
-  ...parts.map((part, index) => [`part ${index + 1}`, withPart(part)] as const),
-])('%s of the page for authors runs as it says', async (_, text) => {
+  ['the complete example', whole] as const,
+  ...parts.map((part, index) => [`example ${index + 1}`, withPart(part)] as const),
+])('%s runs as expected', async (_, text) => {
   const loaded = loadScenario(text);
   expect(loaded.kind === 'scenario' ? [] : loaded.diagnostics).toEqual([]);
   if (loaded.kind !== 'scenario') return;
@@ -44,8 +45,8 @@ test.each([
         (event.kind === 'expectation' && !event.met) || event.kind === 'step-skipped' || event.kind === 'fault-unfired',
     );
     expect(wrong).toEqual([]);
-    const announced = invariants.filter((each) => (each.verdict === 'violated') !== each.announced);
-    expect(announced).toEqual([]);
+    const unexpected = invariants.filter((each) => (each.verdict === 'violated') !== each.announced);
+    expect(unexpected).toEqual([]);
   }
 });
 
@@ -56,7 +57,7 @@ function propertiesOf(schema: unknown): string[] {
   return [...Object.keys(properties ?? {}), ...Object.values(schema).flatMap(propertiesOf)];
 }
 
-test('every key of the language and every fault stand on the page, in code', () => {
+test('the page mentions every key and every fault', () => {
   const code = (page.match(/^```yaml\n[\s\S]*?^```$|`[^`\n]+`/gm) ?? []).join('\n');
   const words = new Set(code.match(/[\p{L}\p{N}_-]+/gu));
   const names = new Set([...propertiesOf(scenarioSchema()), ...FAULT_KINDS]);
