@@ -1,6 +1,6 @@
 /**
- * The one seam for every decision of a run: which of several things that may happen next does happen. Options are
- * listed in a fixed order; the answer is an index into them and may be a promise, because a person can be asked.
+ * Makes every choice of what happens next in a run. Options come in a fixed order, and `choose` returns an index into
+ * them. It may return a promise, so that it can ask the user.
  */
 export interface Chooser {
   choose(label: string, options: readonly string[]): number | Promise<number>;

@@ -3,21 +3,21 @@ import type { ConsumerEvent } from './consumer-event.js';
 import { KafkaRefusal } from './errors.js';
 import type { MemberIdentity } from './group.js';
 
-/** A commit as it leaves the client. */
+/** An OffsetCommit request. */
 export interface SentCommit {
   readonly partition: number;
   readonly offset: number;
   readonly metadata: string;
-  /** Who the client was when it sent it. */
+  /** The consumer's identity at the time of sending. */
   readonly member: MemberIdentity;
 }
 
-/** The commits of one consumer for whose answer it does not wait: the broker gets them in the order of the calls. */
+/** A consumer's asynchronous commits in flight. They reach the broker in call order (rule C10). */
 export class AsyncCommits {
   #pending: SentCommit[] = [];
 
   constructor(
-    /** Brings one to the broker. */
+    /** Delivers a commit to the broker and returns the previously committed offset. */
     readonly send: (commit: SentCommit, now: Instant) => number | null,
     readonly emit: (event: ConsumerEvent) => void,
   ) {}
@@ -27,7 +27,7 @@ export class AsyncCommits {
     return commit;
   }
 
-  /** See `Consumer.deliver`. One that has arrived already, or is lost, does nothing. */
+  /** See `Consumer.deliver`. Does nothing if the commit was already delivered or lost. */
   deliver(commit: SentCommit, now: Instant): number | null {
     const arriving = this.#pending.splice(0, this.#pending.indexOf(commit) + 1);
     const last = arriving.pop();
@@ -35,12 +35,12 @@ export class AsyncCommits {
     return last ? this.send(last, now) : null;
   }
 
-  /** All that are on their way arrive: a synchronous commit comes after them. */
+  /** Delivers all commits in flight. A synchronous commit must not overtake them. */
   flush(now: Instant): void {
     for (const before of this.#pending.splice(0)) this.quietly(() => before, now);
   }
 
-  /** Nobody waits for the answer, and a refusal only leaves a trace. */
+  /** Reports the result as an event, since no caller waits for it. Returns false if the commit fails. */
   quietly(prepare: () => SentCommit, now: Instant): boolean {
     try {
       const commit = prepare();
@@ -55,7 +55,7 @@ export class AsyncCommits {
     }
   }
 
-  /** The request never reaches the broker, and nobody sends it again. */
+  /** Drops the request. The client never retries an asynchronous commit. */
   lose(commit: SentCommit): void {
     this.#pending = this.#pending.filter((pending) => pending !== commit);
   }

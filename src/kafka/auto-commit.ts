@@ -1,22 +1,22 @@
 import type { Instant } from '../base/time.js';
 import type { ConsumerConfig } from './client-config.js';
 
-/** What auto-commit needs of its consumer. */
+/** The part of the consumer that auto-commit uses. */
 export interface AutoCommitHost {
-  /** Every position, whether or not what lies below it has been processed. */
+  /** All positions, whether or not the records below them were processed. */
   positions(): readonly { readonly partition: number; readonly offset: number }[];
   committed(partition: number): number | null;
-  /** Sends one commit for whose answer nobody waits; false where it was refused. */
+  /** Returns false if the commit fails. */
   send(partition: number, offset: number, now: Instant): boolean;
 }
 
 /**
- * `enable.auto.commit`: inside poll, before a rebalance and on close, all positions are committed (rule C11), whether or
- * not they have moved. What changes nothing but the age of the commit is done late, all at once: see `catchUp`.
+ * Commits all positions inside poll, before a rebalance and on close, even if they have not moved (rule C11). A commit
+ * that only renews the commit time gets no timer; `catchUp` applies it later.
  */
 export class AutoCommit {
   #next: Instant = 0;
-  /** The last one was refused, and would be again: a consumer that waits in poll does not go on trying. */
+  /** Suspends the timer until the next poll, since a retry would fail in the same way. */
   #refused = false;
 
   constructor(
@@ -24,25 +24,25 @@ export class AutoCommit {
     readonly host: AutoCommitHost,
   ) {}
 
-  /** The interval begins anew: with each commit, and when an assignment comes (`ConsumerCoordinator.onJoinComplete`). */
+  /** Called on each commit and on assignment (`ConsumerCoordinator.onJoinComplete`). */
   begin(now: Instant): void {
     this.#next = now + this.config['auto.commit.interval.ms'];
   }
 
-  /** A poll comes after the process was at work, or stood still: it tries also what was refused before. */
+  /** Commits if the interval has elapsed, even if the last commit failed. */
   poll(now: Instant): void {
     this.#refused = false;
     if (now >= this.#next) this.commit(now);
   }
 
-  /** From now on the process waits in poll; an interval that is over by now has its commit at once. */
+  /** The consumer starts or resumes waiting in poll. An overdue commit happens now, not in the past. */
   wait(now: Instant): void {
     this.#next = Math.max(this.#next, now);
   }
 
   /**
-   * Of the commits of a process that has waited in poll until `now`, the last one: it has overwritten all before it. With
-   * something new to commit it was called at each one's instant (`nextInstant`).
+   * Applies the last commit that fell due while the consumer waited in poll. The earlier ones can be skipped: a commit
+   * that changes an offset gets its own tick (see `nextInstant`).
    */
   catchUp(now: Instant): void {
     if (now < this.#next || this.#refused) return;
@@ -56,7 +56,7 @@ export class AutoCommit {
     this.#refused = this.host.positions().some(({ partition, offset }) => !this.host.send(partition, offset, now));
   }
 
-  /** When a consumer that waits in poll will have something to commit that changes more than the age of the commit. */
+  /** When the next commit is due; null if it would change no offset. */
   nextInstant(): Instant | null {
     if (!this.config['enable.auto.commit'] || this.#refused) return null;
     const news = this.host.positions().some(({ partition, offset }) => this.host.committed(partition) !== offset);

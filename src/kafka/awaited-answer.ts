@@ -1,11 +1,10 @@
 import type { Instant } from '../base/time.js';
 
-/** What a client does with the answer to a request, at the instant at which it gets it. */
 type Hear<Reply> = (reply: Reply, now: Instant) => void;
 
-/** The answer to the one request that a client has under way. A process that stands still gets it when it goes on. */
+/** Tracks a client's one request in flight. While the client is frozen, the reply is held back. */
 export class AwaitedAnswer {
-  /** The number of the request that is under way; null where none is. */
+  /** The number of the request in flight, if any. */
   #request: number | null = null;
   #lastRequest = 0;
   #frozen = false;
@@ -15,7 +14,7 @@ export class AwaitedAnswer {
     return this.#request !== null;
   }
 
-  /** Returns what to call with the answer. It does nothing once the client has given the request up. */
+  /** Starts a request and returns its reply callback, which does nothing once the request is cancelled or replaced. */
   expect<Reply>(hear: Hear<Reply>): Hear<Reply> {
     const request = ++this.#lastRequest;
     this.#request = request;

@@ -11,19 +11,19 @@ const topicTable = {
     values: ['delete'],
     notSimulated: { compact: 'compaction', 'compact,delete': 'compaction', 'delete,compact': 'compaction' },
   },
-  /** -1 keeps records for ever (rule R2). */
+  /** -1 keeps records forever (rule R2). */
   'retention.ms': { type: 'duration-ms', default: 7 * day, min: -1, max: farAway },
-  /** Bytes of one partition; -1 is no limit (rule R3). */
+  /** Per partition; -1 means no limit (rule R3). */
   'retention.bytes': { type: 'int', default: -1, min: -1, max: farAway },
-  /** Kafka 4 asks for a mebibyte at least; a lesson needs segments of a few records. */
+  /** Kafka 4 requires at least 1 MiB, but lessons need segments of a few records. */
   'segment.bytes': { type: 'int', default: 2 ** 30, min: 14, max: int32 },
   'segment.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: farAway },
   'message.timestamp.type': { type: 'enum', default: 'CreateTime', values: ['CreateTime', 'LogAppendTime'] },
-  /** How far in the future a CreateTime may lie (rule L10). */
+  /** How far in the future a CreateTime may be (rule L10). */
   'message.timestamp.after.max.ms': { type: 'duration-ms', default: 3_600_000, min: 0, max: farAway },
 } as const satisfies SettingTable;
 
-/** The settings of a topic, by Kafka's names (`TopicConfig`). */
+/** Mirrors Kafka's `TopicConfig`. */
 export const topicSettings: Settings<typeof topicTable> = {
   of: 'topic',
   known: topicTable,
@@ -50,13 +50,12 @@ const brokerTable = {
   'group.initial.rebalance.delay.ms': { type: 'duration-ms', default: 3_000, min: 0, max: int32 },
   'group.min.session.timeout.ms': { type: 'duration-ms', default: 6_000, min: 1, max: int32 },
   'group.max.session.timeout.ms': { type: 'duration-ms', default: 1_800_000, min: 1, max: int32 },
-  /** Minutes, as its name says (rule C14). */
+  /** How long unused committed offsets are kept (rule C14). */
   'offsets.retention.minutes': { type: 'int', default: 10_080, min: 1, max: int32 },
   'offsets.retention.check.interval.ms': { type: 'duration-ms', default: 600_000, min: 1, max: farAway },
   'log.retention.check.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: farAway },
 } as const satisfies SettingTable;
 
-/** The settings of the broker, by Kafka's names. */
 export const brokerSettings: Settings<typeof brokerTable> = {
   of: 'broker',
   known: brokerTable,

@@ -7,9 +7,9 @@ import { PARTITIONERS } from './partitioner.js';
 const int32 = 2 ** 31 - 1;
 
 const consumerTable = {
-  /** A static member keeps its place over a restart (rule G7). */
+  /** Makes the member static: it keeps its partitions across a restart (rule G7). */
   'group.instance.id': { type: 'text', default: null },
-  /** Null stands for Java's own `consumer-<group>-1`. */
+  /** Null means the Java client's default, `consumer-<group>-1`. */
   'client.id': { type: 'text', default: null },
   'session.timeout.ms': { type: 'duration-ms', default: 45_000, min: 1, max: int32 },
   'heartbeat.interval.ms': { type: 'duration-ms', default: 3_000, min: 1, max: int32 },
@@ -18,7 +18,7 @@ const consumerTable = {
   'max.poll.records': { type: 'int', default: 500, min: 1, max: int32 },
   'enable.auto.commit': { type: 'bool', default: true },
   'auto.commit.interval.ms': { type: 'duration-ms', default: 5_000, min: 0, max: int32 },
-  /** How old the partition count of a topic may become before the client asks again (rule L11). */
+  /** How long the client caches a topic's partition count (rule L11). */
   'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: int32 },
   'partition.assignment.strategy': {
     type: 'enum',
@@ -47,7 +47,7 @@ const consumerTable = {
   },
 } as const satisfies SettingTable;
 
-/** The settings of a consumer, by Kafka's names (`ConsumerConfig`). */
+/** Mirrors Kafka's `ConsumerConfig`. */
 export const consumerSettings: Settings<typeof consumerTable> = {
   of: 'consumer',
   known: consumerTable,
@@ -76,7 +76,7 @@ export function consumerConflict(config: ConsumerConfig): SettingConflict | null
   return config['heartbeat.interval.ms'] >= config['session.timeout.ms'] ? 'heartbeat' : null;
 }
 
-/** @throws KafkaRefusal ConfigException, also where the heartbeat does not fit into the session timeout. */
+/** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */
 export function consumerConfig(given: ConsumerConfigGiven): ConsumerConfig {
   const config = configure(consumerSettings, given);
   if (consumerConflict(config)) {
@@ -89,16 +89,16 @@ const producerTable = {
   acks: { type: 'enum', default: 'all', values: ['0', '1', 'all', '-1'] },
   'enable.idempotence': { type: 'bool', default: true },
   'max.in.flight.requests.per.connection': { type: 'int', default: 5, min: 1, max: int32 },
-  /** Bytes after which a record without a key goes to another partition (rule P1). */
+  /** Records without a key switch partitions after this many bytes (rule P1). */
   'batch.size': { type: 'int', default: limits.producerBatchBytes, min: 0, max: int32 },
-  /** How old the partition count of a topic may become before the client asks again (rules L11, P2). */
+  /** How long the client caches a topic's partition count (rules L11, P2). */
   'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: int32 },
   retries: { type: 'int', default: int32, min: 0, max: int32 },
-  /** Which library's way of choosing a partition by the key (rule P2). */
+  /** Selects the client library whose partitioner is simulated (rule P2). */
   'partitioner.class': { type: 'enum', default: 'murmur2', values: PARTITIONERS },
 } as const satisfies SettingTable;
 
-/** The settings of a producer, by Kafka's names (`ProducerConfig`). */
+/** Mirrors Kafka's `ProducerConfig`. */
 export const producerSettings: Settings<typeof producerTable> = {
   of: 'producer',
   known: producerTable,
@@ -121,8 +121,8 @@ export type ProducerConfig = Configured<typeof producerTable>;
 export type ProducerConfigGiven = ConfigOf<typeof producerTable>;
 
 /**
- * What keeps a producer from starting; null where nothing does. Idempotence needs acks=all, retries and at most 5 requests in
- * flight. It is on by default, and only the first two switch it off in silence where it is not written down
+ * Idempotence needs acks=all, retries and at most 5 requests in flight (rule P5). If it is on only by default, breaking
+ * one of the first two conditions is no conflict: it silently turns idempotence off
  * (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
  */
 export function idempotenceConflict(given: ProducerConfigGiven): SettingConflict | null {
@@ -134,7 +134,7 @@ export function idempotenceConflict(given: ProducerConfigGiven): SettingConflict
   return config['max.in.flight.requests.per.connection'] > 5 ? 'idempotence-in-flight' : null;
 }
 
-/** @throws KafkaRefusal ConfigException where settings contradict idempotence. */
+/** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */
 export function producerConfig(given: ProducerConfigGiven): ProducerConfig {
   const conflict = idempotenceConflict(given);
   if (conflict) throw new KafkaRefusal('ConfigException', conflict);

@@ -1,21 +1,21 @@
 import type { Instant } from '../base/time.js';
 import type { RetentionCause } from './segments.js';
 
-/** The states of a classic group, by Kafka's names (`ClassicGroupState`). */
+/** Mirrors Kafka's `ClassicGroupState`. */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';
 
-/** A member as listings show it (`ClassicGroupMember.describe`). */
+/** A member as Kafka's tools describe it (`ClassicGroupMember.describe`). */
 export interface MemberView {
   readonly memberId: string;
   readonly clientId: string;
   readonly instanceId: string | null;
   /** Empty unless the group is Stable. */
   readonly partitions: readonly number[];
-  /** During a rebalance, what it had before: the coordinator lists that until the leader assigns anew. Absent where empty. */
+  /** During a rebalance, the previous assignment, which the coordinator still lists. Absent if empty. */
   readonly formerPartitions?: readonly number[];
 }
 
-/** What a coordinator knows of a group. The leader is the member that computes the assignment. */
+/** A snapshot of a group. The leader is the member that computes the assignment. */
 export interface GroupView {
   readonly group: string;
   readonly state: GroupState;
@@ -24,7 +24,7 @@ export interface GroupView {
   readonly members: readonly MemberView[];
 }
 
-/** Why a member is no longer in its group. `fenced`: another member with its `group.instance.id` has taken its place. */
+/** `fenced` means that a new member with the same `group.instance.id` replaced this one. */
 export type RemovalCause = 'left' | 'session-timeout' | 'rebalance-timeout' | 'sync-timeout' | 'fenced';
 
 interface MemberName {
@@ -39,7 +39,7 @@ interface PartitionName {
   readonly partition: number;
 }
 
-/** What happened at the broker, at which instant, in order. */
+/** A change on the broker. The engine turns these into trace events. */
 export type ClusterEvent = { readonly at: Instant } & (
   | ({
       readonly kind: 'log-start-moved';
@@ -47,7 +47,7 @@ export type ClusterEvent = { readonly at: Instant } & (
       readonly to: number;
       readonly cause: RetentionCause | 'delete-records';
     } & PartitionName)
-  /** A fail-over has taken the records from `to` up to `from` away (rule P3). */
+  /** A failover moved the log end back (rule P3). */
   | ({ readonly kind: 'log-truncated'; readonly from: number; readonly to: number } & PartitionName)
   | { readonly kind: 'partitions-added'; readonly topic: string; readonly from: number; readonly to: number }
   | ({ readonly kind: 'group-changed' } & GroupView)
@@ -58,5 +58,4 @@ export type ClusterEvent = { readonly at: Instant } & (
 
 type WithoutInstant<T> = T extends unknown ? Omit<T, 'at'> : never;
 
-/** Takes an event and the instant at which it happened. */
 export type Emit = (event: WithoutInstant<ClusterEvent>, at: Instant) => void;

@@ -16,17 +16,16 @@ import { checkOffsetCommit, noMember } from './offset-commit.js';
 import { type CommittedOffset, OffsetStore, unusedSince } from './offset-store.js';
 import { PartitionLog } from './partition-log.js';
 
-/** A client with a background thread, which lives on the same clock as the broker. */
+/** A client with a background thread. `Cluster.tick` drives it on the broker's clock. */
 export interface BackgroundClient {
-  /** When its thread would next do something; null for never. */
+  /** When the client next needs a tick; null if it has no timer running. */
   nextInstant(): Instant | null;
   tick(now: Instant): void;
 }
 
-/** What a commit says besides the offset. */
 export interface CommitOptions {
   readonly metadata?: string;
-  /** Without a member the commit comes from a consumer with assigned partitions, or from an administrator. */
+  /** Absent for an administrator or a consumer with manually assigned partitions. */
   readonly member?: MemberIdentity;
   readonly now?: Instant;
 }
@@ -34,7 +33,10 @@ export interface CommitOptions {
 /** Which offset ListOffsets asks for (rule L8). */
 export type OffsetSpec = 'earliest' | 'latest' | { readonly timestamp: Instant };
 
-/** The broker's side: topics with their partitions, groups, and what each group has committed. */
+/**
+ * The simulated broker: topics, groups and committed offsets. It is synchronous, and time passes only in `tick`.
+ * Comments cite the rules of docs/kafka-rules.md; class names in parentheses refer to Apache Kafka's source.
+ */
 export class Cluster {
   readonly config: BrokerConfig;
   readonly coordinator: GroupCoordinator;
@@ -54,7 +56,7 @@ export class Cluster {
     this.#now = now;
   }
 
-  /** Up to where time has passed for the cluster and its clients: the latest `tick`. */
+  /** The time of the latest `tick`. */
   get now(): Instant {
     return this.#now;
   }
@@ -83,8 +85,8 @@ export class Cluster {
   }
 
   /**
-   * CreatePartitions: from now on the topic has `total` partitions. Records stay where they are (rule L11).
-   * @throws KafkaRefusal INVALID_PARTITIONS for as many as there are, or fewer.
+   * CreatePartitions: grows the topic to `total` partitions. Existing records do not move (rule L11).
+   * @throws KafkaRefusal INVALID_PARTITIONS unless `total` exceeds the current count.
    */
   addPartitions(topic: string, total: number, now: Instant = this.#now): void {
     const logs = this.partitions(topic);
@@ -103,9 +105,9 @@ export class Cluster {
   }
 
   /**
-   * DeleteRecords: the log start moves to `offset`, or to the high watermark for -1; never back (rule R6).
-   * @returns the log start, which is the answer's low watermark.
-   * @throws KafkaRefusal OFFSET_OUT_OF_RANGE above the high watermark and below -1, UNKNOWN_TOPIC_OR_PARTITION
+   * DeleteRecords: advances the log start to `offset`, or to the high watermark for -1 (rule R6).
+   * @returns the new log start, which Kafka's reply calls the low watermark.
+   * @throws KafkaRefusal OFFSET_OUT_OF_RANGE above the high watermark or below -1; UNKNOWN_TOPIC_OR_PARTITION
    */
   deleteRecords(topic: string, partition: number, offset: number, now: Instant = this.#now): number {
     const log = this.partition(topic, partition);
@@ -117,7 +119,7 @@ export class Cluster {
     return log.start;
   }
 
-  /** ListOffsets (rule L8): null where no record is as late as the timestamp. */
+  /** ListOffsets (rule L8). Returns null if all records are older than the timestamp. */
   listOffset(topic: string, partition: number, spec: OffsetSpec): number | null {
     const log = this.partition(topic, partition);
     if (spec === 'earliest') return log.start;
@@ -133,7 +135,7 @@ export class Cluster {
     for (const log of this.partitions(topic)) log.resumeReplication();
   }
 
-  /** The leader of each partition dies, and its follower takes over with what it has (rule P3). */
+  /** Promotes the follower of each partition to leader. Unreplicated records are lost (rule P3). */
   failOver(topic: string, now: Instant = this.#now): void {
     for (const log of this.partitions(topic)) {
       const from = log.end;
@@ -142,21 +144,20 @@ export class Cluster {
     }
   }
 
-  /** The next offset that `group` will read (rule C1); null where it has never committed. */
+  /** The next offset that `group` will read (rule C1); null if nothing is committed. */
   committed(group: string, topic: string, partition: number): number | null {
     return this.committedOffset(group, topic, partition)?.offset ?? null;
   }
 
-  /** The whole of what is committed, with metadata and the instant of the commit. */
+  /** Like `committed`, but with the metadata and the commit time. */
   committedOffset(group: string, topic: string, partition: number): CommittedOffset | null {
     return this.#offsets.get(group, topic, partition);
   }
 
   /**
-   * Stores what is committed, if the member may commit at all (`checkOffsetCommit`). It is a blind overwrite: nothing is
-   * compared with the old value, the log start, the log end or the owner of the partition (rules C8, C9).
-   * @returns the offset committed before, or null.
-   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, OFFSET_METADATA_TOO_LARGE, and what `checkOffsetCommit` refuses.
+   * OffsetCommit: overwrites the offset, ignoring its old value, the log's bounds and ownership (rules C8, C9).
+   * @returns the previously committed offset, or null.
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, OFFSET_METADATA_TOO_LARGE or an error of `checkOffsetCommit`.
    */
   commitOffset(
     group: string,
@@ -180,17 +181,17 @@ export class Cluster {
     return previous;
   }
 
-  /** Every group that the coordinator knows, in the order in which they came into being. */
+  /** All groups, in creation order. */
   groups(): readonly GroupView[] {
     return this.coordinator.groups().map((group) => group.view());
   }
 
-  /** Who a new producer session is for the broker (InitProducerId). */
+  /** InitProducerId: each producer session gets a new id. */
   newProducerId(): number {
     return ++this.#lastProducerId;
   }
 
-  /** The background thread of `client` runs from now on. */
+  /** Starts ticking the client's background thread. */
   attach(client: BackgroundClient): void {
     this.#clients.add(client);
   }
@@ -199,7 +200,7 @@ export class Cluster {
     this.#clients.delete(client);
   }
 
-  /** The earliest instant up to `limit` at which something would happen by itself; null when nothing would. */
+  /** When the next timer of the broker or a client fires; null if none fires by `limit`. */
   nextInstant(limit: Instant): Instant | null {
     const instants = [
       this.coordinator.nextInstant(),
@@ -211,7 +212,7 @@ export class Cluster {
     return first <= limit ? first : null;
   }
 
-  /** Lets everything happen that happens by itself up to `now`, each thing at its own instant. */
+  /** Advances the clock to `now` and fires each timer on the way at its due time. */
   tick(now: Instant): void {
     for (let next = this.nextInstant(now); next !== null; next = this.nextInstant(now)) {
       const at = Math.max(next, this.#now);
@@ -224,7 +225,7 @@ export class Cluster {
     this.#now = Math.max(this.#now, now);
   }
 
-  /** What has happened since the last call, in order. */
+  /** Returns the events since the last call, in order. */
   takeEvents(): ClusterEvent[] {
     const events = this.#events;
     this.#events = [];
@@ -235,7 +236,7 @@ export class Cluster {
     this.#events.push({ ...event, at });
   };
 
-  /** Checks run at multiples of their interval since the broker started: the first one from `due` on. */
+  /** The next periodic check at or after `due`. Checks run at multiples of their interval from the broker's start. */
   #nextCheck(
     interval: 'log.retention.check.interval.ms' | 'offsets.retention.check.interval.ms',
     due: Instant | null,
@@ -264,7 +265,7 @@ export class Cluster {
     }
   }
 
-  /** When the first unused offset is old enough, or a group without members and offsets can go (rule C14). */
+  /** When the next offset expires, or a group without members and offsets can be deleted (rule C14). */
   #nextExpiry(): Instant | null {
     let first: Instant | null = null;
     for (const group of this.coordinator.groups()) {

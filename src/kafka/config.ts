@@ -1,7 +1,7 @@
 import type { NotSimulated } from '../model/kafka-setting.js';
 import { KafkaRefusal } from './errors.js';
 
-/** What one setting may be. Durations are whole milliseconds, as Kafka writes them. */
+/** The type, default and allowed values of a setting. Durations are whole milliseconds, as in Kafka. */
 export type Setting =
   | { readonly type: 'duration-ms' | 'int'; readonly default: number; readonly min: number; readonly max: number }
   | { readonly type: 'bool'; readonly default: boolean }
@@ -9,16 +9,16 @@ export type Setting =
       readonly type: 'enum';
       readonly default: string;
       readonly values: readonly string[];
-      /** Values that Kafka knows and the simulated log does not, with the reason. */
+      /** Values that are valid in Kafka but not simulated, each with the reason. */
       readonly notSimulated?: Readonly<Record<string, NotSimulated>>;
     }
   | { readonly type: 'text'; readonly default: string | null };
 
 export type SettingTable = Readonly<Record<string, Setting>>;
 
-/** Every setting of one kind of thing: what is simulated, and what Kafka knows besides, each with the reason. */
+/** The settings of one component: the simulated ones (`known`), and the others with the reason for omitting them. */
 export interface Settings<T extends SettingTable = SettingTable> {
-  /** What is configured, as a person says it: `topic`, `broker`, `consumer`, `producer`. */
+  /** The component: `topic`, `broker`, `consumer` or `producer`. */
   readonly of: string;
   readonly known: T;
   readonly notSimulated: Readonly<Record<string, NotSimulated>>;
@@ -32,19 +32,19 @@ type ValueOf<S extends Setting> = S extends { readonly type: 'bool' }
       ? string | null
       : number;
 
-/** The values of a table of settings, under Kafka's own names. */
+/** A value for every setting of the table. */
 export type Configured<T extends SettingTable> = { readonly [Name in keyof T]: ValueOf<T[Name]> };
 
-/** As much of it as somebody has written down; the rest has Kafka's defaults. */
+/** The explicitly set values. The other settings take Kafka's defaults. */
 export type ConfigOf<T extends SettingTable> = Partial<Configured<T>>;
 
-/** What is wrong with one setting. `not-simulated` is right in Kafka and refused here: the setting, or a value of it. */
+/** `not-simulated` means that the setting or its value is valid in Kafka but unsupported here. */
 export type SettingProblem =
   | { readonly kind: 'unknown-name' }
   | { readonly kind: 'not-simulated'; readonly setting: string; readonly reason: NotSimulated }
   | { readonly kind: 'wrong-value'; readonly expected: Setting };
 
-/** Judges one setting as a scenario writes it; null when nothing is wrong. A duration is given in milliseconds. */
+/** Returns null if the setting is valid. Pass durations in milliseconds. */
 export function problemWithSetting(settings: Settings, name: string, value: unknown): SettingProblem | null {
   const reason = Object.hasOwn(settings.notSimulated, name) ? settings.notSimulated[name] : undefined;
   if (reason !== undefined) return { kind: 'not-simulated', setting: name, reason };
@@ -70,7 +70,6 @@ function fits(setting: Setting, value: unknown): boolean {
   }
 }
 
-/** Kafka's defaults by the settings that they are of. */
 const defaults = new WeakMap<Settings, Readonly<Record<string, unknown>>>();
 
 function defaultsOf(settings: Settings): Readonly<Record<string, unknown>> {
@@ -82,8 +81,8 @@ function defaultsOf(settings: Settings): Readonly<Record<string, unknown>> {
 }
 
 /**
- * The whole configuration: what is given, with Kafka's defaults for the rest.
- * @throws KafkaRefusal ConfigException for a name or a value that is wrong or not simulated.
+ * Merges `overrides` into Kafka's defaults.
+ * @throws KafkaRefusal ConfigException if a name or value is invalid or not simulated.
  */
 export function configure<T extends SettingTable>(settings: Settings<T>, given: ConfigOf<T>): Configured<T> {
   const config: Record<string, unknown> = { ...defaultsOf(settings) };

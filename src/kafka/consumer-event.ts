@@ -1,7 +1,7 @@
-/** What moved a position: the group's committed offset, the reset policy, or a seek. */
+/** The source of a new position: the committed offset, the reset policy or a seek. */
 export type PositionCause = 'committed' | 'reset' | 'seek';
 
-/** What a consumer did of its own accord, in order. */
+/** A change inside a consumer. The engine turns these into trace events. */
 export type ConsumerEvent =
   | {
       readonly kind: 'position-moved';
@@ -15,16 +15,16 @@ export type ConsumerEvent =
       readonly memberId: string;
       readonly generation: number;
     }
-  /** `lost` says that the consumer had left the group before it knew (`onPartitionsLost`, not `onPartitionsRevoked`). */
+  /** `lost` means that the consumer was already out of the group (`onPartitionsLost`, not `onPartitionsRevoked`). */
   | { readonly kind: 'partitions-revoked'; readonly partitions: readonly number[]; readonly lost: boolean }
-  /** A commit for whose answer nobody waits has moved what is committed: auto-commit (rule C11), or `commitAsync`. */
+  /** An auto-commit (rule C11) or a `commitAsync` changed the committed offset in the background. */
   | {
       readonly kind: 'offset-committed';
       readonly partition: number;
       readonly previous: number | null;
       readonly offset: number;
     }
-  /** A commit for whose answer nobody waits was refused. */
+  /** An auto-commit or a `commitAsync` failed in the background. */
   | { readonly kind: 'commit-failed'; readonly code: string; readonly exception: string }
-  /** The client has learnt that it is out of its group, or has taken itself out for not polling (rule G5). */
+  /** The client found that it is out of its group, or left because the application polled too late (rule G5). */
   | { readonly kind: 'membership-lost'; readonly memberId: string; readonly cause: string };

@@ -16,7 +16,7 @@ import { commitException } from './seen-errors.js';
 export interface ConsumerOptions {
   readonly group: string;
   readonly topic: string;
-  /** The partitions that the consumer takes for itself (`assign`); null subscribes to the topic as a member of the group. */
+  /** Manually assigned partitions (`assign`); null subscribes to the topic as a group member. */
   readonly partitions: readonly number[] | null;
   /** `auto.offset.reset`. */
   readonly reset: ResetPolicy;
@@ -24,9 +24,8 @@ export interface ConsumerOptions {
 }
 
 /**
- * The client's side of reading: positions, which are memory of one process and independent of what is committed
- * (rule C2). The committed offset is read once, at assignment (rule C3); the reset policy decides only where nothing
- * is committed or the position has left the log (rule C4), and moves nothing but the position (rule C6).
+ * The simulated `KafkaConsumer`. Java's `poll()` is split up: `poll` does the housekeeping, `readyPartitions` finds
+ * partitions with records, and `read` takes one record. If there is none, the caller can `waitInPoll`.
  */
 export class Consumer implements BackgroundClient {
   readonly config: ConsumerConfig;
@@ -63,7 +62,7 @@ export class Consumer implements BackgroundClient {
     this.#membership = partitions ? null : new Membership(cluster, { group, topic, config: this.config }, listener);
   }
 
-  /** Begins to live, with assigned partitions where a poll would begin now. A subscription joins with the first poll. */
+  /** Looks up provisional positions for manually assigned partitions. A subscriber joins at its first poll. */
   start(now: Instant): void {
     this.#state = 'alive';
     this.#autoCommit.begin(now);
@@ -72,30 +71,29 @@ export class Consumer implements BackgroundClient {
     if (this.options.partitions) this.#positions.assignEarly(this.options.partitions, now);
   }
 
-  /** The partitions that this consumer reads, as it knows itself: a zombie still holds what it has lost. */
+  /** The partitions that the consumer believes it owns. A zombie still lists the ones it has lost. */
   assignment(): readonly number[] {
     return this.#positions.assigned;
   }
 
-  /** Null with assigned partitions, and before it has joined. */
+  /** Null with manual assignment, or while the consumer has no member id. */
   get memberId(): string | null {
     return this.#membership?.memberId || null;
   }
 
-  /** Where the subscription stands: `stable` is the only state in which it has partitions; null with assigned ones. */
+  /** Null with manual assignment. */
   get membershipState(): 'unjoined' | 'joining' | 'syncing' | 'stable' | null {
     return this.#membership?.state ?? null;
   }
 
-  /** The next offset that this consumer will fetch; null where `none` left it open, or the partition is not assigned. */
+  /** The next offset to fetch; null if the partition is not assigned or the reset policy gave no position. */
   position(partition: number): number | null {
     return this.#positions.of(partition);
   }
 
   /**
-   * What poll does before it looks for records: heartbeats, rejoins where that is needed, commits where auto-commit is
-   * due what the polls before have returned (rule C11).
-   * @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT; IllegalStateException after the end.
+   * Sends a heartbeat, rejoins and auto-commits (rule C11), each only if due. Fetches nothing.
+   * @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT; IllegalStateException once closed.
    */
   poll(now: Instant): void {
     if (this.#state === 'gone')
@@ -104,13 +102,13 @@ export class Consumer implements BackgroundClient {
     this.#membership?.throwFailure();
   }
 
-  /** Polls and stays in poll, with nothing to hand out. What poll throws meanwhile, the next one throws. */
+  /** Polls, then waits in poll. Any error is kept for the next `poll` to throw. */
   pollAndWait(now: Instant): void {
     this.#poll(now);
     this.waitInPoll();
   }
 
-  /** Poll has nothing for the process, which stays in it until it calls poll again; until then it does as poll does. */
+  /** Stays inside an empty poll until the next `poll`. Meanwhile the consumer rejoins and auto-commits on ticks. */
   waitInPoll(): void {
     this.#waiting = true;
     this.#autoCommit.wait(this.cluster.now);
@@ -118,62 +116,60 @@ export class Consumer implements BackgroundClient {
   }
 
   /**
-   * Brings positions that have left the log back by the reset policy, and names the partitions that have a record to
-   * hand out, in ascending order from the one after the partition read last, so that none starves another.
-   * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException where the policy is `none` (rule C5).
+   * Resets out-of-range positions and returns the partitions that have a record to read. The list starts after the
+   * partition read last and wraps around, so that no partition starves.
+   * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException if the policy is `none` (rule C5).
    */
   ready(now: Instant): readonly number[] {
     return this.#positions.ready(now);
   }
 
-  /** Hands out the record at the position and moves the position past it; null at the end of the partition. */
+  /** Returns the record at the position and advances the position; null at the end of the partition. */
   read(partition: number): LogRecord | null {
     return this.#positions.read(partition);
   }
 
   /**
-   * Moves the position; takes effect at the next fetch and commits nothing (rule C12).
-   * @throws KafkaRefusal IllegalArgumentException below 0, IllegalStateException where the partition is not assigned.
+   * Sets the position for the next fetch. Commits nothing (rule C12).
+   * @throws KafkaRefusal IllegalArgumentException below 0, IllegalStateException if the partition is not assigned.
    */
   seek(partition: number, offset: number): void {
     this.#positions.seek(partition, offset);
   }
 
   /**
-   * Commits `offset` for the group, after all asynchronous commits that are on their way (rule C10); the position stays
-   * where it is (rule C2).
-   * @returns the offset committed before, or null.
-   * @throws KafkaRefusal IllegalArgumentException, CommitFailedException, RebalanceInProgressException (refused by the
-   * client itself), and what the broker refuses, with the Java client's name for it in `exception`.
+   * `commitSync`. Asynchronous commits in flight arrive first (rule C10). The position does not move (rule C2).
+   * @returns the previously committed offset, or null.
+   * @throws KafkaRefusal an error of `prepareCommit` or of the broker.
    */
   commit(partition: number, offset: number, now: Instant, metadata = ''): number | null {
     return this.sendCommit(this.prepareCommit(partition, offset, metadata), now);
   }
 
-  /** A commit as it leaves the client. @throws KafkaRefusal what `commit` throws that the client itself refuses. */
+  /**
+   * Builds the request and runs the client-side checks.
+   * @throws KafkaRefusal IllegalArgumentException, CommitFailedException, RebalanceInProgressException
+   */
   prepareCommit(partition: number, offset: number, metadata = ''): SentCommit {
     if (offset < 0) throw new KafkaRefusal('IllegalArgumentException', `Invalid negative offset ${offset}`);
     return { partition, offset, metadata, member: this.#membership?.identity() ?? noMember };
   }
 
-  /** What was prepared reaches the broker. */
+  /** Delivers a prepared commit synchronously; see `commit`. */
   sendCommit(commit: SentCommit, now: Instant): number | null {
     this.#asyncCommits.flush(now);
     return this.#send(commit, 'sync', now);
   }
 
-  /**
-   * Sends a commit without waiting; it arrives with `deliver`, or is lost with `loseCommit` and never sent again. It
-   * throws as `prepareCommit` does.
-   */
+  /** Puts a commit in flight; follow up with `deliver` or `loseCommit`. Throws like `prepareCommit`. */
   commitAsync(partition: number, offset: number, metadata = ''): SentCommit {
     return this.#asyncCommits.add(this.prepareCommit(partition, offset, metadata));
   }
 
   /**
-   * An asynchronous commit arrives, and those sent before it arrive first.
-   * @returns the offset committed before it, or null.
-   * @throws KafkaRefusal what its callback gets.
+   * Delivers an asynchronous commit, after those that were sent before it.
+   * @returns the previously committed offset, or null.
+   * @throws KafkaRefusal the error that the commit's callback would get.
    */
   deliver(commit: SentCommit, now: Instant): number | null {
     return this.#asyncCommits.deliver(commit, now);
@@ -183,12 +179,12 @@ export class Consumer implements BackgroundClient {
     this.#asyncCommits.lose(commit);
   }
 
-  /** The broker has answered a commit with this error. Returns the exception that the application gets. */
+  /** Updates the membership after a broker error and returns the exception that the application gets. */
   commitRefused(commit: SentCommit, kind: 'sync' | 'async', code: string): string {
     return this.#membership?.commitRefused(code, commit.member) ?? commitException(code, kind);
   }
 
-  /** The orderly end: the last auto-commit, then LeaveGroup, which a static member does not send and which may be lost (rules C11, G7). */
+  /** Auto-commits and, unless static, leaves the group (rules C11, G7). Pass false if the LeaveGroup is lost. */
   close(now: Instant, leaves = true): void {
     this.#asyncCommits.flush(now);
     this.#autoCommit.commit(now);
@@ -197,33 +193,33 @@ export class Consumer implements BackgroundClient {
     this.#end();
   }
 
-  /** The end without a word: the group learns of it when the session runs out (rule G4). */
+  /** Stops without notifying the broker. The group notices when the session expires (rule G4). */
   die(now: Instant): void {
     this.#catchUp(now);
     this.#membership?.die(now);
     this.#end();
   }
 
-  /** The whole process stands still (a long garbage collection, a suspended machine): no poll, and no heartbeat either. */
+  /** Stops polls and heartbeats, as a long GC pause or a suspended machine does. */
   freeze(now: Instant): void {
     this.#catchUp(now);
     if (this.#state === 'alive') this.#state = 'frozen';
     this.#membership?.freeze(now);
   }
 
-  /** The process goes on where it stood, not knowing that time has passed. */
+  /** Resumes a frozen consumer, which does not yet know what it has missed. */
   thaw(now: Instant): void {
     if (this.#state === 'frozen') this.#state = 'alive';
     this.#autoCommit.wait(now);
     this.#membership?.thaw(now);
   }
 
-  /** The next poll joins anew with other metadata, such as another user data of its assignor: the group must rebalance. */
+  /** Forces a rebalance: the next poll rejoins with changed metadata, such as new assignor user data. */
   changeMetadata(): void {
     this.#membership?.changeMetadata();
   }
 
-  /** What it did since the last call, in order. */
+  /** Returns the events since the last call, in order. */
   takeEvents(): ConsumerEvent[] {
     const events = this.#events;
     this.#events = [];
@@ -256,7 +252,7 @@ export class Consumer implements BackgroundClient {
     this.#autoCommit.catchUp(now);
   }
 
-  /** It waits in poll with partitions of its own: within a rebalance, and outside the group, it has none. */
+  /** False during a rebalance and outside the group, when there are no partitions to look up or commit. */
   #worksInPoll(): boolean {
     return this.#waiting && this.#state === 'alive' && this.#inGroup();
   }
@@ -270,7 +266,7 @@ export class Consumer implements BackgroundClient {
     this.cluster.detach(this);
   }
 
-  /** Eager: everything is given up before every JoinGroup, after a last auto-commit (rules C11, G6). */
+  /** Auto-commits, then gives up all partitions. Runs before every JoinGroup (rules C11, G6). */
   #revoke(lost: boolean, now: Instant): void {
     this.#autoCommit.commit(now);
     const partitions = this.#positions.assigned;

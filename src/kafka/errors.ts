@@ -1,4 +1,4 @@
-/** Broker errors that the simulated log itself answers, by Kafka's own names (`common/protocol/Errors`). */
+/** Errors that the simulated broker returns without an injected fault (`common/protocol/Errors`). */
 export type BrokerErrorName =
   | 'COORDINATOR_NOT_AVAILABLE'
   | 'FENCED_INSTANCE_ID'
@@ -16,7 +16,7 @@ export type BrokerErrorName =
   | 'UNKNOWN_MEMBER_ID'
   | 'UNKNOWN_TOPIC_OR_PARTITION';
 
-/** What the Java client throws without having asked the broker. */
+/** Exceptions that originate in the Java client. */
 export type ClientExceptionName =
   | 'ClusterAuthorizationException'
   | 'CommitFailedException'
@@ -28,14 +28,14 @@ export type ClientExceptionName =
   | 'OffsetOutOfRangeException'
   | 'RebalanceInProgressException';
 
-/** The setting by which the client keeps a record back, where it throws nothing and only waits. */
+/** Not a Kafka error: the real client just waits when this setting holds a record back. */
 export type HeldBackBy = 'max.in.flight.requests.per.connection';
 
 export type KafkaErrorName = BrokerErrorName | ClientExceptionName | HeldBackBy;
 
 /**
- * Something that Kafka refuses. `code` is the broker's error, or the client's exception where no broker was asked;
- * `exception` is what the Java client throws for it, where that has a name of its own.
+ * An error of the simulated broker or client. `code` is the broker's error, or the exception's name for a client-side
+ * error. `exception` is the exception that the Java client throws for it.
  */
 export class KafkaRefusal extends Error {
   override readonly name = 'KafkaRefusal';
@@ -49,7 +49,7 @@ export class KafkaRefusal extends Error {
   }
 }
 
-/** `org.apache.kafka.common.protocol.Errors`, as far as the simulated log or a scenario answers them. */
+/** The part of `org.apache.kafka.common.protocol.Errors` that the broker returns or a scenario can inject. */
 const exceptions: Readonly<Record<string, string>> = {
   CLUSTER_AUTHORIZATION_FAILED: 'ClusterAuthorizationException',
   COORDINATOR_LOAD_IN_PROGRESS: 'CoordinatorLoadInProgressException',
@@ -84,14 +84,14 @@ const exceptions: Readonly<Record<string, string>> = {
   UNKNOWN_TOPIC_OR_PARTITION: 'UnknownTopicOrPartitionException',
 } satisfies Record<BrokerErrorName | InjectedErrorName | 'REQUEST_TIMED_OUT', string>;
 
-/** The Java client's exception for an error of the broker (`Errors.exception`); an exception's own name stays. */
+/** The Java exception for a broker error (`Errors.exception`). Any other name is returned unchanged. */
 export function exceptionOf(code: string): string {
   return exceptions[code] ?? code;
 }
 
 /**
- * What a broker may answer to each request without having done it, by Kafka's names. REQUEST_TIMED_OUT and
- * NOT_ENOUGH_REPLICAS_AFTER_APPEND are not here: after them the record or the offset may well be stored.
+ * The errors that a scenario can inject, by operation. Each means that the broker did not apply the request. That
+ * excludes REQUEST_TIMED_OUT and NOT_ENOUGH_REPLICAS_AFTER_APPEND, after which the record or offset may be stored.
  */
 export const brokerErrors = {
   fetch: [
@@ -139,6 +139,5 @@ export const brokerErrors = {
   ],
 } as const;
 
-/** What a scenario may have the broker answer to one of its operations. */
 export type InjectedErrorOf<Operation extends keyof typeof brokerErrors> = (typeof brokerErrors)[Operation][number];
 type InjectedErrorName = InjectedErrorOf<keyof typeof brokerErrors>;

@@ -16,7 +16,7 @@ import { Rebalances, refusal } from './rebalances.js';
 export interface JoinRequest {
   readonly group: string;
   readonly topic: string;
-  /** Empty from a client that has none yet. */
+  /** Empty if the client has no member id yet. */
   readonly memberId: string;
   readonly clientId: string;
   readonly instanceId: string | null;
@@ -24,26 +24,26 @@ export interface JoinRequest {
   readonly sessionTimeout: number;
   /** `max.poll.interval.ms`, for a Java client. */
   readonly rebalanceTimeout: number;
-  /** `heartbeat.interval.ms` of a client that sends heartbeats by itself while it lives; null for one that does not. */
+  /** `heartbeat.interval.ms`; null if the caller sends every heartbeat explicitly. */
   readonly heartbeatInterval: number | null;
-  /** What the member sends with its protocols. With other metadata than before it makes the group rebalance. */
+  /** The protocol metadata. Rejoining with changed metadata starts a rebalance. */
   readonly metadata: string;
 }
 
 export interface SyncRequest extends MemberIdentity {
   readonly group: string;
-  /** What the leader has worked out; empty from everybody else. */
+  /** Partitions by member id. Only the leader fills this in. */
   readonly assignments: ReadonlyMap<string, readonly number[]>;
 }
 
 /**
- * The group coordinator of a broker, for the classic protocol (`GroupMetadataManager`). Answers that Kafka holds back
- * are given through callbacks, which are called once the request that caused them has had its whole effect.
+ * Handles the requests of the classic group protocol (`GroupMetadataManager`). JoinGroup and SyncGroup may have to wait
+ * for other members, so they reply through callbacks. These run only after the current request is fully applied.
  */
 export class GroupCoordinator {
   readonly #groups = new Map<string, Group>();
   readonly #rebalances: Rebalances;
-  /** Takes the place of the UUID in member ids, so that a run can be repeated. */
+  /** A counter replaces the UUID in member ids, so that runs are repeatable. */
   #lastMember = 0;
 
   constructor(
@@ -61,14 +61,14 @@ export class GroupCoordinator {
     return [...this.#groups.values()];
   }
 
-  /** The group of a commit from somebody who is no member: it comes into being with it, as a "simple" group. */
+  /** Creates the group if needed. A commit from a non-member creates what Kafka calls a "simple" group. */
   ensureGroup(id: string, now: Instant): Group {
     const group = this.#groups.get(id) ?? new Group(id, now);
     this.#groups.set(id, group);
     return group;
   }
 
-  /** The group has neither members nor offsets any more. */
+  /** Call this once the group has neither members nor offsets. */
   bury(group: Group, now: Instant): void {
     this.#rebalances.become(group, 'Dead', now);
     this.#groups.delete(group.id);
@@ -79,9 +79,9 @@ export class GroupCoordinator {
   }
 
   /**
-   * JoinGroup. The answer comes when the join phase is over.
-   * @throws KafkaRefusal ConfigException for another topic than the one that the group subscribes to.
-   * @returns the member id, which a new dynamic member learns before it really joins (MEMBER_ID_REQUIRED).
+   * JoinGroup. The reply comes when the join phase ends.
+   * @returns the member id, which a new dynamic member gets before it actually joins (MEMBER_ID_REQUIRED).
+   * @throws KafkaRefusal ConfigException if the group subscribes to a different topic.
    */
   joinGroup(request: JoinRequest, now: Instant, answer: JoinAnswer): string {
     const min = this.config['group.min.session.timeout.ms'];
@@ -114,7 +114,7 @@ export class GroupCoordinator {
     return memberId;
   }
 
-  /** SyncGroup. The leader's brings the assignment; everybody else's waits for it. */
+  /** SyncGroup. The leader's request carries the assignment, and the followers' requests wait for it. */
   syncGroup(request: SyncRequest, now: Instant, answer: SyncAnswer): void {
     const group = this.#groups.get(request.group);
     const member = group?.members.get(request.memberId);
@@ -140,7 +140,7 @@ export class GroupCoordinator {
     this.#rebalances.giveAnswers();
   }
 
-  /** What a Heartbeat of this member would be answered now; null when all is well (rule G3). */
+  /** The error that a heartbeat would get now, or null (rule G3). Does not renew the session. */
   heartbeatAnswer(group: string, identity: MemberIdentity): BrokerErrorName | null {
     const known = this.#groups.get(group);
     const problem = this.#problemWith(known, identity);
@@ -148,7 +148,7 @@ export class GroupCoordinator {
     return known?.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : null;
   }
 
-  /** Heartbeat: renews the session of a member that is known, and says what it has to learn. */
+  /** Heartbeat: renews the session of a current member. Returns the reply's error, or null. */
   heartbeat(group: string, identity: MemberIdentity, now: Instant): BrokerErrorName | null {
     const answer = this.heartbeatAnswer(group, identity);
     const member = this.#groups.get(group)?.members.get(identity.memberId);
@@ -157,19 +157,19 @@ export class GroupCoordinator {
     return answer;
   }
 
-  /** The client of the member sends nothing any more: its session counts from its last heartbeat on (rule G4). */
+  /** The session timeout now runs from the member's last heartbeat (rule G4). */
   silence(group: string, memberId: string, now: Instant): void {
     const member = this.#groups.get(group)?.members.get(memberId);
     if (member) silence(member, now);
   }
 
-  /** The client sends heartbeats again, in the rhythm that began at `since`, if the group still knows it. */
+  /** Does nothing if the member was removed in the meantime. */
   resume(group: string, memberId: string, heartbeats: { readonly since: Instant; readonly interval: number }): void {
     const member = this.#groups.get(group)?.members.get(memberId);
     if (member) member.heartbeats = heartbeats;
   }
 
-  /** LeaveGroup, from a member of its own will. A member that is not there any more leaves nothing behind. */
+  /** LeaveGroup. Does nothing if the member was already removed. */
   leaveGroup(group: string, memberId: string, now: Instant): void {
     const known = this.#groups.get(group);
     const member = known?.members.get(memberId);
@@ -177,7 +177,7 @@ export class GroupCoordinator {
     this.#rebalances.giveAnswers();
   }
 
-  /** The earliest instant at which a timer of any group runs out; null when none is running. */
+  /** When the next timer of any group fires; null if none is running. */
   nextInstant(): Instant | null {
     const instants = this.groups().flatMap((group) => [
       group.joinPhase?.deadline ?? null,
@@ -190,7 +190,7 @@ export class GroupCoordinator {
     );
   }
 
-  /** Does what the timers that have run out by `now` do. */
+  /** Fires the timers that are due. */
   tick(now: Instant): void {
     for (const group of this.groups()) this.#rebalances.tick(group, now);
     this.#rebalances.giveAnswers();

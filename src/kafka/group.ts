@@ -2,14 +2,14 @@ import type { Instant } from '../base/time.js';
 import type { GroupState, GroupView } from './cluster-event.js';
 import type { BrokerErrorName } from './errors.js';
 
-/** Who sends a request within a group: what the coordinator compares (`OffsetCommitRequest`, `HeartbeatRequest`, ...). */
+/** Identifies the sender of a group request, such as OffsetCommit or Heartbeat. */
 export interface MemberIdentity {
   readonly memberId: string;
   readonly generation: number;
   readonly instanceId: string | null;
 }
 
-/** The answer to JoinGroup. The leader also gets all members, unless the assignment is to stay as it is. */
+/** Only the leader gets `members`. With `skipAssignment` it keeps the current assignment. */
 export interface JoinReply {
   readonly error: BrokerErrorName | null;
   readonly memberId: string;
@@ -19,13 +19,12 @@ export interface JoinReply {
   readonly members: readonly { readonly memberId: string; readonly instanceId: string | null }[];
 }
 
-/** The answer to SyncGroup: the partitions of the one topic that the group subscribes to. */
+/** `partitions` is the member's assignment in the group's only topic. */
 export interface SyncReply {
   readonly error: BrokerErrorName | null;
   readonly partitions: readonly number[];
 }
 
-/** Takes the answer to a request, at the instant at which the coordinator gives it. */
 export type JoinAnswer = (reply: JoinReply, now: Instant) => void;
 export type SyncAnswer = (reply: SyncReply, now: Instant) => void;
 
@@ -37,29 +36,32 @@ export interface Member {
   readonly sessionTimeout: number;
   readonly rebalanceTimeout: number;
   partitions: readonly number[];
-  /** What it sent with its protocols when it joined last. */
+  /** The protocol metadata of its last JoinGroup. */
   metadata: string;
-  /** The answer it waits for, to a JoinGroup or SyncGroup that is held back. */
+  /** Set while the member waits for a JoinGroup reply; `awaitingSync` is the same for SyncGroup. */
   joining: JoinAnswer | null;
   syncing: SyncAnswer | null;
-  /** The rhythm of its client's background thread; null when the client is silent or sends each heartbeat by hand. */
+  /**
+   * While this is set, the client's background thread counts as sending heartbeats, so they need not be simulated one
+   * by one. Null if the client has stopped or sends every heartbeat explicitly.
+   */
   heartbeats: { readonly since: Instant; readonly interval: number } | null;
-  /** When it last sent anything but a heartbeat of that rhythm. */
+  /** When the session was last renewed, not counting the implied `heartbeats`. */
   lastSeen: Instant;
 }
 
-/** A classic consumer group: its members and where its rebalance stands (`ClassicGroup`). */
+/** The members and the rebalance state of a consumer group (`ClassicGroup`). */
 export class Group {
   state: GroupState = 'Empty';
   previousState: GroupState = 'Empty';
   generation = 0;
   leader: string | null = null;
-  /** The topic that its members subscribe to; null for a group that only ever got commits (a "simple" group). */
+  /** The subscribed topic; null for a "simple" group, which has commits but never had members. */
   topic: string | null = null;
   stateSince: Instant;
-  /** A member came while the first rebalance was waiting for more. */
+  /** Whether a member joined during the current delay of the first rebalance (rule G2). */
   newMemberAdded = false;
-  /** When the join phase ends; `remaining` is how long a first rebalance may still be extended, null for any other. */
+  /** The join phase's timer. `remaining` is how far a first rebalance can still be extended; null for later ones. */
   joinPhase: { readonly deadline: Instant; readonly waited: number; readonly remaining: number | null } | null = null;
   /** When members that have not sent SyncGroup are removed. */
   syncDeadline: Instant | null = null;
@@ -94,7 +96,7 @@ export class Group {
     if (this.leader === memberId) this.leader = [...this.members.keys()][0] ?? null;
   }
 
-  /** Puts `next` in the place of the static member `memberId`, leadership included. */
+  /** Replaces a static member. If it was the leader, `next` becomes the leader. */
   replace(memberId: string, next: Member): void {
     const wasLeader = this.leader === memberId;
     this.remove(memberId);
@@ -106,7 +108,7 @@ export class Group {
     return this.members.get((instanceId === null ? undefined : this.#staticIds.get(instanceId)) ?? '');
   }
 
-  /** What `ClassicGroup.validateMember` and the look-up after it answer; null when the member is known. */
+  /** Returns null if the member belongs to the group (`ClassicGroup.validateMember` and the lookup that follows). */
   problemWith({ memberId, instanceId }: Omit<MemberIdentity, 'generation'>): BrokerErrorName | null {
     if (instanceId !== null) {
       const mapped = this.#staticIds.get(instanceId);
@@ -124,7 +126,7 @@ export class Group {
     return [...this.members.values()].every(({ joining }) => joining !== null);
   }
 
-  /** Keeps the leader if it has rejoined, else takes the first member that has; false where nobody has. */
+  /** Keeps the leader if it has rejoined, or else elects the first member that has. Returns false if none has. */
   electJoinedLeader(): boolean {
     if (this.leader !== null && this.members.get(this.leader)?.joining) return true;
     const joined = [...this.members.values()].find(({ joining }) => joining !== null);
@@ -149,13 +151,13 @@ export class Group {
   }
 }
 
-/** When the coordinator gives the member up; null while its client sends heartbeats or it waits for an answer. */
+/** When the session expires; null while the member sends heartbeats or waits for a reply. */
 export function sessionDeadline(member: Member): Instant | null {
   if (member.heartbeats || member.joining || member.syncing) return null;
   return member.lastSeen + member.sessionTimeout;
 }
 
-/** The client stops: what counts from now on is the last heartbeat that it sent. */
+/** Ends the implied heartbeats and records the time of the last one. */
 export function silence(member: Member, now: Instant): void {
   if (!member.heartbeats) return;
   const { since, interval } = member.heartbeats;

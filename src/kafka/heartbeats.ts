@@ -1,11 +1,11 @@
 import type { Instant } from '../base/time.js';
 
-/** The rhythm in which the background thread of a member sends heartbeats. */
+/** Computes when a member's background thread sends its heartbeats. */
 export class Heartbeats {
-  /** When the rhythm began. */
+  /** Heartbeats are due at multiples of the interval from this time. */
   #since: Instant = 0;
   #frozenSince: Instant = 0;
-  /** The process stood still when one was due, which it sends as soon as it goes on. */
+  /** A heartbeat fell due while the client was frozen and has not been sent yet. */
   #overdue = false;
 
   constructor(
@@ -30,14 +30,14 @@ export class Heartbeats {
     this.#frozenSince = now;
   }
 
-  /** After a pause in which one was due the rhythm begins anew, with the one that was missed. */
+  /** If a heartbeat was missed, it is due now and the timer restarts. */
   thaw(now: Instant): void {
     if (now < this.#beatAfter(this.#frozenSince)) return;
     this.#since = now;
     this.#overdue = true;
   }
 
-  /** The next one of a thread that has done its work up to `past`. */
+  /** When the next heartbeat is due, given that the thread has run up to `past`. */
   nextAfter(past: Instant): Instant {
     return this.#overdue ? past : this.#beatAfter(past);
   }

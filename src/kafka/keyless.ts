@@ -4,9 +4,11 @@ import type { ProducerConfig } from './client-config.js';
 import type { PartitionerName } from './partitioner.js';
 
 /**
- * When a client library takes another partition for records without a usable key: once a batch has gone to the last one
- * (Java, franz-go), so many milliseconds after it was chosen (`sticky.partitioning.linger.ms` of librdkafka), or for each
- * record, the next one (kafkajs, kafka-go) or any (sarama).
+ * When each client library switches partitions for records without a usable key:
+ * - `batch`: after a full batch (Java, franz-go);
+ * - `time`: after `sticky.partitioning.linger.ms` (librdkafka);
+ * - `next`: on every record, round robin (kafkajs, kafka-go);
+ * - `random`: on every record, at random (sarama).
  */
 const changes = {
   murmur2: 'batch',
@@ -19,8 +21,8 @@ const changes = {
 const lingerMilliseconds = 10;
 
 /**
- * Where one producer sends the records of one topic that have no usable key. Clients that stay with a partition choose the
- * next one at random; here the partitions follow each other.
+ * Partitions the records without a usable key, for one producer and topic. Real sticky partitioners pick the next
+ * partition at random; this one takes them in order.
  */
 export class KeylessPartitions {
   readonly #random: (count: number) => number;
@@ -35,7 +37,7 @@ export class KeylessPartitions {
     this.#random = randomNumbers(seed);
   }
 
-  /** The partition for a record that takes `bytes` in its batch. */
+  /** Picks the partition for a record of size `bytes`. */
   next(partitions: number, bytes: number, now: Instant): number {
     const change = changes[this.config['partitioner.class']];
     if (change === 'random') return this.#random(partitions);

@@ -14,21 +14,20 @@ export interface MembershipOptions {
   readonly config: ConsumerConfig;
 }
 
-/** What membership does to the consumer that it belongs to. */
 export interface MembershipListener {
-  /** Before every JoinGroup: commit what auto-commit has to commit, and give everything up (eager, rule G6). */
+  /** Called before every JoinGroup: the consumer auto-commits and gives up all partitions (rule G6). */
   revoke(lost: boolean, now: Instant): void;
   assign(partitions: readonly number[], now: Instant): void;
-  /** The client is out of the group, for this reason: a broker's error, or `max.poll.interval.ms`. */
+  /** The client is out of the group. `cause` is a broker error or `max.poll.interval.ms`. */
   lost(memberId: string, cause: string): void;
 }
 
-/** The states of `AbstractCoordinator.MemberState`, in small letters. */
+/** Corresponds to `AbstractCoordinator.MemberState`. */
 type MembershipState = 'unjoined' | 'joining' | 'syncing' | 'stable';
 
 /**
- * The Java client's side of a classic group (`AbstractCoordinator`). A background thread sends heartbeats as long as
- * the process lives; rejoining happens inside poll only. A client that waits in poll does at once what its answers ask.
+ * The client side of the classic group protocol (`AbstractCoordinator`). A background thread sends heartbeats, but the
+ * client rejoins only inside poll: at the next call, or at once if it is waiting in poll.
  */
 export class Membership {
   #state: MembershipState = 'unjoined';
@@ -36,20 +35,19 @@ export class Membership {
   #generation = -1;
   #leader = false;
   #rejoinNeeded = true;
-  /** How often the metadata that the member asks for its protocols with has changed. */
   #metadataChanges = 0;
-  /** What the next poll throws. The one after it goes on. */
+  /** The next poll throws this error, once. */
   #failure: KafkaRefusal | null = null;
   #frozen = false;
   #gone = false;
-  /** The process sits in poll with nothing to do, so that the poll timer does not run and news are acted on. */
+  /** While the client waits in poll, `max.poll.interval.ms` does not apply. */
   #waiting = false;
   #lastPoll: Instant = 0;
-  /** Up to where the background thread has done its work. */
+  /** The background thread has run up to this time. */
   #seen: Instant = 0;
   readonly #heartbeats: Heartbeats;
   readonly #metadata: TopicMetadata;
-  /** To JoinGroup or SyncGroup. */
+  /** The JoinGroup or SyncGroup in flight. */
   readonly #answer = new AwaitedAnswer();
 
   constructor(
@@ -74,7 +72,7 @@ export class Membership {
   }
 
   /**
-   * Who commits. A client that knows itself outside the group or within a rebalance does not ask the broker.
+   * The identity to commit with. Fails locally if the client knows that it is out of the group or rebalancing.
    * @throws KafkaRefusal CommitFailedException, RebalanceInProgressException
    */
   identity(): MemberIdentity {
@@ -90,9 +88,8 @@ export class Membership {
   }
 
   /**
-   * What the client does besides throwing when the broker refuses a commit that `sender` has sent. A late answer about an
-   * older generation takes the member out of the present one, unless it is joining (`OffsetCommitResponseHandler`).
-   * @returns the exception, where it depends on how the client stands.
+   * Even an error about an older generation ends the membership, except while joining (`OffsetCommitResponseHandler`).
+   * @returns the exception if it depends on the client's state, or null if the usual one for `code` applies.
    */
   commitRefused(code: string, sender: MemberIdentity): string | null {
     const isOutdated = sender.memberId !== this.#memberId || sender.generation !== this.#generation;
@@ -104,13 +101,13 @@ export class Membership {
     return null;
   }
 
-  /** The part of poll that is about the group: learns, rejoins where that is needed. */
+  /** Sends a heartbeat if one is due, and rejoins if needed. */
   poll(now: Instant): void {
     this.#waiting = false;
     this.#upkeep(now);
   }
 
-  /** @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT: once for each time that the broker has answered so. */
+  /** @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT: once per such reply from the broker. */
   throwFailure(): void {
     const failure = this.#failure;
     this.#failure = null;
@@ -122,12 +119,12 @@ export class Membership {
     this.#metadataChanges++;
   }
 
-  /** The process stays in poll, which has nothing for it, until it calls poll again. */
+  /** See `Consumer.waitInPoll`. */
   wait(): void {
     this.#waiting = true;
   }
 
-  /** The next instant at which the background thread, or a client that waits in poll, has something to do. */
+  /** When the client next needs a tick. A heartbeat needs one only if it would get an error. */
   nextInstant(): Instant | null {
     if (this.#frozen || this.#gone || this.#failure) return null;
     if (this.#waiting && this.#rejoinNeeded && !this.#answer.isAwaited) return this.cluster.now;
@@ -147,7 +144,7 @@ export class Membership {
       return;
     }
     if (!this.#waiting && now >= this.#lastPoll + this.options.config['max.poll.interval.ms']) {
-      // Rule G5: nothing polls. Whatever the process still does, it does as a zombie.
+      // The application polled too late and is now a zombie (rule G5).
       this.#stop(now);
       this.#lose('max.poll.interval.ms');
       return;
@@ -157,21 +154,20 @@ export class Membership {
     if (this.#waiting) this.#upkeep(now);
   }
 
-  /** A dynamic member leaves; a static one only stops (rule G7). */
+  /** A dynamic member leaves the group; a static one only stops its heartbeats (rule G7). */
   close(now: Instant): void {
     this.#gone = true;
     this.#answer.giveUp();
     this.#stop(now);
   }
 
-  /** The process is gone, and nothing leaves it any more. */
   die(now: Instant): void {
     this.#gone = true;
     this.#answer.giveUp();
     this.cluster.coordinator.silence(this.options.group, this.#memberId, now);
   }
 
-  /** The whole process stands still, its background thread included. */
+  /** Freezes the background thread too. */
   freeze(now: Instant): void {
     this.#frozen = true;
     this.#answer.freeze();
@@ -179,7 +175,6 @@ export class Membership {
     this.cluster.coordinator.silence(this.options.group, this.#memberId, now);
   }
 
-  /** It goes on, without knowing that time has passed. A heartbeat that it has missed it sends now, in a rhythm from now on. */
   thaw(now: Instant): void {
     this.#frozen = false;
     this.#heartbeats.thaw(now);
@@ -193,19 +188,18 @@ export class Membership {
     if (this.#failure || this.#gone) return;
     this.#lastPoll = now;
     if (this.#answer.isAwaited) return;
-    // A poll is no heartbeat: it sends one only where one is due (`AbstractCoordinator.pollHeartbeat`).
+    // Poll sends a heartbeat only if one is due (`AbstractCoordinator.pollHeartbeat`).
     if (this.#state === 'stable' && now >= this.#nextHeartbeat()) this.#heartbeat(now);
-    // Only the leader asks for a rebalance when the topic has got more partitions, and only as often as it looks.
+    // Only the leader starts a rebalance for new partitions, once a metadata refresh shows them (rule L11).
     if (this.#metadata.refresh(now) && this.#leader) this.#rejoinNeeded = true;
     if (this.#rejoinNeeded && !this.#failure) this.#join(now);
   }
 
-  /** A heartbeat whose answer this poll, or this beat of the background thread, gets to see. */
   #heartbeat(now: Instant): void {
     this.#heartbeats.sent();
     this.#seen = now;
     const answer = this.cluster.coordinator.heartbeat(this.options.group, this.#self(), now);
-    // Another instance has its place. Poll throws, and the poll after it takes the place back.
+    // Another instance replaced this one. The next poll throws, and the one after it rejoins (rule G7).
     if (answer === 'FENCED_INSTANCE_ID') this.#fail(answer);
     if (answer === 'REBALANCE_IN_PROGRESS') this.#rejoinNeeded = true;
     else if (answer) this.#lose(answer);
@@ -228,7 +222,7 @@ export class Membership {
       reply.error ? this.#refused(reply.error, at) : this.#joined(reply, at),
     );
     const memberId = this.cluster.coordinator.joinGroup(request, now, answer);
-    // A new member learns its id before the group answers it.
+    // A new member gets its id before the JoinGroup reply.
     if (this.#state === 'joining' && this.#memberId === '') this.#memberId = memberId;
   }
 
@@ -253,11 +247,11 @@ export class Membership {
     this.listener.assign(reply.partitions, now);
   }
 
-  /** The broker has refused a JoinGroup or a SyncGroup. The client joins again at once, or poll throws (`joinGroupIfNeeded`). */
+  /** After a JoinGroup or SyncGroup error, either rejoins at once or makes poll throw (`joinGroupIfNeeded`). */
   #refused(error: BrokerErrorName, now: Instant): void {
     if (error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION') this.#lose(error);
     else if (error !== 'REBALANCE_IN_PROGRESS') {
-      // It keeps its member id, so that a fenced member is refused again and again until its process restarts.
+      // The client keeps its member id, so a fenced member fails on every poll until it restarts.
       this.listener.lost(this.#memberId, error);
       this.#rejoinNeeded = true;
       this.#fail(error);
@@ -270,7 +264,7 @@ export class Membership {
     this.#failure = new KafkaRefusal(error, `the broker answers ${error} to ${this.#memberId || 'the consumer'}`);
   }
 
-  /** The client counts itself out of the group, and joins anew at its next poll (`resetStateAndRejoin`). */
+  /** Marks the client as out of the group. It rejoins at its next poll (`resetStateAndRejoin`). */
   #lose(cause: string): void {
     if (this.#state !== 'unjoined') this.listener.lost(this.#memberId, cause);
     this.#state = 'unjoined';

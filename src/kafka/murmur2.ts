@@ -27,7 +27,7 @@ export function murmur2(data: Uint8Array): number {
   return hash ^ (hash >>> 15);
 }
 
-/** Where a key goes among `partitions` (rule P1: `toPositive(murmur2(keyBytes)) % partitions`). An empty key is a key. */
+/** Java's `toPositive(murmur2(keyBytes)) % partitions` (rule P1). An empty key is hashed like any other. */
 export function partitionForKey(key: string, partitions: number): number {
   return (murmur2(new TextEncoder().encode(key)) & 0x7fffffff) % partitions;
 }

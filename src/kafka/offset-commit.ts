@@ -1,12 +1,12 @@
 import { type BrokerErrorName, KafkaRefusal } from './errors.js';
 import type { Group, MemberIdentity } from './group.js';
 
-/** Who commits without being a member: a consumer with assigned partitions, or an administrator. */
+/** The identity of an administrator or a consumer with manually assigned partitions. */
 export const noMember: MemberIdentity = { memberId: '', generation: -1, instanceId: null };
 
 /**
- * The decision table of OffsetCommit in the classic protocol, in its order (`OffsetMetadataManager.validateOffsetCommit`,
- * `ClassicGroup.validateOffsetCommit`). Who owns the partition is not asked (rule C9).
+ * Decides whether `member` may commit (rule 1.3), in the order of `OffsetMetadataManager.validateOffsetCommit` and
+ * `ClassicGroup.validateOffsetCommit`. Partition ownership is not checked (rule C9).
  * @throws KafkaRefusal GROUP_ID_NOT_FOUND, COORDINATOR_NOT_AVAILABLE, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID,
  * ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS
  */

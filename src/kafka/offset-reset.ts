@@ -2,12 +2,12 @@ import { parseIsoDuration } from '../base/time.js';
 import type { RESET_POLICIES } from '../model/names.js';
 import { KafkaRefusal } from './errors.js';
 
-/** What a policy says, taken apart. Durations are in milliseconds. */
+/** A parsed `auto.offset.reset`. The duration is in milliseconds. */
 export type ParsedReset =
   | { readonly to: (typeof RESET_POLICIES)[number] }
   | { readonly to: 'by_duration'; readonly duration: number };
 
-/** @throws KafkaRefusal ConfigException for a policy that Kafka does not know, and for a negative duration. */
+/** @throws KafkaRefusal ConfigException for an unknown policy or a negative duration. */
 export function parseOffsetReset(policy: string): ParsedReset {
   if (policy === 'earliest' || policy === 'latest' || policy === 'none') return { to: policy };
   const [strategy, ...rest] = policy.split(':');

@@ -1,7 +1,6 @@
 import type { Instant } from '../base/time.js';
 import type { Group } from './group.js';
 
-/** What a group has committed for one partition. */
 export interface CommittedOffset {
   readonly topic: string;
   readonly partition: number;
@@ -11,7 +10,7 @@ export interface CommittedOffset {
   readonly committedAt: Instant;
 }
 
-/** The committed offsets of all groups, which is what the topic `__consumer_offsets` remembers. */
+/** The committed offsets of all groups, like Kafka's `__consumer_offsets` topic. */
 export class OffsetStore {
   readonly #groups = new Map<string, Map<string, CommittedOffset>>();
 
@@ -28,7 +27,7 @@ export class OffsetStore {
     this.#groups.get(group)?.delete(nameOf(topic, partition));
   }
 
-  /** In the order of the first commit of each partition. */
+  /** The group's offsets, ordered by each partition's first commit. */
   of(group: string): readonly CommittedOffset[] {
     return [...(this.#groups.get(group)?.values() ?? [])];
   }
@@ -39,9 +38,8 @@ function nameOf(topic: string, partition: number): string {
 }
 
 /**
- * Since when an offset counts as unused (rule C14, `ClassicGroup.offsetExpirationCondition`): since the group became
- * Empty; while it is Stable only for a topic that it does not subscribe to, since the commit; for a group without
- * members ever, since the commit. Null where it cannot expire now.
+ * The start of an offset's retention period; null if the offset cannot expire in the group's current state (rule C14,
+ * `ClassicGroup.offsetExpirationCondition`).
  */
 export function unusedSince(group: Group, { topic, committedAt }: CommittedOffset): Instant | null {
   if (group.topic === null) return committedAt;

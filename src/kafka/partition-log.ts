@@ -7,30 +7,28 @@ import { type BatchIdentity, ProducerState } from './producer-state.js';
 import { recordBatchBytes } from './record-size.js';
 import { type RetentionCause, type Segment, Segments } from './segments.js';
 
-/** What comes with a record besides its content. */
 export interface AppendOptions {
-  /** The producer's clock when it made the record; a topic with LogAppendTime does not look at it (rule L10). */
+  /** The producer's timestamp. A topic with LogAppendTime ignores it (rule L10). */
   readonly createTime: Instant;
   readonly now: Instant;
-  /** Null from a producer without idempotence. */
+  /** Null if the producer is not idempotent. */
   readonly identity: BatchIdentity | null;
 }
 
-/** `duplicate` says that this very batch was there already, and got the answer that it had got then (rule P5). */
+/** If `duplicate` is true, the batch was a retry and `record` has the original offset (rule P5). */
 export interface Appended {
   readonly record: LogRecord;
   readonly duplicate: boolean;
 }
 
 /**
- * One partition: records in the order in which the broker appended them. Offsets are given here, at append, and are
- * never changed nor used again (rule L1), but for those that a fail-over takes back (rule P3). The high watermark is the
- * log end unless a paused follower holds it back; readers and listings mean different ones (rule L4).
+ * The records of one partition, in append order. Offsets never change and are not reused (rule L1), except after a
+ * failover (rule P3). The high watermark equals the log end unless replication is paused (rule L4).
  */
 export class PartitionLog {
   #records: LogRecord[] = [];
   #start = 0;
-  /** Where the paused follower stands; null while it follows at once. */
+  /** The follower's log end while replication is paused; otherwise null. */
   #replicated: number | null = null;
   readonly #producers = new ProducerState();
   readonly #segments: Segments;
@@ -49,7 +47,7 @@ export class PartitionLog {
     return this.#start;
   }
 
-  /** The offset that the next record will get; 0 in a partition never written (rule L4). */
+  /** The offset that the next record will get (rule L4). */
   get end(): number {
     return this.#start + this.#records.length;
   }
@@ -59,7 +57,7 @@ export class PartitionLog {
     return this.#replicated ?? this.end;
   }
 
-  /** The files of the log, oldest first, with their sizes in bytes. */
+  /** Oldest first. */
   segments(): readonly Segment[] {
     return this.#segments.list();
   }
@@ -69,9 +67,9 @@ export class PartitionLog {
   }
 
   /**
-   * Appends one record as a batch of its own.
+   * Appends a batch of one record.
    * @throws KafkaRefusal INVALID_TIMESTAMP for a CreateTime too far in the future, RECORD_LIST_TOO_LARGE above
-   * `segment.bytes`, and what ProducerState refuses.
+   * `segment.bytes`, or an error of `ProducerState.checkSequence`.
    */
   appendBatch(record: NewRecord, { createTime, now, identity }: AppendOptions): Appended {
     const timestamp = this.#timestamp(createTime, now);
@@ -100,8 +98,8 @@ export class PartitionLog {
   }
 
   /**
-   * The record at `offset`, or null at and above the high watermark, where there is nothing to read yet (rule L6).
-   * @throws KafkaRefusal OFFSET_OUT_OF_RANGE below the log start and above the log end.
+   * The record at `offset`; null at or above the high watermark (rule L6).
+   * @throws KafkaRefusal OFFSET_OUT_OF_RANGE below the log start or above the log end.
    */
   read(offset: number): LogRecord | null {
     if (offset < this.#start || offset > this.end) {
@@ -113,15 +111,14 @@ export class PartitionLog {
     return offset < this.highWatermark ? (this.#records[offset - this.#start] ?? null) : null;
   }
 
-  /** The first offset below the high watermark whose timestamp is at least `timestamp`; null when there is none (rule L8). */
+  /** The first readable offset whose timestamp is at least `timestamp`, or null (rule L8). */
   offsetForTimestamp(timestamp: Instant): number | null {
     const found = this.#records.find((record) => record.timestamp >= timestamp);
     return found && found.offset < this.highWatermark ? found.offset : null;
   }
 
   /**
-   * Moves the log start to `offset`, as DeleteRecords does; offsets of what stays do not change (rules L1, L3).
-   * An offset at or below the log start changes nothing.
+   * Advances the log start to `offset`; never moves it back. The remaining records keep their offsets (rules L1, L3).
    * @throws KafkaRefusal OFFSET_OUT_OF_RANGE above the high watermark.
    */
   deleteBefore(offset: number): void {
@@ -137,7 +134,7 @@ export class PartitionLog {
     this.#segments.dropBelow(offset);
   }
 
-  /** Deletes what retention lets go (rules R1 to R5) and names each move of the log start. */
+  /** Applies retention (rules R1 to R5) and returns each move of the log start. */
   deleteOldSegments(now: Instant): { readonly from: number; readonly to: number; readonly cause: RetentionCause }[] {
     return this.#segments.deleteOld(this, now).flatMap(([base, cause]) => {
       const from = this.#start;
@@ -146,7 +143,7 @@ export class PartitionLog {
     });
   }
 
-  /** The earliest instant at which `deleteOldSegments` would delete something; null where it never would. */
+  /** See `Segments.nextDeletion`. */
   nextDeletion(): Instant | null {
     return this.#segments.nextDeletion(this);
   }
@@ -156,14 +153,14 @@ export class PartitionLog {
     this.#replicated ??= this.end;
   }
 
-  /** The follower has caught up. */
+  /** The follower catches up at once. */
   resumeReplication(): void {
     this.#replicated = null;
   }
 
   /**
-   * The leader dies and its follower takes over: what it never fetched is gone, and its offsets are given anew.
-   * @returns how many records are lost.
+   * Promotes the follower to leader. Unreplicated records are lost, and their offsets will be reused.
+   * @returns the number of lost records.
    */
   failOver(): number {
     const end = this.highWatermark;
@@ -172,7 +169,7 @@ export class PartitionLog {
     this.#records = this.#records.slice(0, end - this.#start);
     this.#segments.truncate(
       end,
-      // The segments after the one that holds the end go as a whole; only what lies in this one is subtracted from it.
+      // Later segments are dropped whole, so subtract only the lost records of this segment.
       ({ base }) => size(lost.filter(({ offset }) => offset < this.#segmentEnd(base))),
       ({ base }) =>
         this.#records
@@ -184,7 +181,7 @@ export class PartitionLog {
     return lost.length;
   }
 
-  /** All records that are still there, in order. */
+  /** The records from the log start to the log end. */
   records(): readonly LogRecord[] {
     return this.#records;
   }

@@ -1,6 +1,6 @@
 import { partitionForKey } from './murmur2.js';
 
-/** How a client library chooses the partition of a record (rule P2), by the name of what it does with a key, or by its own. */
+/** The partitioners of the client libraries, named after their algorithm or their library (rule P2). */
 export const PARTITIONERS = ['murmur2', 'crc32', 'fnv-1a', 'kafkajs', 'round-robin'] as const;
 export type PartitionerName = (typeof PARTITIONERS)[number];
 
@@ -22,10 +22,11 @@ export function fnv1a(data: Uint8Array): number {
 }
 
 /**
- * Where a key goes among `partitions`; null where the partitioner ignores keys (kafka-go's round robin).
- * murmur2 is Java's and franz-go's default, and what kafkajs does with keys (`toPositive(murmur2(keyBytes)) % partitions`), crc32 librdkafka's
- * `consistent_random`, fnv-1a sarama's hash partitioner, which takes the remainder of the signed hash and then its absolute
- * value. An empty key is a key for all but librdkafka, which draws a partition for it as for a missing one.
+ * Returns null if the partitioner treats the record as keyless.
+ * - `murmur2` is the default of Java and franz-go; `kafkajs` hashes keys in the same way.
+ * - `crc32` is librdkafka's `consistent_random`, the only one that treats an empty key as missing.
+ * - `fnv-1a` is sarama's hash partitioner, which takes the remainder first and then the absolute value.
+ * - `round-robin` is kafka-go's default and ignores keys.
  */
 export function partitionOfKey(partitioner: PartitionerName, key: string, partitions: number): number | null {
   const bytes = new TextEncoder().encode(key);

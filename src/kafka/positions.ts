@@ -5,16 +5,20 @@ import type { ConsumerEvent, PositionCause } from './consumer-event.js';
 import { KafkaRefusal } from './errors.js';
 import type { ParsedReset } from './offset-reset.js';
 
-/** `request.timeout.ms`: so long a client waits before it repeats a look-up that has led to nothing. */
+/** `request.timeout.ms`: how long the client waits before it retries an offset lookup that found nothing. */
 const requestTimeout = 30_000;
 
-/** What a consumer holds of the partitions assigned to it: for each the next offset to fetch (rule C2). */
+/**
+ * The next offset to fetch from each assigned partition, held in the client's memory (rule C2). A position starts at
+ * the committed offset (rule C3). The reset policy applies only if there is none or the position is out of range (rule
+ * C4), and it commits nothing (rule C6).
+ */
 export class Positions {
   #assigned: readonly number[] = [];
   readonly #positions = new Map<number, number>();
-  /** Partitions that were looked up before the first poll, which looks them up again. */
+  /** Partitions whose position the first poll must look up again. */
   #early: readonly number[] = [];
-  /** When `by_duration` has last found no record that is young enough, by partition: there is no position then. */
+  /** Partitions without a position because `by_duration` found no recent record, with the time of the last lookup. */
   readonly #lookedInVain = new Map<number, Instant>();
   /** The partition that the last record came from; the next fetch begins with the one after it. */
   #lastRead = -1;
@@ -33,7 +37,7 @@ export class Positions {
     return this.#positions.get(partition) ?? null;
   }
 
-  /** Every position that a poll has taken up, by partition. */
+  /** All positions except the provisional ones. */
   list(): readonly { readonly partition: number; readonly offset: number }[] {
     return this.#assigned.flatMap((partition) => {
       const offset = this.of(partition);
@@ -41,14 +45,14 @@ export class Positions {
     });
   }
 
-  /** Takes up `partitions`, each from the committed offset, else by the reset policy; `none` leaves it open (rule C3). */
+  /** Starts each partition at its committed offset, or else applies the reset policy (rules C3, C4). */
   assign(partitions: readonly number[], now: Instant): void {
     this.clear();
     this.#assigned = partitions;
     for (const partition of partitions) this.#takeUp(partition, now);
   }
 
-  /** The same before the first poll: a report can say where the consumer would begin, and the poll looks again. */
+  /** Assigns before the first poll, so that a report can show where the consumer would start. */
   assignEarly(partitions: readonly number[], now: Instant): void {
     this.assign(partitions, now);
     this.#early = partitions;
@@ -61,14 +65,14 @@ export class Positions {
     this.#lookedInVain.clear();
   }
 
-  /** The first poll takes up what was looked up before it. */
+  /** Replaces provisional positions with real ones. */
   poll(now: Instant): void {
     const early = this.#early;
     this.#early = [];
     for (const partition of early) this.#takeUp(partition, now);
   }
 
-  /** See `Consumer.ready`. */
+  /** See `Consumer.readyPartitions`. */
   ready(now: Instant): readonly number[] {
     const { topic } = this.source;
     const partitions = this.#assigned.filter((partition) => {
@@ -115,7 +119,7 @@ export class Positions {
     this.#move(partition, offset, 'seek');
   }
 
-  /** When a consumer that waits in poll finds an offset where it has looked in vain; null where it would find none. */
+  /** When a consumer waiting in poll next retries a failed lookup; null if the retry would fail too. */
   nextInstant(now: Instant): Instant | null {
     const found = [...this.#lookedInVain].flatMap(([partition, since]) => {
       const at = since + Math.max(1, Math.ceil((now - since) / requestTimeout)) * requestTimeout;
@@ -124,7 +128,7 @@ export class Positions {
     return found.length === 0 ? null : Math.min(...found);
   }
 
-  /** The consumer has waited in poll until `now`, and has repeated its look-ups on the way. */
+  /** Accounts for the lookups that the consumer retried while it waited in poll until `now`. */
   wait(now: Instant): void {
     for (const [partition, since] of this.#lookedInVain) {
       const last = since + Math.floor((now - since) / requestTimeout) * requestTimeout;
@@ -144,7 +148,7 @@ export class Positions {
     else this.#resetPosition(partition, now);
   }
 
-  /** Takes up the committed offset, if there is one by now: a partition without a position asks again at each fetch. */
+  /** Moves to the committed offset, if any. A partition without a position tries this on every fetch. */
   #lookUp(partition: number): number | null {
     const committed = this.cluster.committed(this.source.group, this.source.topic, partition);
     if (committed !== null) this.#move(partition, committed, 'committed');
@@ -161,7 +165,7 @@ export class Positions {
     this.#resetPosition(partition, now);
   }
 
-  /** Rule C5. Where all records are older than `by_duration` there is no position, and the look-up is repeated. */
+  /** If `by_duration` finds no recent record, the partition has no position until a retry finds one (rule C5). */
   #resetPosition(partition: number, now: Instant): void {
     const offset = this.#offsetForReset(partition, now);
     if (offset === null) {

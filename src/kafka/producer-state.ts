@@ -1,6 +1,6 @@
 import { KafkaRefusal } from './errors.js';
 
-/** What an idempotent producer writes on each batch: who sends, in which epoch, and the how-manieth it is there. */
+/** The fields that an idempotent producer adds to each batch. */
 export interface BatchIdentity {
   readonly producerId: number;
   readonly epoch: number;
@@ -12,16 +12,16 @@ interface StoredBatch {
   readonly offset: number;
 }
 
-/** So many of a producer's last batches are recognised when they come again (`ProducerStateEntry`). */
+/** The broker recognises a retry among this many of a producer's latest batches (`ProducerStateEntry`). */
 const batchesKept = 5;
 
-/** What one partition remembers of idempotent producers (rules P5, P6). */
+/** A partition's state for deduplicating and ordering the batches of idempotent producers (rules P5, P6). */
 export class ProducerState {
   readonly #producers = new Map<number, { epoch: number; batches: StoredBatch[] }>();
 
   /**
-   * The offset that the same batch got when it came before; null when it is new and next in line. The first batch of
-   * a producer that the partition does not know may have any sequence number (`ProducerAppendInfo.checkSequence`).
+   * Returns the original offset for a retry, or null for a new batch in sequence. The first batch of an unknown
+   * producer may have any sequence number (`ProducerAppendInfo.checkSequence`).
    * @throws KafkaRefusal OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH
    */
   offsetOf({ producerId, epoch, sequence }: BatchIdentity): number | null {
@@ -46,7 +46,7 @@ export class ProducerState {
     this.#producers.set(producerId, { epoch, batches: [...before, { sequence, offset }].slice(-batchesKept) });
   }
 
-  /** Forgets the batches at and above `offset`, which a new leader never had. */
+  /** Forgets the batches at or above `offset`, which a failover lost. */
   truncate(offset: number): void {
     for (const [producerId, { epoch, batches }] of this.#producers) {
       const kept = batches.filter((batch) => batch.offset < offset);

@@ -9,42 +9,42 @@ import type { BatchIdentity } from './producer-state.js';
 import { recordBatchBytes } from './record-size.js';
 import { TopicMetadata } from './topic-metadata.js';
 
-/** A record that the producer has accepted and placed, and that the broker may or may not come to see. */
+/** A record that the producer has accepted and given a partition. It may never reach the broker. */
 export interface Enqueued {
   readonly record: NewRecord & { readonly partition: number };
-  /** The producer's clock when it was sent; null stands for the instant at which it arrives. */
+  /** The producer's timestamp; null means the time of arrival at the broker. */
   readonly createTime: Instant | null;
   readonly state: 'pending' | 'acked' | 'nacked';
-  /** Which send of this producer it is: a second send of the same row is another one. */
+  /** Numbers the producer's sends. A retry keeps the number; a resend by the application gets a new one. */
   readonly send: number;
 }
 
-/** What came of the arrival of a record at the broker. */
+/** The result of delivering a record to the broker. */
 export interface Acknowledgement {
-  /** `pending` while acks=all waits for the follower; sent again later, it gets its answer. */
+  /** Stays `pending` while acks=all waits for the follower. Call `ack` again later to get the reply. */
   readonly enqueued: Enqueued;
-  /** What is in the log; null where acks=0 hides that the broker refused. */
+  /** The record in the log; null if the broker rejected it and acks=0 hides the error. */
   readonly appended: LogRecord | null;
-  /** The broker had it already and appended nothing (rule P5). */
+  /** The broker recognised a retry and appended nothing (rule P5). */
   readonly duplicate: boolean;
-  /** The offset that the client learns: -1 with acks=0, null while there is no answer (rule P3). */
+  /** The offset that the client sees: -1 with acks=0, null while there is no reply (rule P3). */
   readonly offset: number | null;
-  /** With acks=0, what the broker refused and nobody learns. */
+  /** The broker error that acks=0 hides from the client. */
   readonly refusal: KafkaRefusal | null;
 }
 
-/** The sequence numbers of one partition, in the epoch in which they count. */
+/** The sequence numbers of one partition. */
 interface Sequences {
   epoch: number;
   next: number;
-  /** What each send is numbered with; `settled` once it was appended or given up, and keeps its number for good. */
+  /** By send number. A send is `settled` once it is appended or abandoned, and is then never renumbered. */
   readonly sends: Map<number, { epoch: number; sequence: number; settled: boolean }>;
 }
 
 /**
- * The client's side of writing: `enqueue`, then `ack` or `nack`. A second send of the same row is a new record with a
- * new offset, in this session or in the next, because a broker recognises only its own client's retries (rules P4, P7);
- * a retry, which is a second `ack` of one send, it recognises only with idempotence (rule P5).
+ * The simulated `KafkaProducer`: call `enqueue`, then `ack` or `nack`. A second `ack` of one send is a client retry,
+ * which the broker deduplicates if the producer is idempotent (rule P5). A second `enqueue` of the same data is always
+ * a new record, in this session or the next (rules P4, P7).
  */
 export class Producer {
   readonly config: ProducerConfig;
@@ -53,7 +53,7 @@ export class Producer {
   /** By topic. */
   readonly #keyless = new Map<string, KeylessPartitions>();
   readonly #metadata = new Map<string, TopicMetadata>();
-  /** The sends of each partition that have had no answer, in order. */
+  /** By partition, the numbers of the sends that have no reply yet, oldest first. */
   readonly #unanswered = new Map<string, number[]>();
   #lastSend = 0;
   #hasFatalError = false;
@@ -68,9 +68,8 @@ export class Producer {
   }
 
   /**
-   * Chooses the partition (rules P1, P2): an explicit one, else by the key, else as the client does it without a key.
-   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION for one that the client does not find within `max.block.ms`;
-   * KafkaException after a fatal error.
+   * Accepts a record and chooses its partition (rules P1, P2).
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION; KafkaException after a fatal error.
    */
   enqueue(record: NewRecord, createTime: Instant | null = null): Enqueued {
     const partition = this.#partitionFor(record);
@@ -87,8 +86,8 @@ export class Producer {
   }
 
   /**
-   * Whether the client has sent the record at all: before a record at most as many others of its
-   * partition are on their way as `max.in.flight.requests.per.connection` leaves room for (rule P5).
+   * Throws if the client could not have sent the record yet, because too many earlier records of its partition are in
+   * flight (rule P5).
    * @throws KafkaRefusal max.in.flight.requests.per.connection
    */
   checkInFlight({ record, send }: Pick<Enqueued, 'record' | 'send'>): void {
@@ -101,9 +100,9 @@ export class Producer {
   }
 
   /**
-   * The record arrives at the broker, which appends and answers; the answer may still be lost on its way.
-   * @throws KafkaRefusal what the broker refuses, unless acks=0. After OUT_OF_ORDER_SEQUENCE_NUMBER the client keeps the
-   * record and sends it again behind the earlier one.
+   * Delivers the record to the broker, which appends it and replies. The reply can still be lost.
+   * @throws KafkaRefusal the broker's error, unless acks=0. After OUT_OF_ORDER_SEQUENCE_NUMBER the client keeps the
+   * record, to retry it after the earlier one.
    */
   ack(enqueued: Enqueued, now: Instant): Acknowledgement {
     const { record, createTime } = enqueued;
@@ -133,8 +132,8 @@ export class Producer {
   }
 
   /**
-   * The client gives the send up: the broker refused it for good, or no answer came within `delivery.timeout.ms`. With
-   * idempotence a new epoch begins for its partition, in which the sends that are left are numbered anew (KIP-360).
+   * Abandons a send after a permanent error or after `delivery.timeout.ms`. An idempotent producer starts a new epoch
+   * for the partition and renumbers the remaining sends (KIP-360).
    */
   nack(enqueued: Enqueued): Enqueued {
     this.#answered(enqueued);
@@ -153,7 +152,10 @@ export class Producer {
     return { ...enqueued, state: 'nacked' };
   }
 
-  /** One error ends an idempotent producer for good (`TransactionManager.maybeTransitionToErrorState`). */
+  /**
+   * Abandons the send. CLUSTER_AUTHORIZATION_FAILED is also fatal for an idempotent producer
+   * (`TransactionManager.maybeTransitionToErrorState`).
+   */
   refused(enqueued: Enqueued, code: string): void {
     this.nack(enqueued);
     this.#hasFatalError ||= code === 'CLUSTER_AUTHORIZATION_FAILED' && this.config['enable.idempotence'];
@@ -184,7 +186,7 @@ export class Producer {
     return this.config.acks === '0' ? -1 : offset;
   }
 
-  /** The number that a send keeps over all its retries. */
+  /** Gives a new send the next sequence number. A retry keeps its number. */
   #identify(enqueued: Enqueued): BatchIdentity {
     const sequences = this.#sequencesOf(enqueued);
     const known = sequences.sends.get(enqueued.send);
@@ -208,14 +210,14 @@ export class Producer {
       return partition;
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;
-      // The client waits for metadata that names the partition, until `max.block.ms` is over.
+      // The real client waits for the partition to appear in the metadata, and times out after `max.block.ms`.
       throw new KafkaRefusal(error.code, error.message, 'TimeoutException');
     }
   }
 
   /**
-   * What the client knows of the topic: it sees added partitions when it looks again, after `metadata.max.age.ms`, or when
-   * a record names one that it does not know (`KafkaProducer.waitOnMetadata`).
+   * The cached partition count. The client refreshes it after `metadata.max.age.ms`, or when a record names an unknown
+   * partition (`KafkaProducer.waitOnMetadata`).
    */
   #partitionCount({ topic, partition }: NewRecord): number {
     const { cluster, config } = this;

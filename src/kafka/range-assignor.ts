@@ -1,12 +1,11 @@
 import { compareStrings } from '../base/compare.js';
 
-/** What the assignor needs to know of a member. */
 export interface Assignable {
   readonly memberId: string;
   readonly instanceId: string | null;
 }
 
-/** Static members come first, by their instance id, then dynamic ones by member id (`AbstractPartitionAssignor.MemberInfo`). */
+/** Static members by instance id, then dynamic members by member id (`AbstractPartitionAssignor.MemberInfo`). */
 function order(one: Assignable, other: Assignable): number {
   if (one.instanceId !== null && other.instanceId !== null) return compareStrings(one.instanceId, other.instanceId);
   if (one.instanceId !== null) return -1;
@@ -15,8 +14,8 @@ function order(one: Assignable, other: Assignable): number {
 }
 
 /**
- * Kafka's RangeAssignor for one topic: each member gets a run of partitions, and the first members one more where they
- * do not divide. More members than partitions leave the last ones idle (rule G10).
+ * Kafka's RangeAssignor for one topic: each member gets consecutive partitions. If they do not divide evenly, the first
+ * members get one more. Surplus members are idle (rule G10).
  */
 export function assignRanges(members: readonly Assignable[], partitions: number): Map<string, readonly number[]> {
   const sorted = [...members].sort(order);

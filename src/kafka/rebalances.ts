@@ -5,8 +5,8 @@ import type { BrokerErrorName } from './errors.js';
 import { type Group, type JoinAnswer, type JoinReply, type Member, type SyncReply, sessionDeadline } from './group.js';
 
 /**
- * How a group goes from one generation to the next: the join phase, in which all members have to come back, and the
- * sync phase, in which they wait for the leader's assignment (`GroupMetadataManager`, classic protocol).
+ * The state machine that takes a group to its next generation (`GroupMetadataManager`, classic protocol). In the join
+ * phase all members must rejoin; in the sync phase they wait for the leader's assignment.
  */
 export class Rebalances {
   readonly #answers: (() => void)[] = [];
@@ -17,7 +17,7 @@ export class Rebalances {
     readonly emit: Emit,
   ) {}
 
-  /** Does what the timers of `group` that have run out by `now` do. */
+  /** Fires the group's timers that are due. */
   tick(group: Group, now: Instant): void {
     for (const member of [...group.members.values()]) {
       if (isDue(sessionDeadline(member), now)) this.remove(group, member, 'session-timeout', now);
@@ -38,14 +38,14 @@ export class Rebalances {
     member.metadata = metadata;
     member.lastSeen = now;
     member.joining = answer;
-    // Without other metadata only the leader can have news, such as more partitions; a follower gets the answer it had.
+    // With unchanged metadata, only the leader of a Stable group starts a rebalance: it may have seen new partitions.
     const follows =
       group.state === 'CompletingRebalance' || (group.state === 'Stable' && group.leader !== member.memberId);
     if (follows && !metadataChanged) this.#answerJoin(group, member, false, now);
     else this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  /** A new life of a static member: while the group is Stable it takes over the assignment, and nobody rebalances (rule G7). */
+  /** Replaces a static member. In a Stable group, `next` inherits the assignment without a rebalance (rule G7). */
   replace(group: Group, old: Member, next: Member, now: Instant): void {
     this.#join(old, refusal('FENCED_INSTANCE_ID'), now);
     this.sync(old, { error: 'FENCED_INSTANCE_ID', partitions: [] }, now);
@@ -86,7 +86,7 @@ export class Rebalances {
     if (delay === 0) this.#completeJoin(group, now);
   }
 
-  /** The first rebalance waits again for as long when somebody came, up to the rebalance timeout (rule G2). */
+  /** If a member joined during the first rebalance's delay, waits again, up to the rebalance timeout (rule G2). */
   #endJoinPhase(group: Group, now: Instant): void {
     const { waited = 0, remaining = null } = group.joinPhase ?? {};
     if (!group.newMemberAdded || remaining === null || remaining === 0) {
@@ -98,7 +98,7 @@ export class Rebalances {
     group.joinPhase = { deadline: now + delay, waited: delay, remaining: Math.max(remaining - waited, 0) };
   }
 
-  /** The join phase is over: who did not rejoin is removed unless static, and a new generation begins (rules G1, G3). */
+  /** Removes the dynamic members that did not rejoin and starts a new generation (rules G1, G3). */
   #completeJoin(group: Group, now: Instant): void {
     group.joinPhase = null;
     for (const member of [...group.members.values()]) {
@@ -191,7 +191,7 @@ export class Rebalances {
     this.#answers.push(answer);
   }
 
-  /** A client that gets an answer may ask again at once; its answer takes its place behind those already waiting. */
+  /** A callback may send another request at once. Its reply then queues behind the ones already waiting. */
   giveAnswers(): void {
     if (this.#answering) return;
     this.#answering = true;
@@ -207,7 +207,6 @@ function isDue(instant: Instant | null, now: Instant): boolean {
   return instant !== null && instant <= now;
 }
 
-/** The answer to a JoinGroup that is refused. */
 export function refusal(error: BrokerErrorName): JoinReply {
   return { error, memberId: '', generation: -1, leader: false, skipAssignment: false, members: [] };
 }

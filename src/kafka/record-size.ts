@@ -3,7 +3,7 @@ import type { NewRecord } from '../model/record.js';
 /** The header of a batch in message format v2 (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`). */
 const batchHeaderBytes = 61;
 
-/** Bytes of a signed varint, which is zigzag-encoded seven bits a byte (`ByteUtils.sizeOfVarint`). */
+/** The size of a signed varint: zigzag-encoded, seven bits per byte (`ByteUtils.sizeOfVarint`). */
 function varintBytes(value: number): number {
   let rest = value >= 0 ? value * 2 : -value * 2 - 1;
   let bytes = 1;
@@ -11,7 +11,7 @@ function varintBytes(value: number): number {
   return bytes;
 }
 
-/** A text with its length before it; null is the length -1 alone. */
+/** The size of a length-prefixed string. Null is encoded as the length -1. */
 function fieldBytes(text: string | null): number {
   if (text === null) return varintBytes(-1);
   const length = new TextEncoder().encode(text).length;
@@ -19,8 +19,8 @@ function fieldBytes(text: string | null): number {
 }
 
 /**
- * What one record takes on disk, in bytes, as the only one of its uncompressed batch: `DefaultRecord.sizeInBytes` with
- * offset and timestamp deltas of 0, after the batch's own header. `segment.bytes` and `retention.bytes` count these.
+ * The size on disk of an uncompressed batch with only this record: the batch header plus `DefaultRecord.sizeInBytes`
+ * with offset and timestamp deltas of 0. `segment.bytes` and `retention.bytes` count this size.
  */
 export function recordBatchBytes(record: Pick<NewRecord, 'key' | 'value' | 'headers'>): number {
   const attributesAndDeltas = 3;

@@ -1,13 +1,13 @@
 import { type BrokerErrorName, exceptionOf, type InjectedErrorOf } from './errors.js';
 
-/** By each error that a scenario may inject into a call, and by those that the simulated broker answers besides. */
+/** Needs an entry for every injectable error of the operation. Other broker errors are optional. */
 type ByError<Operation extends 'commit-offset' | 'fetch' | 'join' | 'leave' | 'produce', Seen> = Readonly<
   Record<InjectedErrorOf<Operation>, Seen> & Partial<Record<BrokerErrorName | 'REQUEST_TIMED_OUT', Seen>>
 >;
 
 /**
- * What the application gets for each error that a broker answers to its call, read in the Java client 4.4: an exception by
- * its name, null for none, or `retried` where the client repeats the request until the time for the whole call is over.
+ * How the Java client 4.4 reacts to each broker error, according to its source: it throws the named exception, ignores
+ * the error (null), or retries until the call times out (`retried`).
  */
 interface SeenErrors {
   readonly fetch: ByError<'fetch', string | null>;
@@ -18,7 +18,7 @@ interface SeenErrors {
 }
 
 const seenErrors: SeenErrors = {
-  // FetchCollector.handleInitializeErrors. The group is refused where poll looks up the committed offset.
+  // FetchCollector.handleInitializeErrors. The group error comes from poll's lookup of the committed offset.
   fetch: {
     CORRUPT_MESSAGE: 'KafkaException',
     GROUP_AUTHORIZATION_FAILED: 'GroupAuthorizationException',
@@ -52,7 +52,7 @@ const seenErrors: SeenErrors = {
     NOT_COORDINATOR: 'retried',
     UNKNOWN_SERVER_ERROR: 'KafkaException',
   },
-  // AbstractCoordinator.LeaveGroupResponseHandler: the client logs them and is out of the group all the same.
+  // AbstractCoordinator.LeaveGroupResponseHandler: the client only logs these and considers itself out of the group.
   leave: {
     COORDINATOR_LOAD_IN_PROGRESS: null,
     COORDINATOR_NOT_AVAILABLE: null,
@@ -79,29 +79,25 @@ const seenErrors: SeenErrors = {
   },
 };
 
-/**
- * What a call that belongs to poll throws for an error of the broker; null where it throws nothing. A poll whose time is
- * over returns without records, and the next poll goes on.
- */
+/** The exception for a broker error, or null. Retries throw nothing: a poll that times out just returns no records. */
 export function pollException(call: 'fetch' | 'join' | 'leave', code: string): string | null {
   const seen = seenOf(call, code, 'KafkaException');
   return seen === 'retried' ? null : seen;
 }
 
-/** What `commitSync` throws, or the callback of `commitAsync` gets, which repeats nothing (rule C10). */
+/**
+ * The exception of `commitSync`, or the one passed to the callback of `commitAsync`, which never retries (rule C10).
+ */
 export function commitException(code: string, commit: 'sync' | 'async'): string {
   const seen = seenOf('commit-offset', code, 'KafkaException') ?? code;
   if (seen !== 'retried') return seen;
   return commit === 'async' ? 'RetriableCommitFailedException' : 'TimeoutException';
 }
 
-/**
- * So many repetitions fit into `delivery.timeout.ms` with the default backoff: after 100, 200, 400 and 800 ms, then one
- * each second.
- */
+/** The retries that fit in `delivery.timeout.ms` with the default backoff: 100, 200, 400, 800 ms, then 1 s each. */
 const repetitionsInTime = 122;
 
-/** What the callback of a send gets. With few `retries` the last error comes before the time is over. */
+/** The exception passed to a send's callback. If `retries` run out before the timeout, it is the broker's error. */
 export function produceException(code: string, retries: number): string {
   const seen = seenOf('produce', code, exceptionOf(code)) ?? code;
   if (seen !== 'retried') return seen;

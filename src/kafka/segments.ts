@@ -1,17 +1,16 @@
 import type { Instant } from '../base/time.js';
 import type { TopicConfig } from './broker-config.js';
 
-/** A file of a partition's log: the unit in which retention deletes (rule R1). */
+/** One file of a partition's log. Retention deletes whole segments (rule R1). */
 export interface Segment {
   readonly base: number;
   readonly created: Instant;
   readonly bytes: number;
-  /** Null while it is empty. */
+  /** Null while the segment is empty. */
   readonly firstTimestamp: Instant | null;
   readonly largestTimestamp: Instant | null;
 }
 
-/** What a segment takes in with one record. */
 interface Written {
   readonly offset: number;
   readonly bytes: number;
@@ -20,7 +19,7 @@ interface Written {
 
 export type RetentionCause = 'retention-time' | 'retention-size';
 
-/** The segments of one partition, oldest first; the last one is active, and there always is one. */
+/** The segments of one partition, oldest first. There is always at least one, and the last is the active segment. */
 export class Segments {
   #list: Segment[];
 
@@ -35,24 +34,24 @@ export class Segments {
     return this.#list;
   }
 
-  /** Bytes of all segments, those below a moved log start included until they are dropped. */
+  /** The total size. Records below the log start count until their segment is dropped. */
   get bytes(): number {
     return this.#list.reduce((sum, segment) => sum + segment.bytes, 0);
   }
 
-  /** Writes at the end, in a new segment where the active one must take no more (`LogSegment.shouldRoll`). */
+  /** Appends to the active segment, after rolling it if it is too full or too old (`LogSegment.shouldRoll`). */
   write(written: Written, now: Instant): void {
     if (this.#shouldRoll(written, now)) this.#roll(written.offset, now);
     this.#list[this.#list.length - 1] = grown(this.#active(), written);
   }
 
-  /** Drops the segments that lie wholly below `start`. */
+  /** Drops the segments that are entirely below `start`. */
   dropBelow(start: number): void {
     const first = this.#list.findLastIndex(({ base }) => base <= start);
     if (first > 0) this.#list = this.#list.slice(first);
   }
 
-  /** Makes the log end at `end`, with `kept` as all that is left of the segment that holds the end. */
+  /** Cuts the log at `end`. The callbacks give the removed bytes and the remaining records of the new last segment. */
   truncate(
     end: number,
     removedBytes: (segment: Segment) => number,
@@ -71,10 +70,10 @@ export class Segments {
   }
 
   /**
-   * Deletes what retention lets go, first by size, then by time (`UnifiedLog.deleteOldSegments`): whole segments from
-   * the oldest on, up to the first that must stay, and nothing at or above the high watermark. An active segment that
-   * goes as well makes way for an empty one (rule R4).
-   * @returns the new base of the log and the cause, for each deletion.
+   * Applies retention by size, then by time (`UnifiedLog.deleteOldSegments`). Deletes from the oldest segment up to the
+   * first that must stay, and nothing at or above the high watermark. A deleted active segment is replaced with an
+   * empty one (rule R4).
+   * @returns the log's new base offset and the cause, for each deletion.
    */
   deleteOld(log: { readonly end: number; readonly highWatermark: number }, now: Instant): [number, RetentionCause][] {
     const causes = ['retention-size', 'retention-time'] as const;
@@ -87,7 +86,7 @@ export class Segments {
     });
   }
 
-  /** The earliest instant at which `deleteOld` would delete; the past where it would at once, null where never. */
+  /** The earliest time at which `deleteOld` would delete a segment, possibly in the past; null for never. */
   nextDeletion(log: { readonly end: number; readonly highWatermark: number }): Instant | null {
     if (this.#deletable(log, this.#tooLarge()) > 0) return Number.NEGATIVE_INFINITY;
     const oldest = this.#list[0]?.largestTimestamp ?? null;
@@ -110,13 +109,13 @@ export class Segments {
     return count;
   }
 
-  /** Rule R2: by the largest timestamp of any record in the segment, whatever the broker's clock said then. */
+  /** Age counts from the segment's largest record timestamp, not from the time of the append (rule R2). */
   #tooOld(now: Instant): (segment: Segment) => boolean {
     const retention = this.config['retention.ms'];
     return ({ largestTimestamp, created }) => retention >= 0 && now - (largestTimestamp ?? created) > retention;
   }
 
-  /** Rule R3: as long as the log keeps at least `retention.bytes` without the segment. */
+  /** Matches while at least `retention.bytes` would remain (rule R3). Call the predicate once per segment, in order. */
   #tooLarge(): (segment: Segment) => boolean {
     const limit = this.config['retention.bytes'];
     if (limit < 0) return () => false;
@@ -134,7 +133,7 @@ export class Segments {
     return size > this.config['segment.bytes'] - bytes || (size > 0 && waited > this.config['segment.ms']);
   }
 
-  /** An empty active segment that would begin where the next one begins is used on. */
+  /** Starts a new segment, unless the active one already starts at `base` and so is empty. */
   #roll(base: number, now: Instant): void {
     if (this.#active().base !== base) this.#list.push(emptySegment(base, now));
   }

@@ -1,6 +1,6 @@
 import { OUTCOMES, VERDICTS } from '../model/names.js';
 
-/** A closed object: exactly these members, all of them there but the `optional` ones. */
+/** The schema of an object that requires `properties`, allows `optional` and rejects any other key. */
 function object(
   properties: Readonly<Record<string, unknown>>,
   optional: Readonly<Record<string, unknown>> = {},

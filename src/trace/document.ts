@@ -2,23 +2,23 @@ import type { InvariantVerdict, Outcome } from '../model/names.js';
 import type { ClientView, ServerView } from './event.js';
 
 /**
- * The JSON of a run: the contract for machines. `version` grows when something that was there changes or goes; new
- * members may come at any time. `document-schema.ts` holds the same as a JSON Schema.
+ * The JSON output of a run. `version` increases when an existing property changes or is removed; new properties may
+ * appear in any release. Keep the JSON Schema in `document-schema.ts` in sync.
  */
 export interface TraceDocument extends BranchDocument {
   readonly format: 'inbox-sim/trace';
   readonly version: 1;
   readonly scenario: { readonly id: string; readonly hash: string };
-  /** The variant that ran; null where no process has any. */
   readonly options: {
+    /** The variant that ran; null if no process has variants. */
     readonly variant: string | null;
     readonly lang: string;
-    /** What the server says it is, such as `PostgreSQL 18.4`; null for the embedded one. */
+    /** The server's version, such as `PostgreSQL 18.4`; null for the embedded PostgreSQL. */
     readonly server: string | null;
   };
-  /** Of the whole run, all its branches. */
+  /** Covers all branches. */
   readonly verdict: DocumentVerdict;
-  /** A scenario with branches is played once for each: the first stands at the top level, the others here. */
+  /** The second and later branches. The first branch is at the top level of the document. */
   readonly branches: readonly (BranchDocument & { readonly verdict: DocumentVerdict })[];
 }
 
@@ -30,7 +30,7 @@ export interface BranchDocument {
   readonly steps: readonly StepDocument[];
   readonly final: FinalDocument;
   readonly invariants: readonly InvariantDocument[];
-  /** What keeps the run from being as announced besides the invariants, and steps that could not be taken. */
+  /** Reasons other than invariants why the run did not go as expected, including skipped steps. */
   readonly problems: readonly ProblemDocument[];
 }
 
@@ -38,39 +38,39 @@ export interface StepDocument {
   readonly index: number;
   readonly actor: string | null;
   readonly action: string;
-  /** What readers are asked before the step, in the language of the run; null where nothing is. */
+  /** The question shown to the user before the step, in the run's language; null if there is none. */
   readonly question: string | null;
   readonly operations: readonly OperationDocument[];
-  /** What a consumer concluded last in this step; null for all other steps. */
+  /** The outcome of the last record that a consumer handled in this step; null if there is none. */
   readonly outcome: Outcome | null;
-  /** The records that a consumer concluded in this step, in order. */
+  /** The records that consumers handled in this step, in order. */
   readonly records: readonly (RecordRefDocument & { readonly process: string; readonly outcome: Outcome })[];
   readonly changes: ChangesDocument;
 }
 
 export interface OperationDocument {
   /**
-   * The same for both entries of a delayed operation: when it was sent, and (with `late`) when it arrived; and for both of
-   * one that had to wait for another session.
+   * Entries of the same operation share an id. A delayed operation appears when it is sent and again, with `late`, when
+   * it arrives. A blocked one appears when it blocks and again when it resumes.
    */
   readonly id: number;
   readonly late: boolean;
   readonly actor: string;
   readonly name: string;
-  /** The statement as the scenario has it, or the effect; null where the name says it all. */
+  /** The statement as written in the scenario, or the effect; null if `name` is enough. */
   readonly subject: string | null;
   /** Such as `lost-reply`, `error: 53300` or `delay: 5s`. */
   readonly fault: string | null;
   readonly client: ClientView;
   readonly server: ServerView;
-  /** The sessions that it waits for, directly; null where it waits for none. */
+  /** The sessions that directly block the operation; null if it is not blocked. */
   readonly blockedBy: readonly string[] | null;
-  /** The session in which it had been waiting for another one and has gone on; null where it did not wait. */
+  /** The session in which the operation resumed after being blocked; otherwise null. */
   readonly resumed: string | null;
   readonly result: ResultDocument | null;
-  /** The item that it has written; only where the scenario names one. */
+  /** The item written. Present only if the scenario names one. */
   readonly writes?: { readonly item: string; readonly value?: string | null };
-  /** What was seen of an item; only where the scenario asks for one. */
+  /** The result of reading an item. Present only if the scenario names one. */
   readonly reads?: {
     readonly item: string;
     readonly found: boolean;
@@ -78,7 +78,7 @@ export interface OperationDocument {
   };
 }
 
-/** What the server answered, or the error that the client saw. */
+/** The server's reply, or the error that the client saw. */
 export type ResultDocument =
   | {
       readonly tag: string;
@@ -94,7 +94,7 @@ export type ResultDocument =
   | {
       readonly error: string;
       readonly constraint: string | null;
-      /** What the Java client of Kafka throws; null where the application sees no error. */
+      /** The exception that Kafka's Java client throws; null if the application sees no error. */
       readonly exception?: string | null;
     };
 
@@ -121,22 +121,22 @@ export interface ChangesDocument {
     readonly topic: string;
     readonly partition: number;
     readonly from: number | null;
-    /** Null: what was committed has expired. */
+    /** Null if the committed offset expired. */
     readonly to: number | null;
   }[];
-  /** Partitions whose records before `logStart` are gone. */
+  /** Partitions whose records below `logStart` were deleted. */
   readonly log: readonly { readonly topic: string; readonly partition: number; readonly logStart: number }[];
   readonly effects: readonly EffectDocument[];
 }
 
-/** Something done outside the databases; null where it is for no event. */
+/** A call to an outside system. `event` is null if the call belongs to no event. */
 export interface EffectDocument {
   readonly effect: string;
   readonly event: string | null;
   readonly actor: string;
 }
 
-/** A group with members, as its coordinator has it. */
+/** The coordinator's view of a consumer group. */
 export interface MembershipDocument {
   readonly state: string;
   readonly generation: number;
@@ -144,7 +144,7 @@ export interface MembershipDocument {
     readonly memberId: string;
     readonly process: string | null;
     readonly partitions: readonly number[];
-    /** During a rebalance, what it had before. Absent where empty. */
+    /** During a rebalance, the previous assignment. Absent if empty. */
     readonly formerPartitions?: readonly number[];
   }[];
 }
@@ -155,15 +155,15 @@ export interface FinalDocument {
   readonly log: Readonly<Record<string, Readonly<Record<string, readonly LogRecordDocument[]>>>>;
   /** Groups that have or had members. */
   readonly memberships: Readonly<Record<string, MembershipDocument>>;
-  /** Replicas and how far they have come; only in a scenario that has some. */
+  /** The replay progress of each replica. Absent if the scenario has no replicas. */
   readonly replicas?: Readonly<Record<string, ReplicaDocument>>;
-  /** Effects outside the databases, in order. */
+  /** The calls to outside systems, in order. */
   readonly ledger: readonly EffectDocument[];
-  /** Sessions whose statement still waits for another session. */
+  /** Sessions that are still blocked by another session. */
   readonly blocked: readonly string[];
 }
 
-/** Positions as PostgreSQL writes them, such as `0/3`; they count commits. */
+/** The LSNs have PostgreSQL's format, such as `0/3`, but count commits. */
 export interface ReplicaDocument {
   readonly of: string;
   readonly replayLsn: string;
@@ -181,21 +181,21 @@ export interface LogRecordDocument {
   readonly offset: number;
   readonly key: string | null;
   readonly headers: readonly (readonly [string, string | null])[];
-  /** The text of the record's bytes; null is a tombstone. */
+  /** The value as text; null is a tombstone. */
   readonly value: string | null;
 }
 
 export interface InvariantDocument {
-  /** One of the program's own, or the name that the scenario gives one. */
+  /** The name of a built-in invariant, or of one that the scenario defines. */
   readonly name: string;
   readonly verdict: InvariantVerdict;
   readonly announced: boolean;
   readonly evidence: readonly {
     readonly code: string;
     readonly step: number;
-    /** Names and numbers that the sentence is made of. */
+    /** The names and numbers used in `text`. */
     readonly args: Readonly<Record<string, string>>;
-    /** The same as a sentence, in the language of the run. */
+    /** The evidence as a sentence, in the run's language. */
     readonly text: string;
   }[];
 }

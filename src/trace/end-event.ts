@@ -1,8 +1,8 @@
-/** What the end of a run says about the whole. */
+/** Trace events about the end of a run. */
 import type { FaultKind } from '../model/fault.js';
 import type { Operation } from '../model/names.js';
 
-/** A fault that no operation of its step met. It makes the run inconclusive. */
+/** A fault that matched no operation of its step. It makes the run inconclusive. */
 export interface FaultUnfired {
   readonly kind: 'fault-unfired';
   readonly step: number;
@@ -12,10 +12,7 @@ export interface FaultUnfired {
   readonly occurrence: number;
 }
 
-/**
- * Why PostgreSQL was given up: something took more time, memory, rows or bytes than it may, it has stopped answering, or the
- * server that it is has gone away.
- */
+/** Why the run abandoned PostgreSQL: a limit was exceeded, it stopped replying (`broken`), or the server is gone. */
 export type StopReason =
   | 'statement-time'
   | 'scenario-time'
@@ -25,26 +22,26 @@ export type StopReason =
   | 'broken'
   | 'server-gone';
 
-/** The run ends here, because nothing that PostgreSQL holds can be known any more. It makes the run inconclusive. */
+/** The run ends early because PostgreSQL's state is no longer known. It makes the run inconclusive. */
 export interface RunStopped {
   readonly kind: 'run-stopped';
   readonly step: number;
-  /** The line of the scenario; null after its steps. */
+  /** The line in the scenario file; null after the last step. */
   readonly line: number | null;
   readonly why: StopReason;
-  /** The limit in milliseconds, bytes or rows; null where none was reached. */
+  /** The exceeded limit in milliseconds, bytes or rows; null if the reason is not a limit. */
   readonly limit: number | null;
 }
 
-/** From here on everything restarts once and runs until idle. */
+/** Starts the drain, in which every process restarts once and runs until idle. */
 export interface DrainBegan {
   readonly kind: 'drain-began';
 }
 
 export interface RunEnded {
   readonly kind: 'run-ended';
-  /** Actors whose transaction is still open or whose request is still under way. */
+  /** Participants with an open transaction or a request in flight. */
   readonly unfinished: readonly string[];
-  /** Sessions whose statement still waits for another session. */
+  /** Sessions that are still blocked by another session. */
   readonly blocked: readonly string[];
 }

@@ -27,7 +27,7 @@ import type {
   RowsCommitted,
 } from './store-event.js';
 
-/** Everything that happens in a run, in order. Checks and renderers read nothing else. */
+/** A trace is the ordered list of these events. Invariants and reports see a run only through its trace. */
 export type TraceEvent =
   | WorldBegan
   | StepBegan
@@ -63,15 +63,15 @@ export type TraceEvent =
 
 export interface DatabaseInfo {
   readonly name: string;
-  /** Absent for a database of its own. */
+  /** Absent for a primary. */
   readonly replica?: ReplicaInfo;
   readonly tables: readonly TableInfo[];
 }
 
-/** A database that repeats the commits of another one. */
+/** A replica replays the commits of the primary named in `of`. */
 export interface ReplicaInfo {
   readonly of: string;
-  /** How long after a commit, in milliseconds; null where the steps say when. */
+  /** The replay delay in milliseconds; null if the steps control the replay. */
   readonly lag: number | null;
 }
 
@@ -81,19 +81,19 @@ export interface GroupInfo {
   readonly reset: ResetPolicy;
 }
 
-/** Somebody who acts: a process with its program, or an actor whose operations the scenario writes out. */
+/** A process, which runs a program, or an actor, which the steps script. */
 export interface ProcessInfo {
   readonly name: string;
-  /** Null for an actor without a program, and so is its variant. */
+  /** Null for an actor, as is `variant`. */
   readonly program: string | null;
   readonly variant: string | null;
-  /** The group that it reads for; null for whoever reads nothing. */
+  /** The consumer group; null if the participant does not consume. */
   readonly group: string | null;
-  /** The database of its first session; null for whoever has none. */
+  /** The database of the first session; null if the participant has no session. */
   readonly database: string | null;
-  /** The partitions that it has taken for itself; null for a member of the group, which is given its partitions. */
+  /** The manually assigned partitions; null for a group member. */
   readonly partitions: readonly number[] | null;
-  /** Invariants about the process itself that its variant claims to keep, such as the repository's contract. */
+  /** Invariants about the process itself that its variant claims to satisfy, such as the repository contract. */
   readonly claims: readonly InvariantName[];
 }
 
@@ -108,21 +108,21 @@ export interface WorldBegan {
 
 export interface StepBegan {
   readonly kind: 'step-began';
-  /** From 1. What comes after the steps (late arrivals, the drain) counts as the last step. */
+  /** Counts from 1. Late arrivals and the drain follow the scenario's steps and count as the last step. */
   readonly step: number;
-  /** The line of the scenario; null for what comes after its steps. */
+  /** The line in the scenario file; null for late arrivals and the drain. */
   readonly line: number | null;
   readonly actor: string | null;
   readonly action: WorldStep | ActorStep | 'arrivals' | 'drain';
   readonly subject: StepSubject;
-  /** The question to the reader that stands before the step. */
+  /** The question shown to the user before the step. */
   readonly ask: LocalText | null;
-  /** Absent where the author has written no answers. */
+  /** Absent if the scenario gives no answers. */
   readonly quiz?: Quiz;
   readonly say: LocalText | null;
 }
 
-/** What a step is about, for its heading. */
+/** The details shown in a step's heading. */
 export interface StepSubject {
   readonly event?: string;
   readonly count?: number;
@@ -135,7 +135,7 @@ export interface StepSubject {
   readonly session?: string;
   readonly replica?: string;
   readonly group?: string;
-  /** The statement as the scenario has it, the name of a queued record, the change of the broker. */
+  /** The statement as written in the scenario, the name of a queued record, or the change to the broker. */
   readonly text?: string;
 }
 
@@ -151,18 +151,26 @@ export interface StepEnded {
 }
 
 /**
- * What the client knows once the operation is over: `ok` and `error` are replies it saw, `no-reply` leaves it without
- * any, `crashed` means it died first (before sending, or before the reply came), `not-sent` that its own side refused, `waiting` that the reply is still to come.
+ * An operation as the client sees it:
+ * - `ok`, `error`: it got this reply;
+ * - `no-reply`: it got no reply;
+ * - `crashed`: it crashed before sending, or before the reply came;
+ * - `not-sent`: the request failed on the client side;
+ * - `waiting`: it is still waiting for the reply.
  */
 export type ClientView = 'ok' | 'error' | 'no-reply' | 'crashed' | 'not-sent' | 'waiting';
 
 /**
- * What the server has: the effect, none because nothing arrived, none because it refused, or not yet, because the request
- * is under way (`pending`) or waits for another session (`blocked`).
+ * An operation as the server sees it:
+ * - `done`: it applied the request;
+ * - `nothing`: the request never arrived;
+ * - `refused`: it rejected the request;
+ * - `pending`: the request is in flight;
+ * - `blocked`: the request waits for another session.
  */
 export type ServerView = 'done' | 'nothing' | 'refused' | 'pending' | 'blocked';
 
-/** The reply as the server gave it, whether or not it was seen. */
+/** The server's reply, whether or not the client received it. */
 export type OperationResult =
   | {
       readonly kind: 'sql';
@@ -174,7 +182,7 @@ export type OperationResult =
   | { readonly kind: 'records'; readonly records: readonly RecordRef[] }
   | { readonly kind: 'offset'; readonly topic: string; readonly partition: number; readonly offset: number }
   | { readonly kind: 'effect' }
-  /** So many transactions, the last of them at `position`; null where there was none. */
+  /** `position` is that of the last transaction; null if there were no transactions. */
   | { readonly kind: 'changes'; readonly transactions: number; readonly position: number | null }
   | { readonly kind: 'position'; readonly position: number }
   | { readonly kind: 'membership'; readonly group: string };
@@ -189,45 +197,46 @@ export interface RecordRef {
 export interface OperationDone {
   readonly kind: 'operation';
   /**
-   * Identity within the run, from 1. A delayed operation is reported twice: when it was sent, and when
-   * it arrived; once more where its sender stood still then, when that sees the reply. So is one that had to wait for
-   * another session: when it began to, and when it went on.
+   * Counts from 1 within the run; events of the same operation share an id. A delayed operation is reported when it is
+   * sent and when it arrives, and a third time when a frozen sender resumes and sees the reply. A blocked operation is
+   * reported when it blocks and when it resumes.
    */
   readonly id: number;
+  /** True for the later events of a delayed or blocked operation. */
   readonly arrived: boolean;
-  /** The sessions that it waits for, directly; absent where it waits for none. */
+  /** The sessions that directly block the operation; absent if it is not blocked. */
   readonly blockedBy?: readonly string[];
-  /** The session in which it had been waiting for another one and has gone on; absent where it did not wait. */
+  /** The session in which the operation resumed after being blocked; otherwise absent. */
   readonly resumed?: string;
   readonly actor: string;
-  /** The unit of work of the process, from 1; 0 for an actor without a program. */
+  /** The process's unit of work, counted from 1; 0 for an actor. */
   readonly unit: number;
   readonly name: Operation;
-  /** What was asked: a statement as the scenario has it, the event sent, an effect; null where the name says it all. */
+  /** The statement as written in the scenario, the event sent, or the effect; null if `name` is enough. */
   readonly subject: string | null;
-  /** The values of a statement's expressions, the event of a record that is sent or of an effect; absent where there are none. */
+  /** The values of a statement's expressions, or the event of a sent record or an effect. Absent if empty. */
   readonly values?: readonly SqlValue[];
-  /** What was sent to PostgreSQL; absent for other operations. */
+  /** Present only for PostgreSQL operations. */
   readonly sql?: SentSql;
-  /** The item that it has written at the server; absent where it has written none. */
+  /** The item that the operation wrote on the server, if any. */
   readonly writes?: ItemWritten;
-  /** What the client saw of the item that it asked for; absent where it asked for none, or saw no answer. */
+  /** The result of reading an item. Absent if the step names no item or the client got no reply. */
   readonly reads?: ItemRead;
   readonly fault: Fault | null;
   readonly client: ClientView;
   readonly server: ServerView;
   readonly result: OperationResult | null;
-  /** The error that the client saw, or that the server gave. */
+  /** The error that the client saw or the server returned. */
   readonly error: OperationError | null;
 }
 
 export interface OperationError {
-  /** An SQLSTATE, or Kafka's name of the error. */
+  /** An SQLSTATE or a Kafka error name. */
   readonly code: string;
   readonly constraint: string | null;
-  /** Where in the statement PostgreSQL points, in characters from 1. */
+  /** PostgreSQL's error position in the statement, in characters from 1. */
   readonly position: number | null;
-  /** What the Java client of Kafka throws for it; null where the application sees no error. */
+  /** The exception that Kafka's Java client throws; null if the application sees no error. */
   readonly exception?: string | null;
 }
 
@@ -237,25 +246,23 @@ export interface ProcessChanged {
   readonly state: 'started' | 'crashed' | 'stopped';
 }
 
+/** A consumer finished handling a record. */
 export interface Concluded {
   readonly kind: 'concluded';
   readonly process: string;
   readonly unit: number;
   readonly record: RecordRef;
   readonly outcome: Outcome;
-  /** Whose error the program handed on: an operation's id, `other` for a value that no operation gave, null for none. */
+  /** The source of the error that the program passed on: an operation's id or `other`. Null without an error. */
   readonly errorFrom: number | 'other' | null;
-  /**
-   * What an error says that no operation gave. Users have it in stored snapshots and traces, so the programs never reword their
-   * errors.
-   */
+  /** The message of an `other` error. It appears in stored snapshots and traces, so programs must never reword it. */
   readonly reason: string | null;
 }
 
 export interface BrokerChanged {
   readonly kind: 'broker-changed';
   readonly text: string;
-  /** From now on the followers fetch nothing of a topic, or they have all of it; absent where the change is about something else. */
+  /** Present if the change pauses a topic's replication or ends the pause. */
   readonly replication?: { readonly topic: string; readonly isPaused: boolean };
 }
 
@@ -264,7 +271,7 @@ export interface SessionEnded {
   readonly kind: 'session-ended';
   readonly actor: string;
   readonly session: string;
-  /** The time limit of PostgreSQL that was over, by its setting; absent where a step has ended the session. */
+  /** The name of the PostgreSQL timeout setting that ended the session; absent if a step ended it. */
   readonly timeout?: string;
 }
 
@@ -273,7 +280,7 @@ export interface ClockAdvanced {
   readonly clock: Instant;
 }
 
-/** Something that the scenario said must be so, and what was found. Values are printed as the scenario writes them. */
+/** The result of checking one of the scenario's expectations. Values are formatted as in the scenario. */
 export interface Expectation {
   readonly kind: 'expectation';
   readonly line: number;

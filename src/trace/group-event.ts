@@ -1,4 +1,4 @@
-/** What happens to consumers and their groups. */
+/** Trace events about consumers and their groups. */
 
 export interface PositionMoved {
   readonly kind: 'position-moved';
@@ -10,25 +10,25 @@ export interface PositionMoved {
   readonly cause: 'committed' | 'reset' | 'seek';
 }
 
-/** A member has been given partitions, none at times, or has given them up. */
+/** A member received an assignment, possibly an empty one, or gave up its partitions. */
 export interface AssignmentChanged {
   readonly kind: 'assignment-changed';
   readonly process: string;
   readonly group: string;
   readonly topic: string;
-  /** All that it has now. */
+  /** The complete assignment after the change. */
   readonly partitions: readonly number[];
-  /** `lost`: it had left the group before it knew, and could commit nothing any more. */
+  /** `lost` means that the member was already out of the group and could no longer commit. */
   readonly cause: 'assigned' | 'revoked' | 'lost';
 }
 
 export interface GroupMember {
   readonly memberId: string;
-  /** Who it is in the scenario; null for a member that nobody in it runs any more. */
+  /** The participant behind the member; null if the client id matches no participant. */
   readonly process: string | null;
   readonly instanceId: string | null;
   readonly partitions: readonly number[];
-  /** During a rebalance, what it had before. Absent where empty. */
+  /** During a rebalance, the previous assignment. Absent if empty. */
   readonly formerPartitions?: readonly number[];
 }
 
@@ -49,23 +49,23 @@ export interface MemberRemoved {
   readonly why: 'left' | 'session-timeout' | 'rebalance-timeout' | 'sync-timeout' | 'fenced';
 }
 
-/** A consumer has learnt that it is out of its group, or has taken itself out because it did not poll in time. */
+/** A consumer found that it is out of its group, or left because it polled too late. */
 export interface MembershipLost {
   readonly kind: 'membership-lost';
   readonly process: string;
   readonly group: string;
   readonly topic: string;
-  /** What it learnt it from: an error by Kafka's name, or the poll timeout. */
+  /** A Kafka error name, or `max.poll.interval.ms`. */
   readonly cause: string;
 }
 
-/** A commit for whose answer nobody waited was refused. */
+/** An auto-commit or an asynchronous commit failed in the background. */
 export interface CommitRefused {
   readonly kind: 'commit-refused';
   readonly process: string;
   readonly group: string;
   readonly topic: string;
   readonly code: string;
-  /** What the Java client calls it. */
+  /** The Java client's exception for `code`. */
   readonly exception: string;
 }

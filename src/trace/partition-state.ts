@@ -10,7 +10,7 @@ export interface StoredRecord {
 export class PartitionState {
   start = 0;
   end = 0;
-  /** Where the followers stand that fetch nothing; null while they have everything. */
+  /** The follower's log end while replication is paused; otherwise null. */
   replicated: number | null = null;
   readonly records: StoredRecord[] = [];
 
@@ -19,12 +19,12 @@ export class PartitionState {
     readonly partition: number,
   ) {}
 
-  /** Where consumers find the end, and what Kafka's tools call LOG-END-OFFSET. */
+  /** The end of the log as consumers see it. Kafka's tools call it LOG-END-OFFSET. */
   get highWatermark(): number {
     return this.replicated ?? this.end;
   }
 
-  /** The record at `offset`; undefined where the log has it no more, or not yet. */
+  /** Undefined if the record was deleted or is not written yet. */
   at(offset: number): StoredRecord | undefined {
     return this.records[offset - this.start];
   }

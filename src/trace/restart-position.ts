@@ -2,7 +2,7 @@ import { parseIsoDuration } from '../base/time.js';
 import type { GroupInfo } from './event.js';
 import type { WorldState } from './world-state.js';
 
-/** The first offset of a partition that `group` would read after a restart, by what it has committed or by its reset policy. */
+/** The first offset that `group` would read after a restart; null if it needs a reset and the policy is `none`. */
 export function restartPosition(world: WorldState, group: GroupInfo, partition: number): number | null {
   const log = world.partition(group.topic, partition);
   const committed = world.committed(group.name, group.topic, partition);
@@ -10,7 +10,7 @@ export function restartPosition(world: WorldState, group: GroupInfo, partition: 
   if (group.reset === 'none') return null;
   if (group.reset === 'earliest') return log.start;
   if (group.reset === 'latest') return log.highWatermark;
-  // Counted from now: a consumer that restarts later begins later.
+  // Assumes a restart right now. A later restart may start at a later offset.
   const since = world.clock - (parseIsoDuration(group.reset.slice('by_duration:'.length)) ?? 0);
   return log.records.find(({ record }) => record.timestamp >= since)?.record.offset ?? log.end;
 }

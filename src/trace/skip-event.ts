@@ -1,39 +1,41 @@
-/**
- * Why a step was not taken: who should act is dead, waits for a reply, or stands still (or does not, and should go on),
- * works for ever, never came to the operation before which it should pause, has nothing under the name that the step
- * refers to, or has a client that refuses.
- */
 export type SkipReason =
+  /** The participant is not running. */
   | 'dead'
+  /** The participant is waiting for a reply. */
   | 'waiting'
   | 'frozen'
+  /** The step resumes a participant that is not frozen. */
   | 'not-frozen'
+  /** Kafka or its client rejected the call. */
   | 'refused'
+  /** The process never becomes idle. */
   | 'endless'
+  /** The process never reached the operation before which it should pause. */
   | 'never-came'
+  /** The step refers to a name that has no value. */
   | 'no-value'
   | 'no-session'
-  /** A replica has nothing left to repeat, or less than it should. */
+  /** The replica has fewer commits left to replay than the step needs. */
   | 'nothing-to-replay'
-  /** What a statement writes or reads of an item is not judged, because its transaction is open. */
+  /** The statement's write or read of an item cannot be checked, because its transaction is open. */
   | 'item-in-transaction'
-  /** An answer has no column of the name that the step reads an item by. */
+  /** The result lacks the column from which the step reads an item. */
   | 'no-column'
-  /** The scenario's own invariants could not be asked. */
+  /** An open transaction prevented the queries of the scenario's own invariants. */
   | 'transaction-open';
 
-/** A step that could not be taken, such as a run of a dead process. It makes the run inconclusive. */
+/** A step could not run, for example because its process has crashed. It makes the run inconclusive. */
 export interface StepSkipped {
   readonly kind: 'step-skipped';
   readonly why: SkipReason;
   readonly subject: string;
-  /** Whose work it is that stops here, where a late reply has let it go on within another step. */
+  /** The step that started the skipped work, if a late reply resumed that work during another step. */
   readonly of?: { readonly step: number; readonly line: number };
-  /** Where an expression has no value: what its name stands for. */
+  /** If an expression has no value, describes the value stored under its name. */
   readonly holds?: Holds;
 }
 
-/** What an actor remembers under a name: so many rows with these columns, or so many records. */
+/** The shape of a value in an actor's memory. */
 export interface Holds {
   readonly what: 'rows' | 'records';
   readonly count: number;

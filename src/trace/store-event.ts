@@ -1,17 +1,17 @@
 import type { LogRecord } from '../model/record.js';
 import type { RowChange, SqlValue } from '../model/sql.js';
 
-/** What happens to tables, logs and offsets, and outside of them. */
+/** Trace events about tables, logs, offsets and outside systems. */
 
 export interface RowsCommitted {
   readonly kind: 'rows-committed';
   readonly database: string;
   readonly changes: readonly RowChange[];
-  /** The number of the commit in the log of a database that has replicas; of a replica, the commit that it repeats. */
+  /** The commit's number in the primary's log. Present only for replicas and their primaries. */
   readonly position?: number;
 }
 
-/** A producer has taken a record over; the broker knows nothing of it yet. */
+/** A producer accepted a record but has not sent it to the broker yet. */
 export interface RecordQueued {
   readonly kind: 'record-queued';
   readonly actor: string;
@@ -27,7 +27,7 @@ export interface RecordAppended {
   readonly event: string | null;
 }
 
-/** Records below `offset` are gone. */
+/** The records below `offset` were deleted. */
 export interface LogStartMoved {
   readonly kind: 'log-start-moved';
   readonly topic: string;
@@ -37,7 +37,7 @@ export interface LogStartMoved {
   readonly cause: 'retention-time' | 'retention-size' | 'delete-records';
 }
 
-/** A new leader did not have the records from `offset` on. */
+/** A failover lost the records at and above `offset`. */
 export interface LogTruncated {
   readonly kind: 'log-truncated';
   readonly topic: string;
@@ -49,7 +49,7 @@ export interface LogTruncated {
 export interface PartitionsAdded {
   readonly kind: 'partitions-added';
   readonly topic: string;
-  /** How many there are now. */
+  /** The new total. */
   readonly partitions: number;
 }
 
@@ -60,13 +60,13 @@ export interface OffsetCommitted {
   readonly partition: number;
   readonly previous: number | null;
   readonly offset: number;
-  /** The process that committed; null for what the scenario starts with. */
+  /** The participant that committed; null for the scenario's initial offsets. */
   readonly process: string | null;
-  /** The client did it of its own accord (auto-commit), or the answer to an earlier commit comes without anybody waiting. */
+  /** Set for a commit in the background: an auto-commit, or an asynchronous commit that no step waits for. */
   readonly unasked?: true;
 }
 
-/** A group has kept no member for so long that the broker forgets what it had committed (rule C14). */
+/** The broker deleted a committed offset after its retention period (rule C14). */
 export interface OffsetExpired {
   readonly kind: 'offset-expired';
   readonly group: string;
@@ -75,7 +75,7 @@ export interface OffsetExpired {
   readonly offset: number;
 }
 
-/** Something has been done outside the databases and cannot be rolled back. */
+/** A call to an outside system, which cannot be rolled back. */
 export interface EffectDone {
   readonly kind: 'effect-done';
   readonly actor: string;
@@ -83,7 +83,7 @@ export interface EffectDone {
   readonly event: string | null;
 }
 
-/** What the query of an invariant of the scenario's own answered; no row is what it should. */
+/** The result of the query of a scenario's own invariant. Any row is a violation. */
 export interface QueryAnswered {
   readonly kind: 'query-answered';
   readonly invariant: string;

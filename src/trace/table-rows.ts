@@ -3,16 +3,16 @@ import type { Row, RowChange, TableInfo } from '../model/sql.js';
 
 export interface StoredRow {
   readonly values: Row;
-  /** The step that wrote it, from 1; 0 for what the scenario starts with. */
+  /** The step that last wrote the row, counted from 1; 0 for the scenario's initial rows. */
   readonly step: number;
-  /** Whether the row is new in that step, whatever the step has changed about it since. */
+  /** Stays `insert` if the same step inserted and then updated the row. */
   readonly change: 'insert' | 'update';
 }
 
-/** The committed rows of one table in the order in which they came, kept up from the changes of the trace. */
+/** The committed rows of one table in insertion order, rebuilt from the row changes in the trace. */
 export class TableRows {
   readonly #rows = new Map<number, StoredRow>();
-  /** Equal rows are kept apart: a table without a key may hold the same row twice. */
+  /** Holds a list of ids, because a table without a key can contain equal rows. */
   readonly #idsByRow = new Map<string, number[]>();
   readonly #idsByEvent = new Map<string, Set<number>>();
   readonly #eventIndex: number;
@@ -32,7 +32,7 @@ export class TableRows {
     return this.#rows.values();
   }
 
-  /** The rows of one event, by the column that the table's binding names. */
+  /** The rows that have `event` in the table's event column. */
   ofEvent(event: string): StoredRow[] {
     return [...(this.#idsByEvent.get(event) ?? [])].map((id) => present(this.#rows.get(id), 'row'));
   }
@@ -42,7 +42,7 @@ export class TableRows {
     return this.#idsByEvent.keys();
   }
 
-  /** Whether a relay has still to publish a row. */
+  /** Whether the row is still waiting for a relay to publish it. */
   isPending({ values }: StoredRow): boolean {
     return this.#pendingIndices.length > 0 && this.#pendingIndices.every((index) => values[index] === null);
   }
@@ -59,7 +59,7 @@ export class TableRows {
         const id = this.#unindex(present(change.before, 'old row'));
         const before = this.#rows.get(id);
         const isNew = before?.change === 'insert' && before.step === step;
-        // Set again under its id, a row keeps its place in the map, and the eye finds it again.
+        // Reusing the id keeps the row in its place, so that it is easy to follow in reports.
         this.#add(id, { values: present(change.after, 'new row'), step, change: isNew ? 'insert' : 'update' });
         break;
       }
@@ -84,7 +84,7 @@ export class TableRows {
     else this.#idsByEvent.set(event, new Set([id]));
   }
 
-  /** Takes a row equal to `values` out of the indices and returns its id. */
+  /** Removes one row equal to `values` from the indexes and returns its id. */
   #unindex(values: Row): number {
     const key = JSON.stringify(values);
     const ids = present(this.#idsByRow.get(key), `row ${key} of ${this.info.name}`);

@@ -9,31 +9,30 @@ import { PartitionState, type StoredRecord } from './partition-state.js';
 import type { EffectDone } from './store-event.js';
 import { TableRows } from './table-rows.js';
 
-/** What the stores hold after some part of a trace: a fold that checks and renderers share. */
+/** The state of tables, logs, groups and participants, rebuilt from trace events for invariants and reports. */
 export class WorldState {
-  /** The step that is going on, from 1; 0 before the first. */
+  /** The current step, counted from 1; 0 before the first. */
   step = 0;
   clock: Instant = 0;
   readonly databases = new Map<string, Map<string, TableRows>>();
   readonly partitions = new Map<string, PartitionState[]>();
   readonly groups = new Map<string, GroupInfo>();
   readonly processes = new Map<string, ProcessInfo & { alive: boolean }>();
-  /** What each group of members came to last. */
+  /** The latest state of each group that has or had members. */
   readonly memberships = new Map<string, GroupChanged>();
-  /** The replicas by their names. */
   readonly replicas = new Map<string, ReplicaInfo>();
-  /** How many commits a replica has repeated, and how many a database with replicas has made; the first is its definition. */
+  /** The number of commits that each replica has replayed or its primary has made. The setup counts as commit 1. */
   readonly positions = new Map<string, number>();
-  /** Effects outside the databases, in order. */
+  /** The calls to outside systems, in order. */
   readonly ledger: (EffectDone & { readonly step: number })[] = [];
-  /** The partitions that a member of a group has, by its name. */
+  /** The partitions of each group member, by participant name. */
   readonly #assigned = new Map<string, readonly number[]>();
   readonly #committed = new Map<string, number>();
-  /** The fetch positions of each reader, by partition. */
+  /** By consumer, then by partition. */
   readonly #positions = new Map<string, Map<string, number>>();
-  /** Every partition that a reader has ever had a position in. */
+  /** Each pair of consumer and partition that ever had a position. */
   readonly #read = new Set<string>();
-  /** Every record of an event, in the order of the appends. */
+  /** The records of each event in append order, including those below the log start. */
   readonly #recordsByEvent = new Map<string, LogRecord[]>();
 
   apply(event: TraceEvent): void {
@@ -130,7 +129,7 @@ export class WorldState {
     );
   }
 
-  /** The tables that show the work of a group: those of effect in the databases of its readers. */
+  /** The tables with the role `effect` in the databases of the group's consumers, unless bound to another group. */
   effectsOf(group: string): { readonly database: string; readonly table: TableRows }[] {
     const databases = new Set(this.readers(group).flatMap(({ database }) => database ?? []));
     return [...databases]
@@ -146,19 +145,18 @@ export class WorldState {
     return this.#committed.get(partitionKey(group, topic, partition)) ?? null;
   }
 
-  /** A process's fetch position; null where it has none, or where the process is dead. */
+  /** The consumer's fetch position; null if it has none or is not running. */
   position(process: string, topic: string, partition: number): number | null {
     return this.#positions.get(process)?.get(partitionName(topic, partition)) ?? null;
   }
 
-  /** Whether a process reads a partition, or did so until it died or stopped. */
+  /** Stays true after the consumer crashes, stops or loses the partition. */
   hasPosition(process: string, topic: string, partition: number): boolean {
     return this.#read.has(partitionKey(process, topic, partition));
   }
 
   /**
-   * Who is in a group and which partitions each has: as the coordinator gave them, and while it is about to give them
-   * anew, those that each still reads.
+   * Each member's partitions: the coordinator's assignment, or during a rebalance those that the member still reads.
    */
   assignment(group: string): ReadonlyMap<string, readonly number[]> {
     const assignment = new Map<string, readonly number[]>();
@@ -167,7 +165,7 @@ export class WorldState {
       const name = process ?? memberId;
       const alive = this.processes.get(name)?.alive === true;
       const read = state === 'Stable' ? partitions : alive ? this.partitionsOf(name) : [];
-      // A member that has died stays until its session is over, beside the one of its next life.
+      // A restarted participant can have two members, because the crashed one stays until its session expires.
       assignment.set(name, [...new Set([...(assignment.get(name) ?? []), ...read])]);
     }
     return assignment;
@@ -181,19 +179,18 @@ export class WorldState {
     return this.#recordsByEvent.keys();
   }
 
-  /** The processes that read for a group. */
   readers(group: string): (ProcessInfo & { alive: boolean })[] {
     return [...this.processes.values()].filter((process) => process.group === group);
   }
 
-  /** The partitions that somebody reads: those it has taken for itself, or those it has been given. */
+  /** The consumer's partitions, whether assigned manually or by its group. */
   partitionsOf(process: string): readonly number[] {
     return this.processes.get(process)?.partitions ?? this.#assigned.get(process) ?? [];
   }
 
   /**
-   * What the stores hold and every process can meet, as plain data: nothing of how it came about, and no tables, because
-   * PostgreSQL knows these itself.
+   * The state that all participants share, as plain data for comparing schedules. It omits how the state was reached,
+   * and the tables, which are compared as part of PostgreSQL's state.
    */
   fingerprint(): unknown {
     const logs = [...this.partitions.values()].flat().map(({ start, records }) => [start, records.map(plainRecord)]);
@@ -202,7 +199,7 @@ export class WorldState {
     return [logs, effects, maps.map((map) => Object.fromEntries(map)), this.clock];
   }
 
-  /** What concerns one process or actor alone: whether it lives, the partitions that it has, and its fetch positions. */
+  /** Like `fingerprint`, for the state of one participant. */
   memoryOf(name: string): unknown {
     const positions = Object.fromEntries(this.#positions.get(name) ?? []);
     return [this.processes.get(name)?.alive, this.#assigned.get(name), positions];
