@@ -31,17 +31,17 @@ export class AsyncCommits {
   deliver(commit: SentCommit, now: Instant): number | null {
     const arriving = this.#pending.splice(0, this.#pending.indexOf(commit) + 1);
     const last = arriving.pop();
-    for (const before of arriving) this.quietly(() => before, now);
+    for (const earlier of arriving) this.trySend(() => earlier, now);
     return last ? this.send(last, now) : null;
   }
 
   /** Delivers all commits in flight. A synchronous commit must not overtake them. */
   flush(now: Instant): void {
-    for (const before of this.#pending.splice(0)) this.quietly(() => before, now);
+    for (const earlier of this.#pending.splice(0)) this.trySend(() => earlier, now);
   }
 
   /** Reports the result as an event, since no caller waits for it. Returns false if the commit fails. */
-  quietly(prepare: () => SentCommit, now: Instant): boolean {
+  trySend(prepare: () => SentCommit, now: Instant): boolean {
     try {
       const commit = prepare();
       const { partition, offset } = commit;

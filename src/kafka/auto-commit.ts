@@ -15,9 +15,9 @@ export interface AutoCommitHost {
  * that only renews the commit time gets no timer; `catchUp` applies it later.
  */
 export class AutoCommit {
-  #next: Instant = 0;
+  #dueAt: Instant = 0;
   /** Suspends the timer until the next poll, since a retry would fail in the same way. */
-  #refused = false;
+  #lastFailed = false;
 
   constructor(
     readonly config: ConsumerConfig,
@@ -25,19 +25,19 @@ export class AutoCommit {
   ) {}
 
   /** Called on each commit and on assignment (`ConsumerCoordinator.onJoinComplete`). */
-  begin(now: Instant): void {
-    this.#next = now + this.config['auto.commit.interval.ms'];
+  restartInterval(now: Instant): void {
+    this.#dueAt = now + this.config['auto.commit.interval.ms'];
   }
 
   /** Commits if the interval has elapsed, even if the last commit failed. */
   poll(now: Instant): void {
-    this.#refused = false;
-    if (now >= this.#next) this.commit(now);
+    this.#lastFailed = false;
+    if (now >= this.#dueAt) this.commit(now);
   }
 
   /** The consumer starts or resumes waiting in poll. An overdue commit happens now, not in the past. */
-  wait(now: Instant): void {
-    this.#next = Math.max(this.#next, now);
+  waitInPoll(now: Instant): void {
+    this.#dueAt = Math.max(this.#dueAt, now);
   }
 
   /**
@@ -45,21 +45,21 @@ export class AutoCommit {
    * that changes an offset gets its own tick (see `nextInstant`).
    */
   catchUp(now: Instant): void {
-    if (now < this.#next || this.#refused) return;
+    if (now < this.#dueAt || this.#lastFailed) return;
     const interval = Math.max(1, this.config['auto.commit.interval.ms']);
-    this.commit(this.#next + Math.floor((now - this.#next) / interval) * interval);
+    this.commit(this.#dueAt + Math.floor((now - this.#dueAt) / interval) * interval);
   }
 
   commit(now: Instant): void {
     if (!this.config['enable.auto.commit']) return;
-    this.begin(now);
-    this.#refused = this.host.positions().some(({ partition, offset }) => !this.host.send(partition, offset, now));
+    this.restartInterval(now);
+    this.#lastFailed = this.host.positions().some(({ partition, offset }) => !this.host.send(partition, offset, now));
   }
 
   /** When the next commit is due; null if it would change no offset. */
   nextInstant(): Instant | null {
-    if (!this.config['enable.auto.commit'] || this.#refused) return null;
-    const news = this.host.positions().some(({ partition, offset }) => this.host.committed(partition) !== offset);
-    return news ? this.#next : null;
+    if (!this.config['enable.auto.commit'] || this.#lastFailed) return null;
+    const hasChanges = this.host.positions().some(({ partition, offset }) => this.host.committed(partition) !== offset);
+    return hasChanges ? this.#dueAt : null;
   }
 }

@@ -1,35 +1,35 @@
 import type { Instant } from '../base/time.js';
 
-type Hear<Reply> = (reply: Reply, now: Instant) => void;
+type ReplyHandler<Reply> = (reply: Reply, now: Instant) => void;
 
 /** Tracks a client's one request in flight. While the client is frozen, the reply is held back. */
-export class AwaitedAnswer {
+export class PendingReply {
   /** The number of the request in flight, if any. */
   #request: number | null = null;
   #lastRequest = 0;
   #frozen = false;
   #held: ((now: Instant) => void) | null = null;
 
-  get isAwaited(): boolean {
+  get isPending(): boolean {
     return this.#request !== null;
   }
 
   /** Starts a request and returns its reply callback, which does nothing once the request is cancelled or replaced. */
-  expect<Reply>(hear: Hear<Reply>): Hear<Reply> {
+  expect<Reply>(onReply: ReplyHandler<Reply>): ReplyHandler<Reply> {
     const request = ++this.#lastRequest;
     this.#request = request;
     return (reply, at) => {
-      const answer = (now: Instant) => {
+      const deliver = (now: Instant) => {
         if (request !== this.#request) return;
         this.#request = null;
-        hear(reply, now);
+        onReply(reply, now);
       };
-      if (this.#frozen) this.#held = answer;
-      else answer(at);
+      if (this.#frozen) this.#held = deliver;
+      else deliver(at);
     };
   }
 
-  giveUp(): void {
+  cancel(): void {
     this.#request = null;
   }
 

@@ -1,7 +1,7 @@
-import type { ConfigOf, Configured, Settings, SettingTable } from './config.js';
+import type { Overrides, ResolvedConfig, Settings, SettingTable } from './config.js';
 
 const day = 86_400_000;
-const farAway = Number.MAX_SAFE_INTEGER;
+const unlimited = Number.MAX_SAFE_INTEGER;
 const int32 = 2 ** 31 - 1;
 
 const topicTable = {
@@ -12,15 +12,15 @@ const topicTable = {
     notSimulated: { compact: 'compaction', 'compact,delete': 'compaction', 'delete,compact': 'compaction' },
   },
   /** -1 keeps records forever (rule R2). */
-  'retention.ms': { type: 'duration-ms', default: 7 * day, min: -1, max: farAway },
+  'retention.ms': { type: 'duration-ms', default: 7 * day, min: -1, max: unlimited },
   /** Per partition; -1 means no limit (rule R3). */
-  'retention.bytes': { type: 'int', default: -1, min: -1, max: farAway },
+  'retention.bytes': { type: 'int', default: -1, min: -1, max: unlimited },
   /** Kafka 4 requires at least 1 MiB, but lessons need segments of a few records. */
   'segment.bytes': { type: 'int', default: 2 ** 30, min: 14, max: int32 },
-  'segment.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: farAway },
+  'segment.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: unlimited },
   'message.timestamp.type': { type: 'enum', default: 'CreateTime', values: ['CreateTime', 'LogAppendTime'] },
   /** How far in the future a CreateTime may be (rule L10). */
-  'message.timestamp.after.max.ms': { type: 'duration-ms', default: 3_600_000, min: 0, max: farAway },
+  'message.timestamp.after.max.ms': { type: 'duration-ms', default: 3_600_000, min: 0, max: unlimited },
 } as const satisfies SettingTable;
 
 /** Mirrors Kafka's `TopicConfig`. */
@@ -42,8 +42,8 @@ export const topicSettings: Settings<typeof topicTable> = {
     'unclean.leader.election.enable': 'one-follower',
   },
 };
-export type TopicConfig = Configured<typeof topicTable>;
-export type TopicConfigGiven = ConfigOf<typeof topicTable>;
+export type TopicConfig = ResolvedConfig<typeof topicTable>;
+export type TopicOverrides = Overrides<typeof topicTable>;
 
 const brokerTable = {
   /** How long the first rebalance of an empty group waits for more members (rule G2). */
@@ -52,8 +52,8 @@ const brokerTable = {
   'group.max.session.timeout.ms': { type: 'duration-ms', default: 1_800_000, min: 1, max: int32 },
   /** How long unused committed offsets are kept (rule C14). */
   'offsets.retention.minutes': { type: 'int', default: 10_080, min: 1, max: int32 },
-  'offsets.retention.check.interval.ms': { type: 'duration-ms', default: 600_000, min: 1, max: farAway },
-  'log.retention.check.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: farAway },
+  'offsets.retention.check.interval.ms': { type: 'duration-ms', default: 600_000, min: 1, max: unlimited },
+  'log.retention.check.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: unlimited },
 } as const satisfies SettingTable;
 
 export const brokerSettings: Settings<typeof brokerTable> = {
@@ -73,5 +73,5 @@ export const brokerSettings: Settings<typeof brokerTable> = {
     'transaction.state.log.replication.factor': 'transactions',
   },
 };
-export type BrokerConfig = Configured<typeof brokerTable>;
-export type BrokerConfigGiven = ConfigOf<typeof brokerTable>;
+export type BrokerConfig = ResolvedConfig<typeof brokerTable>;
+export type BrokerOverrides = Overrides<typeof brokerTable>;

@@ -1,6 +1,6 @@
 import { limits } from '../base/limits.js';
 import type { SettingConflict } from '../model/kafka-setting.js';
-import { type ConfigOf, type Configured, configure, type Settings, type SettingTable } from './config.js';
+import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './config.js';
 import { KafkaRefusal } from './errors.js';
 import { PARTITIONERS } from './partitioner.js';
 
@@ -69,16 +69,16 @@ export const consumerSettings: Settings<typeof consumerTable> = {
     'share.acknowledgement.mode': 'share-groups',
   },
 };
-export type ConsumerConfig = Configured<typeof consumerTable>;
-export type ConsumerConfigGiven = ConfigOf<typeof consumerTable>;
+export type ConsumerConfig = ResolvedConfig<typeof consumerTable>;
+export type ConsumerOverrides = Overrides<typeof consumerTable>;
 
 export function consumerConflict(config: ConsumerConfig): SettingConflict | null {
   return config['heartbeat.interval.ms'] >= config['session.timeout.ms'] ? 'heartbeat' : null;
 }
 
 /** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */
-export function consumerConfig(given: ConsumerConfigGiven): ConsumerConfig {
-  const config = configure(consumerSettings, given);
+export function configureConsumer(overrides: ConsumerOverrides): ConsumerConfig {
+  const config = configure(consumerSettings, overrides);
   if (consumerConflict(config)) {
     throw new KafkaRefusal('ConfigException', 'heartbeat.interval.ms must be lower than session.timeout.ms');
   }
@@ -117,28 +117,28 @@ export const producerSettings: Settings<typeof producerTable> = {
     'transactional.id': 'transactions',
   },
 };
-export type ProducerConfig = Configured<typeof producerTable>;
-export type ProducerConfigGiven = ConfigOf<typeof producerTable>;
+export type ProducerConfig = ResolvedConfig<typeof producerTable>;
+export type ProducerOverrides = Overrides<typeof producerTable>;
 
 /**
  * Idempotence needs acks=all, retries and at most 5 requests in flight (rule P5). If it is on only by default, breaking
  * one of the first two conditions is no conflict: it silently turns idempotence off
  * (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
  */
-export function idempotenceConflict(given: ProducerConfigGiven): SettingConflict | null {
-  const config = configure(producerSettings, given);
+export function idempotenceConflict(overrides: ProducerOverrides): SettingConflict | null {
+  const config = configure(producerSettings, overrides);
   if (!config['enable.idempotence']) return null;
-  const isWritten = given['enable.idempotence'] !== undefined;
-  if (isWritten && config.retries === 0) return 'idempotence-retries';
-  if (isWritten && !awaitsAllReplicas(config)) return 'idempotence-acks';
+  const isExplicit = overrides['enable.idempotence'] !== undefined;
+  if (isExplicit && config.retries === 0) return 'idempotence-retries';
+  if (isExplicit && !awaitsAllReplicas(config)) return 'idempotence-acks';
   return config['max.in.flight.requests.per.connection'] > 5 ? 'idempotence-in-flight' : null;
 }
 
 /** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */
-export function producerConfig(given: ProducerConfigGiven): ProducerConfig {
-  const conflict = idempotenceConflict(given);
+export function configureProducer(overrides: ProducerOverrides): ProducerConfig {
+  const conflict = idempotenceConflict(overrides);
   if (conflict) throw new KafkaRefusal('ConfigException', conflict);
-  const config = configure(producerSettings, given);
+  const config = configure(producerSettings, overrides);
   const isIdempotent = config['enable.idempotence'] && config.retries > 0 && awaitsAllReplicas(config);
   return { ...config, acks: config.acks === '-1' ? 'all' : config.acks, 'enable.idempotence': isIdempotent };
 }

@@ -2,9 +2,9 @@ import { limits } from '../base/limits.js';
 import type { Instant } from '../base/time.js';
 import {
   type BrokerConfig,
-  type BrokerConfigGiven,
+  type BrokerOverrides,
   brokerSettings,
-  type TopicConfigGiven,
+  type TopicOverrides,
   topicSettings,
 } from './broker-config.js';
 import type { ClusterEvent, Emit, GroupView } from './cluster-event.js';
@@ -43,16 +43,16 @@ export class Cluster {
   readonly #topics = new Map<string, readonly PartitionLog[]>();
   readonly #offsets = new OffsetStore();
   readonly #clients = new Set<BackgroundClient>();
-  readonly #started: Instant;
+  readonly #startedAt: Instant;
   #events: ClusterEvent[] = [];
   #now: Instant;
   #lastProducerId = 0;
 
   /** @throws KafkaRefusal ConfigException */
-  constructor(config: BrokerConfigGiven = {}, now: Instant = 0) {
+  constructor(config: BrokerOverrides = {}, now: Instant = 0) {
     this.config = configure(brokerSettings, config);
     this.coordinator = new GroupCoordinator(this.config, this.#emit);
-    this.#started = now;
+    this.#startedAt = now;
     this.#now = now;
   }
 
@@ -62,7 +62,7 @@ export class Cluster {
   }
 
   /** @throws KafkaRefusal ConfigException */
-  createTopic(topic: string, partitions: number, config: TopicConfigGiven = {}): void {
+  createTopic(topic: string, partitions: number, config: TopicOverrides = {}): void {
     const configured = configure(topicSettings, config);
     this.#topics.set(
       topic,
@@ -174,8 +174,8 @@ export class Cluster {
         `the metadata of a commit has at most ${limits.offsetMetadataChars} characters`,
       );
     }
-    const known = this.coordinator.ensureGroup(group, now).members.get(member.memberId);
-    if (known) known.lastSeen = Math.max(known.lastSeen, now);
+    const sender = this.coordinator.ensureGroup(group, now).members.get(member.memberId);
+    if (sender) sender.lastSeen = Math.max(sender.lastSeen, now);
     const previous = this.committed(group, topic, partition);
     this.#offsets.set(group, { topic, partition, offset, metadata, committedAt: now });
     return previous;
@@ -243,9 +243,9 @@ export class Cluster {
   ): Instant | null {
     if (due === null) return null;
     const milliseconds = this.config[interval];
-    const passed = Math.floor((this.#now - this.#started) / milliseconds);
-    const wanted = Math.ceil((due - this.#started) / milliseconds);
-    return this.#started + Math.max(passed + 1, wanted) * milliseconds;
+    const checksDone = Math.floor((this.#now - this.#startedAt) / milliseconds);
+    const dueCheck = Math.ceil((due - this.#startedAt) / milliseconds);
+    return this.#startedAt + Math.max(checksDone + 1, dueCheck) * milliseconds;
   }
 
   #nextDeletion(): Instant | null {
@@ -290,7 +290,7 @@ export class Cluster {
         const { topic, partition, offset } = committed;
         this.#emit({ kind: 'offset-expired', group: group.id, topic, partition, offset }, now);
       }
-      if (group.state === 'Empty' && this.#offsets.of(group.id).length === 0) this.coordinator.bury(group, now);
+      if (group.state === 'Empty' && this.#offsets.of(group.id).length === 0) this.coordinator.deleteGroup(group, now);
     }
   }
 }

@@ -33,10 +33,10 @@ type ValueOf<S extends Setting> = S extends { readonly type: 'bool' }
       : number;
 
 /** A value for every setting of the table. */
-export type Configured<T extends SettingTable> = { readonly [Name in keyof T]: ValueOf<T[Name]> };
+export type ResolvedConfig<T extends SettingTable> = { readonly [Name in keyof T]: ValueOf<T[Name]> };
 
 /** The explicitly set values. The other settings take Kafka's defaults. */
-export type ConfigOf<T extends SettingTable> = Partial<Configured<T>>;
+export type Overrides<T extends SettingTable> = Partial<ResolvedConfig<T>>;
 
 /** `not-simulated` means that the setting or its value is valid in Kafka but unsupported here. */
 export type SettingProblem =
@@ -50,13 +50,13 @@ export function problemWithSetting(settings: Settings, name: string, value: unkn
   if (reason !== undefined) return { kind: 'not-simulated', setting: name, reason };
   const setting = Object.hasOwn(settings.known, name) ? settings.known[name] : undefined;
   if (!setting) return { kind: 'unknown-name' };
-  if (fits(setting, value)) return null;
-  const refused = setting.type === 'enum' ? setting.notSimulated?.[String(value)] : undefined;
-  if (refused !== undefined) return { kind: 'not-simulated', setting: `${name}: ${value}`, reason: refused };
+  if (isValidValue(setting, value)) return null;
+  const valueReason = setting.type === 'enum' ? setting.notSimulated?.[String(value)] : undefined;
+  if (valueReason !== undefined) return { kind: 'not-simulated', setting: `${name}: ${value}`, reason: valueReason };
   return { kind: 'wrong-value', expected: setting };
 }
 
-function fits(setting: Setting, value: unknown): boolean {
+function isValidValue(setting: Setting, value: unknown): boolean {
   switch (setting.type) {
     case 'bool':
       return typeof value === 'boolean';
@@ -70,13 +70,13 @@ function fits(setting: Setting, value: unknown): boolean {
   }
 }
 
-const defaults = new WeakMap<Settings, Readonly<Record<string, unknown>>>();
+const defaultsCache = new WeakMap<Settings, Readonly<Record<string, unknown>>>();
 
 function defaultsOf(settings: Settings): Readonly<Record<string, unknown>> {
   const known =
-    defaults.get(settings) ??
+    defaultsCache.get(settings) ??
     Object.fromEntries(Object.entries(settings.known).map(([name, setting]) => [name, setting.default]));
-  defaults.set(settings, known);
+  defaultsCache.set(settings, known);
   return known;
 }
 
@@ -84,12 +84,12 @@ function defaultsOf(settings: Settings): Readonly<Record<string, unknown>> {
  * Merges `overrides` into Kafka's defaults.
  * @throws KafkaRefusal ConfigException if a name or value is invalid or not simulated.
  */
-export function configure<T extends SettingTable>(settings: Settings<T>, given: ConfigOf<T>): Configured<T> {
+export function configure<T extends SettingTable>(settings: Settings<T>, overrides: Overrides<T>): ResolvedConfig<T> {
   const config: Record<string, unknown> = { ...defaultsOf(settings) };
-  for (const [name, value] of Object.entries(given)) {
+  for (const [name, value] of Object.entries(overrides)) {
     const problem = problemWithSetting(settings, name, value);
     if (problem) throw new KafkaRefusal('ConfigException', `${problem.kind}: ${name}`);
     config[name] = value;
   }
-  return config as Configured<T>;
+  return config as ResolvedConfig<T>;
 }

@@ -3,7 +3,7 @@ import type { ResetPolicy } from '../model/names.js';
 import type { LogRecord } from '../model/record.js';
 import { AsyncCommits, type SentCommit } from './async-commits.js';
 import { AutoCommit } from './auto-commit.js';
-import { type ConsumerConfig, type ConsumerConfigGiven, consumerConfig } from './client-config.js';
+import { type ConsumerConfig, type ConsumerOverrides, configureConsumer } from './client-config.js';
 import type { BackgroundClient, Cluster } from './cluster.js';
 import type { ConsumerEvent } from './consumer-event.js';
 import { KafkaRefusal } from './errors.js';
@@ -20,7 +20,7 @@ export interface ConsumerOptions {
   readonly partitions: readonly number[] | null;
   /** `auto.offset.reset`. */
   readonly reset: ResetPolicy;
-  readonly config?: ConsumerConfigGiven;
+  readonly config?: ConsumerOverrides;
 }
 
 /**
@@ -37,27 +37,27 @@ export class Consumer implements BackgroundClient {
   readonly #positions: Positions;
   readonly #autoCommit: AutoCommit;
   #events: ConsumerEvent[] = [];
-  #waiting = false;
-  #state: 'new' | 'alive' | 'frozen' | 'gone' = 'new';
+  #waitingInPoll = false;
+  #state: 'new' | 'alive' | 'frozen' | 'closed' = 'new';
 
   /** @throws KafkaRefusal ConfigException */
   constructor(
     readonly cluster: Cluster,
     readonly options: ConsumerOptions,
   ) {
-    this.config = consumerConfig(options.config ?? {});
+    this.config = configureConsumer(options.config ?? {});
     const { group, topic, partitions } = options;
     const reset = parseOffsetReset(options.reset);
     this.#positions = new Positions(cluster, { group, topic, reset }, (event) => void this.#events.push(event));
     this.#autoCommit = new AutoCommit(this.config, {
       positions: () => this.#positions.list(),
       committed: (partition) => cluster.committed(group, topic, partition),
-      send: (partition, offset, now) => this.#asyncCommits.quietly(() => this.prepareCommit(partition, offset), now),
+      send: (partition, offset, now) => this.#asyncCommits.trySend(() => this.prepareCommit(partition, offset), now),
     });
     const listener = {
       revoke: (lost: boolean, now: Instant) => this.#revoke(lost, now),
       assign: (assigned: readonly number[], now: Instant) => this.#assign(assigned, now),
-      lost: (memberId: string, cause: string) => void this.#events.push({ kind: 'membership-lost', memberId, cause }),
+      onLost: (memberId: string, cause: string) => void this.#events.push({ kind: 'membership-lost', memberId, cause }),
     };
     this.#membership = partitions ? null : new Membership(cluster, { group, topic, config: this.config }, listener);
   }
@@ -65,10 +65,10 @@ export class Consumer implements BackgroundClient {
   /** Looks up provisional positions for manually assigned partitions. A subscriber joins at its first poll. */
   start(now: Instant): void {
     this.#state = 'alive';
-    this.#autoCommit.begin(now);
+    this.#autoCommit.restartInterval(now);
     this.cluster.partitions(this.options.topic);
     this.cluster.attach(this);
-    if (this.options.partitions) this.#positions.assignEarly(this.options.partitions, now);
+    if (this.options.partitions) this.#positions.assignProvisionally(this.options.partitions, now);
   }
 
   /** The partitions that the consumer believes it owns. A zombie still lists the ones it has lost. */
@@ -96,7 +96,7 @@ export class Consumer implements BackgroundClient {
    * @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT; IllegalStateException once closed.
    */
   poll(now: Instant): void {
-    if (this.#state === 'gone')
+    if (this.#state === 'closed')
       throw new KafkaRefusal('IllegalStateException', 'This consumer has already been closed.');
     this.#poll(now);
     this.#membership?.throwFailure();
@@ -110,9 +110,9 @@ export class Consumer implements BackgroundClient {
 
   /** Stays inside an empty poll until the next `poll`. Meanwhile the consumer rejoins and auto-commits on ticks. */
   waitInPoll(): void {
-    this.#waiting = true;
-    this.#autoCommit.wait(this.cluster.now);
-    this.#membership?.wait();
+    this.#waitingInPoll = true;
+    this.#autoCommit.waitInPoll(this.cluster.now);
+    this.#membership?.waitInPoll();
   }
 
   /**
@@ -121,7 +121,7 @@ export class Consumer implements BackgroundClient {
    * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException if the policy is `none` (rule C5).
    */
   ready(now: Instant): readonly number[] {
-    return this.#positions.ready(now);
+    return this.#positions.readyPartitions(now);
   }
 
   /** Returns the record at the position and advances the position; null at the end of the partition. */
@@ -181,23 +181,23 @@ export class Consumer implements BackgroundClient {
 
   /** Updates the membership after a broker error and returns the exception that the application gets. */
   commitRefused(commit: SentCommit, kind: 'sync' | 'async', code: string): string {
-    return this.#membership?.commitRefused(code, commit.member) ?? commitException(code, kind);
+    return this.#membership?.handleCommitError(code, commit.member) ?? commitException(code, kind);
   }
 
   /** Auto-commits and, unless static, leaves the group (rules C11, G7). Pass false if the LeaveGroup is lost. */
-  close(now: Instant, leaves = true): void {
+  close(now: Instant, leaveArrives = true): void {
     this.#asyncCommits.flush(now);
     this.#autoCommit.commit(now);
-    if (leaves) this.#membership?.close(now);
-    else this.#membership?.die(now);
-    this.#end();
+    if (leaveArrives) this.#membership?.close(now);
+    else this.#membership?.crash(now);
+    this.#markClosed();
   }
 
   /** Stops without notifying the broker. The group notices when the session expires (rule G4). */
   die(now: Instant): void {
     this.#catchUp(now);
-    this.#membership?.die(now);
-    this.#end();
+    this.#membership?.crash(now);
+    this.#markClosed();
   }
 
   /** Stops polls and heartbeats, as a long GC pause or a suspended machine does. */
@@ -210,7 +210,7 @@ export class Consumer implements BackgroundClient {
   /** Resumes a frozen consumer, which does not yet know what it has missed. */
   thaw(now: Instant): void {
     if (this.#state === 'frozen') this.#state = 'alive';
-    this.#autoCommit.wait(now);
+    this.#autoCommit.waitInPoll(now);
     this.#membership?.thaw(now);
   }
 
@@ -228,7 +228,7 @@ export class Consumer implements BackgroundClient {
 
   nextInstant(): Instant | null {
     const inPoll = [this.#autoCommit.nextInstant(), this.#positions.nextInstant(this.cluster.now)];
-    const all = [...(this.#worksInPoll() ? inPoll : []), this.#membership?.nextInstant() ?? null];
+    const all = [...(this.#isActiveInPoll() ? inPoll : []), this.#membership?.nextInstant() ?? null];
     const instants = all.filter((instant) => instant !== null);
     return instants.length === 0 ? null : Math.min(...instants);
   }
@@ -240,29 +240,29 @@ export class Consumer implements BackgroundClient {
 
   #poll(now: Instant): void {
     this.#catchUp(now);
-    this.#waiting = false;
+    this.#waitingInPoll = false;
     this.#membership?.poll(now);
     this.#positions.poll(now);
     if (this.#inGroup()) this.#autoCommit.poll(now);
   }
 
   #catchUp(now: Instant): void {
-    if (!this.#worksInPoll()) return;
-    this.#positions.wait(now);
+    if (!this.#isActiveInPoll()) return;
+    this.#positions.catchUp(now);
     this.#autoCommit.catchUp(now);
   }
 
   /** False during a rebalance and outside the group, when there are no partitions to look up or commit. */
-  #worksInPoll(): boolean {
-    return this.#waiting && this.#state === 'alive' && this.#inGroup();
+  #isActiveInPoll(): boolean {
+    return this.#waitingInPoll && this.#state === 'alive' && this.#inGroup();
   }
 
   #inGroup(): boolean {
     return !this.#membership || this.#membership.state === 'stable';
   }
 
-  #end(): void {
-    this.#state = 'gone';
+  #markClosed(): void {
+    this.#state = 'closed';
     this.cluster.detach(this);
   }
 
@@ -277,7 +277,7 @@ export class Consumer implements BackgroundClient {
   #assign(partitions: readonly number[], now: Instant): void {
     const { memberId = '', generation = -1 } = this.#membership ?? {};
     this.#events.push({ kind: 'partitions-assigned', partitions, memberId, generation });
-    this.#autoCommit.begin(now);
+    this.#autoCommit.restartInterval(now);
     this.#positions.assign(partitions, now);
   }
 

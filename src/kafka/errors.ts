@@ -29,9 +29,9 @@ export type ClientExceptionName =
   | 'RebalanceInProgressException';
 
 /** Not a Kafka error: the real client just waits when this setting holds a record back. */
-export type HeldBackBy = 'max.in.flight.requests.per.connection';
+export type BlockingSetting = 'max.in.flight.requests.per.connection';
 
-export type KafkaErrorName = BrokerErrorName | ClientExceptionName | HeldBackBy;
+export type KafkaErrorName = BrokerErrorName | ClientExceptionName | BlockingSetting;
 
 /**
  * An error of the simulated broker or client. `code` is the broker's error, or the exception's name for a client-side

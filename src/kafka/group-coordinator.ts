@@ -4,14 +4,14 @@ import type { Emit, GroupView } from './cluster-event.js';
 import { type BrokerErrorName, KafkaRefusal } from './errors.js';
 import {
   Group,
-  type JoinAnswer,
+  type JoinCallback,
   type Member,
   type MemberIdentity,
-  type SyncAnswer,
+  type SyncCallback,
   sessionDeadline,
-  silence,
+  stopHeartbeats,
 } from './group.js';
-import { Rebalances, refusal } from './rebalances.js';
+import { joinErrorReply, Rebalancer } from './rebalances.js';
 
 export interface JoinRequest {
   readonly group: string;
@@ -42,15 +42,15 @@ export interface SyncRequest extends MemberIdentity {
  */
 export class GroupCoordinator {
   readonly #groups = new Map<string, Group>();
-  readonly #rebalances: Rebalances;
+  readonly #rebalancer: Rebalancer;
   /** A counter replaces the UUID in member ids, so that runs are repeatable. */
-  #lastMember = 0;
+  #memberCounter = 0;
 
   constructor(
     readonly config: BrokerConfig,
     emit: Emit,
   ) {
-    this.#rebalances = new Rebalances(config, emit);
+    this.#rebalancer = new Rebalancer(config, emit);
   }
 
   group(id: string): Group | undefined {
@@ -69,8 +69,8 @@ export class GroupCoordinator {
   }
 
   /** Call this once the group has neither members nor offsets. */
-  bury(group: Group, now: Instant): void {
-    this.#rebalances.become(group, 'Dead', now);
+  deleteGroup(group: Group, now: Instant): void {
+    this.#rebalancer.transitionTo(group, 'Dead', now);
     this.#groups.delete(group.id);
   }
 
@@ -83,98 +83,102 @@ export class GroupCoordinator {
    * @returns the member id, which a new dynamic member gets before it actually joins (MEMBER_ID_REQUIRED).
    * @throws KafkaRefusal ConfigException if the group subscribes to a different topic.
    */
-  joinGroup(request: JoinRequest, now: Instant, answer: JoinAnswer): string {
+  joinGroup(request: JoinRequest, now: Instant, respond: JoinCallback): string {
     const min = this.config['group.min.session.timeout.ms'];
     const max = this.config['group.max.session.timeout.ms'];
     if (request.sessionTimeout < min || request.sessionTimeout > max) {
-      this.#refuse(answer, 'INVALID_SESSION_TIMEOUT', now);
+      this.#rejectJoin(respond, 'INVALID_SESSION_TIMEOUT', now);
       return request.memberId;
     }
-    const known = this.#groups.get(request.group);
-    if (known && known.members.size > 0 && known.topic !== request.topic) {
+    const existing = this.#groups.get(request.group);
+    if (existing && existing.members.size > 0 && existing.topic !== request.topic) {
       throw new KafkaRefusal(
         'ConfigException',
-        `group ${request.group} subscribes to ${known.topic}; members with different topics are not simulated`,
+        `group ${request.group} subscribes to ${existing.topic}; members with different topics are not simulated`,
       );
     }
     const memberId = request.memberId === '' ? this.#newMemberId(request) : request.memberId;
     if (request.memberId === '') {
-      const group = known ?? this.ensureGroup(request.group, now);
+      const group = existing ?? this.ensureGroup(request.group, now);
       group.topic = request.topic;
       const replaced = group.staticMember(request.instanceId);
-      if (replaced) this.#rebalances.replace(group, replaced, this.#member(request, memberId, now, answer), now);
-      else this.#rebalances.addMember(group, this.#member(request, memberId, now, answer), now);
+      if (replaced) this.#rebalancer.replace(group, replaced, this.#newMember(request, memberId, now, respond), now);
+      else this.#rebalancer.addMember(group, this.#newMember(request, memberId, now, respond), now);
     } else {
-      const problem = known ? known.problemWith(request) : 'UNKNOWN_MEMBER_ID';
-      const member = known?.members.get(memberId);
-      if (!known || !member || problem) this.#refuse(answer, problem ?? 'UNKNOWN_MEMBER_ID', now);
-      else this.#rebalances.rejoin(known, member, now, answer, request.metadata);
+      const error = existing ? existing.validateMember(request) : 'UNKNOWN_MEMBER_ID';
+      const member = existing?.members.get(memberId);
+      if (!existing || !member || error) this.#rejectJoin(respond, error ?? 'UNKNOWN_MEMBER_ID', now);
+      else this.#rebalancer.rejoin(existing, member, now, respond, request.metadata);
     }
-    this.#rebalances.giveAnswers();
+    this.#rebalancer.flushReplies();
     return memberId;
   }
 
   /** SyncGroup. The leader's request carries the assignment, and the followers' requests wait for it. */
-  syncGroup(request: SyncRequest, now: Instant, answer: SyncAnswer): void {
+  syncGroup(request: SyncRequest, now: Instant, respond: SyncCallback): void {
     const group = this.#groups.get(request.group);
     const member = group?.members.get(request.memberId);
-    const problem = this.#problemWith(group, request);
-    if (!group || !member || problem || group.state === 'Empty') {
-      this.#rebalances.later(() => answer({ error: problem ?? 'UNKNOWN_MEMBER_ID', partitions: [] }, now));
+    const error = this.#validateIdentity(group, request);
+    if (!group || !member || error || group.state === 'Empty') {
+      this.#rebalancer.queueReply(() => respond({ error: error ?? 'UNKNOWN_MEMBER_ID', partitions: [] }, now));
     } else if (group.state === 'PreparingRebalance') {
-      this.#rebalances.later(() => answer({ error: 'REBALANCE_IN_PROGRESS', partitions: [] }, now));
+      this.#rebalancer.queueReply(() => respond({ error: 'REBALANCE_IN_PROGRESS', partitions: [] }, now));
     } else {
       member.lastSeen = now;
-      member.syncing = answer;
+      member.awaitingSync = respond;
       group.pendingSync.delete(member.memberId);
       if (group.pendingSync.size === 0) group.syncDeadline = null;
       if (group.state === 'CompletingRebalance' && group.leader === member.memberId) {
         for (const each of group.members.values()) each.partitions = request.assignments.get(each.memberId) ?? [];
-        this.#rebalances.become(group, 'Stable', now);
+        this.#rebalancer.transitionTo(group, 'Stable', now);
       }
       if (group.state === 'Stable') {
         for (const each of group.members.values())
-          this.#rebalances.sync(each, { error: null, partitions: each.partitions }, now);
+          this.#rebalancer.replyToSync(each, { error: null, partitions: each.partitions }, now);
       }
     }
-    this.#rebalances.giveAnswers();
+    this.#rebalancer.flushReplies();
   }
 
   /** The error that a heartbeat would get now, or null (rule G3). Does not renew the session. */
-  heartbeatAnswer(group: string, identity: MemberIdentity): BrokerErrorName | null {
-    const known = this.#groups.get(group);
-    const problem = this.#problemWith(known, identity);
-    if (problem || known?.state === 'Empty') return problem ?? 'UNKNOWN_MEMBER_ID';
-    return known?.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : null;
+  heartbeatError(group: string, identity: MemberIdentity): BrokerErrorName | null {
+    const existing = this.#groups.get(group);
+    const error = this.#validateIdentity(existing, identity);
+    if (error || existing?.state === 'Empty') return error ?? 'UNKNOWN_MEMBER_ID';
+    return existing?.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : null;
   }
 
   /** Heartbeat: renews the session of a current member. Returns the reply's error, or null. */
   heartbeat(group: string, identity: MemberIdentity, now: Instant): BrokerErrorName | null {
-    const answer = this.heartbeatAnswer(group, identity);
+    const error = this.heartbeatError(group, identity);
     const member = this.#groups.get(group)?.members.get(identity.memberId);
-    if (member && (answer === null || answer === 'REBALANCE_IN_PROGRESS'))
+    if (member && (error === null || error === 'REBALANCE_IN_PROGRESS'))
       member.lastSeen = Math.max(member.lastSeen, now);
-    return answer;
+    return error;
   }
 
   /** The session timeout now runs from the member's last heartbeat (rule G4). */
-  silence(group: string, memberId: string, now: Instant): void {
+  stopHeartbeats(group: string, memberId: string, now: Instant): void {
     const member = this.#groups.get(group)?.members.get(memberId);
-    if (member) silence(member, now);
+    if (member) stopHeartbeats(member, now);
   }
 
   /** Does nothing if the member was removed in the meantime. */
-  resume(group: string, memberId: string, heartbeats: { readonly since: Instant; readonly interval: number }): void {
+  resumeHeartbeats(
+    group: string,
+    memberId: string,
+    heartbeats: { readonly since: Instant; readonly interval: number },
+  ): void {
     const member = this.#groups.get(group)?.members.get(memberId);
     if (member) member.heartbeats = heartbeats;
   }
 
   /** LeaveGroup. Does nothing if the member was already removed. */
   leaveGroup(group: string, memberId: string, now: Instant): void {
-    const known = this.#groups.get(group);
-    const member = known?.members.get(memberId);
-    if (known && member) this.#rebalances.remove(known, member, 'left', now);
-    this.#rebalances.giveAnswers();
+    const existing = this.#groups.get(group);
+    const member = existing?.members.get(memberId);
+    if (existing && member) this.#rebalancer.remove(existing, member, 'left', now);
+    this.#rebalancer.flushReplies();
   }
 
   /** When the next timer of any group fires; null if none is running. */
@@ -192,31 +196,40 @@ export class GroupCoordinator {
 
   /** Fires the timers that are due. */
   tick(now: Instant): void {
-    for (const group of this.groups()) this.#rebalances.tick(group, now);
-    this.#rebalances.giveAnswers();
+    for (const group of this.groups()) this.#rebalancer.tick(group, now);
+    this.#rebalancer.flushReplies();
   }
 
   #newMemberId({ instanceId, clientId }: JoinRequest): string {
-    return `${instanceId ?? clientId}-${++this.#lastMember}`;
+    return `${instanceId ?? clientId}-${++this.#memberCounter}`;
   }
 
-  #member(request: JoinRequest, memberId: string, now: Instant, joining: JoinAnswer): Member {
+  #newMember(request: JoinRequest, memberId: string, now: Instant, awaitingJoin: JoinCallback): Member {
     const { clientId, instanceId, sessionTimeout, rebalanceTimeout, heartbeatInterval, metadata } = request;
     return {
-      ...{ memberId, clientId, instanceId, sessionTimeout, rebalanceTimeout, joining, syncing: null, partitions: [] },
+      ...{
+        memberId,
+        clientId,
+        instanceId,
+        sessionTimeout,
+        rebalanceTimeout,
+        awaitingJoin,
+        awaitingSync: null,
+        partitions: [],
+      },
       heartbeats: heartbeatInterval === null ? null : { since: now, interval: heartbeatInterval },
       metadata,
       lastSeen: now,
     };
   }
 
-  #problemWith(group: Group | undefined, identity: MemberIdentity): BrokerErrorName | null {
+  #validateIdentity(group: Group | undefined, identity: MemberIdentity): BrokerErrorName | null {
     if (!group) return 'UNKNOWN_MEMBER_ID';
-    return group.problemWith(identity) ?? (identity.generation === group.generation ? null : 'ILLEGAL_GENERATION');
+    return group.validateMember(identity) ?? (identity.generation === group.generation ? null : 'ILLEGAL_GENERATION');
   }
 
-  #refuse(answer: JoinAnswer, error: BrokerErrorName, now: Instant): void {
-    this.#rebalances.later(() => answer(refusal(error), now));
-    this.#rebalances.giveAnswers();
+  #rejectJoin(respond: JoinCallback, error: BrokerErrorName, now: Instant): void {
+    this.#rebalancer.queueReply(() => respond(joinErrorReply(error), now));
+    this.#rebalancer.flushReplies();
   }
 }

@@ -25,8 +25,8 @@ export interface SyncReply {
   readonly partitions: readonly number[];
 }
 
-export type JoinAnswer = (reply: JoinReply, now: Instant) => void;
-export type SyncAnswer = (reply: SyncReply, now: Instant) => void;
+export type JoinCallback = (reply: JoinReply, now: Instant) => void;
+export type SyncCallback = (reply: SyncReply, now: Instant) => void;
 
 /** One member, as its coordinator sees it. Times are in milliseconds. */
 export interface Member {
@@ -39,8 +39,8 @@ export interface Member {
   /** The protocol metadata of its last JoinGroup. */
   metadata: string;
   /** Set while the member waits for a JoinGroup reply; `awaitingSync` is the same for SyncGroup. */
-  joining: JoinAnswer | null;
-  syncing: SyncAnswer | null;
+  awaitingJoin: JoinCallback | null;
+  awaitingSync: SyncCallback | null;
   /**
    * While this is set, the client's background thread counts as sending heartbeats, so they need not be simulated one
    * by one. Null if the client has stopped or sends every heartbeat explicitly.
@@ -76,7 +76,7 @@ export class Group {
     this.stateSince = now;
   }
 
-  become(state: GroupState, now: Instant): void {
+  transitionTo(state: GroupState, now: Instant): void {
     this.previousState = this.state;
     this.state = state;
     this.stateSince = now;
@@ -109,7 +109,7 @@ export class Group {
   }
 
   /** Returns null if the member belongs to the group (`ClassicGroup.validateMember` and the lookup that follows). */
-  problemWith({ memberId, instanceId }: Omit<MemberIdentity, 'generation'>): BrokerErrorName | null {
+  validateMember({ memberId, instanceId }: Omit<MemberIdentity, 'generation'>): BrokerErrorName | null {
     if (instanceId !== null) {
       const mapped = this.#staticIds.get(instanceId);
       if (mapped === undefined) return 'UNKNOWN_MEMBER_ID';
@@ -123,13 +123,13 @@ export class Group {
   }
 
   get allHaveJoined(): boolean {
-    return [...this.members.values()].every(({ joining }) => joining !== null);
+    return [...this.members.values()].every(({ awaitingJoin }) => awaitingJoin !== null);
   }
 
   /** Keeps the leader if it has rejoined, or else elects the first member that has. Returns false if none has. */
   electJoinedLeader(): boolean {
-    if (this.leader !== null && this.members.get(this.leader)?.joining) return true;
-    const joined = [...this.members.values()].find(({ joining }) => joining !== null);
+    if (this.leader !== null && this.members.get(this.leader)?.awaitingJoin) return true;
+    const joined = [...this.members.values()].find(({ awaitingJoin }) => awaitingJoin !== null);
     if (joined) this.leader = joined.memberId;
     return joined !== undefined;
   }
@@ -153,12 +153,12 @@ export class Group {
 
 /** When the session expires; null while the member sends heartbeats or waits for a reply. */
 export function sessionDeadline(member: Member): Instant | null {
-  if (member.heartbeats || member.joining || member.syncing) return null;
+  if (member.heartbeats || member.awaitingJoin || member.awaitingSync) return null;
   return member.lastSeen + member.sessionTimeout;
 }
 
 /** Ends the implied heartbeats and records the time of the last one. */
-export function silence(member: Member, now: Instant): void {
+export function stopHeartbeats(member: Member, now: Instant): void {
   if (!member.heartbeats) return;
   const { since, interval } = member.heartbeats;
   const lastHeartbeat = now < since ? since : since + Math.floor((now - since) / interval) * interval;

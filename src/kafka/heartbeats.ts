@@ -1,7 +1,7 @@
 import type { Instant } from '../base/time.js';
 
 /** Computes when a member's background thread sends its heartbeats. */
-export class Heartbeats {
+export class HeartbeatTimer {
   /** Heartbeats are due at multiples of the interval from this time. */
   #since: Instant = 0;
   #frozenSince: Instant = 0;
@@ -17,12 +17,12 @@ export class Heartbeats {
     return this.#since;
   }
 
-  begin(now: Instant): void {
+  restart(now: Instant): void {
     this.#since = now;
     this.#overdue = false;
   }
 
-  sent(): void {
+  markSent(): void {
     this.#overdue = false;
   }
 

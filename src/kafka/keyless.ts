@@ -10,7 +10,7 @@ import type { PartitionerName } from './partitioner.js';
  * - `next`: on every record, round robin (kafkajs, kafka-go);
  * - `random`: on every record, at random (sarama).
  */
-const changes = {
+const switchPolicies = {
   murmur2: 'batch',
   kafkajs: 'next',
   crc32: 'time',
@@ -24,7 +24,7 @@ const lingerMilliseconds = 10;
  * Partitions the records without a usable key, for one producer and topic. Real sticky partitioners pick the next
  * partition at random; this one takes them in order.
  */
-export class KeylessPartitions {
+export class KeylessPartitioner {
   readonly #random: (count: number) => number;
   #partition = 0;
   #bytes = 0;
@@ -39,16 +39,16 @@ export class KeylessPartitions {
 
   /** Picks the partition for a record of size `bytes`. */
   next(partitions: number, bytes: number, now: Instant): number {
-    const change = changes[this.config['partitioner.class']];
-    if (change === 'random') return this.#random(partitions);
+    const policy = switchPolicies[this.config['partitioner.class']];
+    if (policy === 'random') return this.#random(partitions);
     this.#since ??= now;
-    if (change === 'time' && now - this.#since > lingerMilliseconds) {
+    if (policy === 'time' && now - this.#since > lingerMilliseconds) {
       this.#partition++;
       this.#since = now;
     }
     const partition = this.#partition % partitions;
     this.#bytes += bytes;
-    if (change === 'next' || (change === 'batch' && this.#bytes >= this.config['batch.size'])) {
+    if (policy === 'next' || (policy === 'batch' && this.#bytes >= this.config['batch.size'])) {
       this.#partition = (partition + 1) % partitions;
       this.#bytes = 0;
     }

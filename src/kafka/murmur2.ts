@@ -28,6 +28,6 @@ export function murmur2(data: Uint8Array): number {
 }
 
 /** Java's `toPositive(murmur2(keyBytes)) % partitions` (rule P1). An empty key is hashed like any other. */
-export function partitionForKey(key: string, partitions: number): number {
+export function murmur2Partition(key: string, partitions: number): number {
   return (murmur2(new TextEncoder().encode(key)) & 0x7fffffff) % partitions;
 }

@@ -14,26 +14,26 @@ export function checkOffsetCommit(group: Group | undefined, member: MemberIdenti
   const { memberId, generation, instanceId } = member;
   if (!group) {
     if (generation < 0) return;
-    throw refused('GROUP_ID_NOT_FOUND', 'the coordinator does not know the group');
+    throw brokerError('GROUP_ID_NOT_FOUND', 'the coordinator does not know the group');
   }
-  if (group.state === 'Dead') throw refused('COORDINATOR_NOT_AVAILABLE', `group ${group.id} is Dead`);
+  if (group.state === 'Dead') throw brokerError('COORDINATOR_NOT_AVAILABLE', `group ${group.id} is Dead`);
   if (generation < 0 && group.state === 'Empty') return;
   if (generation < 0 && memberId === '' && instanceId === null)
-    throw refused('UNKNOWN_MEMBER_ID', `group ${group.id} has members, and whoever is none cannot commit for it`);
-  const problem = group.problemWith(member);
-  if (problem === 'FENCED_INSTANCE_ID')
-    throw refused(problem, `another member has taken the place of ${instanceId} in group ${group.id}`);
-  if (problem) throw refused(problem, `${memberId} is not a member of group ${group.id}`);
+    throw brokerError('UNKNOWN_MEMBER_ID', `group ${group.id} has members, and whoever is none cannot commit for it`);
+  const error = group.validateMember(member);
+  if (error === 'FENCED_INSTANCE_ID')
+    throw brokerError(error, `another member has taken the place of ${instanceId} in group ${group.id}`);
+  if (error) throw brokerError(error, `${memberId} is not a member of group ${group.id}`);
   if (generation !== group.generation) {
-    throw refused(
+    throw brokerError(
       'ILLEGAL_GENERATION',
       `group ${group.id} is in generation ${group.generation}, and ${memberId} in ${generation}`,
     );
   }
   if (group.state === 'CompletingRebalance')
-    throw refused('REBALANCE_IN_PROGRESS', `group ${group.id} waits for its assignment`);
+    throw brokerError('REBALANCE_IN_PROGRESS', `group ${group.id} waits for its assignment`);
 }
 
-function refused(code: BrokerErrorName, message: string): KafkaRefusal {
+function brokerError(code: BrokerErrorName, message: string): KafkaRefusal {
   return new KafkaRefusal(code, message);
 }

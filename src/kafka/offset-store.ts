@@ -15,16 +15,16 @@ export class OffsetStore {
   readonly #groups = new Map<string, Map<string, CommittedOffset>>();
 
   get(group: string, topic: string, partition: number): CommittedOffset | null {
-    return this.#groups.get(group)?.get(nameOf(topic, partition)) ?? null;
+    return this.#groups.get(group)?.get(keyOf(topic, partition)) ?? null;
   }
 
   set(group: string, committed: CommittedOffset): void {
     const offsets = this.#groups.get(group) ?? new Map<string, CommittedOffset>();
-    this.#groups.set(group, offsets.set(nameOf(committed.topic, committed.partition), committed));
+    this.#groups.set(group, offsets.set(keyOf(committed.topic, committed.partition), committed));
   }
 
   delete(group: string, { topic, partition }: CommittedOffset): void {
-    this.#groups.get(group)?.delete(nameOf(topic, partition));
+    this.#groups.get(group)?.delete(keyOf(topic, partition));
   }
 
   /** The group's offsets, ordered by each partition's first commit. */
@@ -33,7 +33,7 @@ export class OffsetStore {
   }
 }
 
-function nameOf(topic: string, partition: number): string {
+function keyOf(topic: string, partition: number): string {
   return JSON.stringify([topic, partition]);
 }
 

@@ -16,7 +16,7 @@ export interface AppendOptions {
 }
 
 /** If `duplicate` is true, the batch was a retry and `record` has the original offset (rule P5). */
-export interface Appended {
+export interface AppendResult {
   readonly record: LogRecord;
   readonly duplicate: boolean;
 }
@@ -29,7 +29,7 @@ export class PartitionLog {
   #records: LogRecord[] = [];
   #start = 0;
   /** The follower's log end while replication is paused; otherwise null. */
-  #replicated: number | null = null;
+  #followerEnd: number | null = null;
   readonly #producers = new ProducerState();
   readonly #segments: Segments;
 
@@ -54,7 +54,7 @@ export class PartitionLog {
 
   /** One past the last record that consumers may read. */
   get highWatermark(): number {
-    return this.#replicated ?? this.end;
+    return this.#followerEnd ?? this.end;
   }
 
   /** Oldest first. */
@@ -71,7 +71,7 @@ export class PartitionLog {
    * @throws KafkaRefusal INVALID_TIMESTAMP for a CreateTime too far in the future, RECORD_LIST_TOO_LARGE above
    * `segment.bytes`, or an error of `ProducerState.checkSequence`.
    */
-  appendBatch(record: NewRecord, { createTime, now, identity }: AppendOptions): Appended {
+  appendBatch(record: NewRecord, { createTime, now, identity }: AppendOptions): AppendResult {
     const timestamp = this.#timestamp(createTime, now);
     const bytes = recordBatchBytes(record);
     if (bytes > this.config['segment.bytes']) {
@@ -80,20 +80,21 @@ export class PartitionLog {
         `a batch of ${bytes} bytes does not fit into segment.bytes=${this.config['segment.bytes']} of ${this.#name}`,
       );
     }
-    const before = identity && this.#producers.offsetOf(identity);
+    const originalOffset = identity && this.#producers.checkSequence(identity);
     const appended: LogRecord = {
       topic: this.topic,
       partition: this.partition,
-      offset: before ?? this.end,
+      offset: originalOffset ?? this.end,
       key: record.key,
       value: record.value,
       headers: record.headers,
       timestamp,
     };
-    if (before !== null) return { record: this.#records[before - this.#start] ?? appended, duplicate: true };
+    if (originalOffset !== null)
+      return { record: this.#records[originalOffset - this.#start] ?? appended, duplicate: true };
     this.#segments.write({ offset: appended.offset, bytes, timestamp }, now);
     this.#records.push(appended);
-    if (identity) this.#producers.stored(identity, appended.offset);
+    if (identity) this.#producers.addBatch(identity, appended.offset);
     return { record: appended, duplicate: false };
   }
 
@@ -150,12 +151,12 @@ export class PartitionLog {
 
   /** The follower stops fetching: the high watermark stays where it is, and acks=all waits (rule P3). */
   pauseReplication(): void {
-    this.#replicated ??= this.end;
+    this.#followerEnd ??= this.end;
   }
 
   /** The follower catches up at once. */
   resumeReplication(): void {
-    this.#replicated = null;
+    this.#followerEnd = null;
   }
 
   /**
@@ -177,7 +178,7 @@ export class PartitionLog {
           .map((record) => ({ offset: record.offset, timestamp: record.timestamp, bytes: 0 })),
     );
     this.#producers.truncate(end);
-    this.#replicated = null;
+    this.#followerEnd = null;
     return lost.length;
   }
 
@@ -197,9 +198,12 @@ export class PartitionLog {
 
   #timestamp(createTime: Instant, now: Instant): Instant {
     if (this.config['message.timestamp.type'] === 'LogAppendTime') return now;
-    const most = this.config['message.timestamp.after.max.ms'];
-    if (createTime - now > most)
-      throw new KafkaRefusal('INVALID_TIMESTAMP', `a CreateTime may lie at most ${most} ms after the broker's clock`);
+    const maxAhead = this.config['message.timestamp.after.max.ms'];
+    if (createTime - now > maxAhead)
+      throw new KafkaRefusal(
+        'INVALID_TIMESTAMP',
+        `a CreateTime may lie at most ${maxAhead} ms after the broker's clock`,
+      );
     return createTime;
   }
 }

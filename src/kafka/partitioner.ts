@@ -1,4 +1,4 @@
-import { partitionForKey } from './murmur2.js';
+import { murmur2Partition } from './murmur2.js';
 
 /** The partitioners of the client libraries, named after their algorithm or their library (rule P2). */
 export const PARTITIONERS = ['murmur2', 'crc32', 'fnv-1a', 'kafkajs', 'round-robin'] as const;
@@ -33,7 +33,7 @@ export function partitionOfKey(partitioner: PartitionerName, key: string, partit
   switch (partitioner) {
     case 'murmur2':
     case 'kafkajs':
-      return partitionForKey(key, partitions);
+      return murmur2Partition(key, partitions);
     case 'crc32':
       return bytes.length === 0 ? null : crc32(bytes) % partitions;
     case 'fnv-1a':

@@ -17,9 +17,9 @@ export class Positions {
   #assigned: readonly number[] = [];
   readonly #positions = new Map<number, number>();
   /** Partitions whose position the first poll must look up again. */
-  #early: readonly number[] = [];
+  #provisional: readonly number[] = [];
   /** Partitions without a position because `by_duration` found no recent record, with the time of the last lookup. */
-  readonly #lookedInVain = new Map<number, Instant>();
+  readonly #failedLookups = new Map<number, Instant>();
   /** The partition that the last record came from; the next fetch begins with the one after it. */
   #lastRead = -1;
 
@@ -41,7 +41,7 @@ export class Positions {
   list(): readonly { readonly partition: number; readonly offset: number }[] {
     return this.#assigned.flatMap((partition) => {
       const offset = this.of(partition);
-      return offset === null || this.#early.includes(partition) ? [] : [{ partition, offset }];
+      return offset === null || this.#provisional.includes(partition) ? [] : [{ partition, offset }];
     });
   }
 
@@ -49,37 +49,37 @@ export class Positions {
   assign(partitions: readonly number[], now: Instant): void {
     this.clear();
     this.#assigned = partitions;
-    for (const partition of partitions) this.#takeUp(partition, now);
+    for (const partition of partitions) this.#initPosition(partition, now);
   }
 
   /** Assigns before the first poll, so that a report can show where the consumer would start. */
-  assignEarly(partitions: readonly number[], now: Instant): void {
+  assignProvisionally(partitions: readonly number[], now: Instant): void {
     this.assign(partitions, now);
-    this.#early = partitions;
+    this.#provisional = partitions;
   }
 
   clear(): void {
     this.#assigned = [];
-    this.#early = [];
+    this.#provisional = [];
     this.#positions.clear();
-    this.#lookedInVain.clear();
+    this.#failedLookups.clear();
   }
 
   /** Replaces provisional positions with real ones. */
   poll(now: Instant): void {
-    const early = this.#early;
-    this.#early = [];
-    for (const partition of early) this.#takeUp(partition, now);
+    const provisional = this.#provisional;
+    this.#provisional = [];
+    for (const partition of provisional) this.#initPosition(partition, now);
   }
 
   /** See `Consumer.readyPartitions`. */
-  ready(now: Instant): readonly number[] {
+  readyPartitions(now: Instant): readonly number[] {
     const { topic } = this.source;
     const partitions = this.#assigned.filter((partition) => {
       const log = this.cluster.partition(topic, partition);
-      this.#lookAgain(partition, now);
-      if (this.#lookedInVain.has(partition)) return false;
-      const position = this.of(partition) ?? this.#lookUp(partition);
+      this.#retryLookupIfDue(partition, now);
+      if (this.#failedLookups.has(partition)) return false;
+      const position = this.of(partition) ?? this.#moveToCommitted(partition);
       if (position === null) {
         throw new KafkaRefusal(
           'NoOffsetForPartitionException',
@@ -113,15 +113,15 @@ export class Positions {
         `No current assignment for partition ${this.source.topic}-${partition}`,
       );
     }
-    this.#early = this.#early.filter((early) => early !== partition);
-    this.#lookedInVain.delete(partition);
+    this.#provisional = this.#provisional.filter((provisional) => provisional !== partition);
+    this.#failedLookups.delete(partition);
     this.#positions.delete(partition);
     this.#move(partition, offset, 'seek');
   }
 
   /** When a consumer waiting in poll next retries a failed lookup; null if the retry would fail too. */
   nextInstant(now: Instant): Instant | null {
-    const found = [...this.#lookedInVain].flatMap(([partition, since]) => {
+    const found = [...this.#failedLookups].flatMap(([partition, since]) => {
       const at = since + Math.max(1, Math.ceil((now - since) / requestTimeout)) * requestTimeout;
       return this.#offsetForReset(partition, at) === null ? [] : [at];
     });
@@ -129,27 +129,27 @@ export class Positions {
   }
 
   /** Accounts for the lookups that the consumer retried while it waited in poll until `now`. */
-  wait(now: Instant): void {
-    for (const [partition, since] of this.#lookedInVain) {
+  catchUp(now: Instant): void {
+    for (const [partition, since] of this.#failedLookups) {
       const last = since + Math.floor((now - since) / requestTimeout) * requestTimeout;
       if (last === now && last > since) this.#resetPosition(partition, now);
-      else this.#lookedInVain.set(partition, last);
+      else this.#failedLookups.set(partition, last);
     }
   }
 
-  #lookAgain(partition: number, now: Instant): void {
-    const since = this.#lookedInVain.get(partition);
+  #retryLookupIfDue(partition: number, now: Instant): void {
+    const since = this.#failedLookups.get(partition);
     if (since !== undefined && now >= since + requestTimeout) this.#resetPosition(partition, now);
   }
 
-  #takeUp(partition: number, now: Instant): void {
-    if (this.#lookUp(partition) !== null) return;
+  #initPosition(partition: number, now: Instant): void {
+    if (this.#moveToCommitted(partition) !== null) return;
     if (this.source.reset.to === 'none') this.#positions.delete(partition);
     else this.#resetPosition(partition, now);
   }
 
   /** Moves to the committed offset, if any. A partition without a position tries this on every fetch. */
-  #lookUp(partition: number): number | null {
+  #moveToCommitted(partition: number): number | null {
     const committed = this.cluster.committed(this.source.group, this.source.topic, partition);
     if (committed !== null) this.#move(partition, committed, 'committed');
     return committed;
@@ -170,9 +170,9 @@ export class Positions {
     const offset = this.#offsetForReset(partition, now);
     if (offset === null) {
       this.#positions.delete(partition);
-      this.#lookedInVain.set(partition, now);
+      this.#failedLookups.set(partition, now);
     } else {
-      this.#lookedInVain.delete(partition);
+      this.#failedLookups.delete(partition);
       this.#move(partition, offset, 'reset');
     }
   }

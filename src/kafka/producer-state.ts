@@ -24,15 +24,15 @@ export class ProducerState {
    * producer may have any sequence number (`ProducerAppendInfo.checkSequence`).
    * @throws KafkaRefusal OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH
    */
-  offsetOf({ producerId, epoch, sequence }: BatchIdentity): number | null {
+  checkSequence({ producerId, epoch, sequence }: BatchIdentity): number | null {
     const producer = this.#producers.get(producerId);
     if (!producer) return null;
     if (epoch < producer.epoch)
       throw new KafkaRefusal('INVALID_PRODUCER_EPOCH', `epoch ${epoch} is older than ${producer.epoch}`);
-    const same = epoch === producer.epoch;
-    const stored = same ? producer.batches.find((batch) => batch.sequence === sequence) : undefined;
+    const isSameEpoch = epoch === producer.epoch;
+    const stored = isSameEpoch ? producer.batches.find((batch) => batch.sequence === sequence) : undefined;
     if (stored) return stored.offset;
-    const expected = same ? (producer.batches.at(-1)?.sequence ?? sequence - 1) + 1 : 0;
+    const expected = isSameEpoch ? (producer.batches.at(-1)?.sequence ?? sequence - 1) + 1 : 0;
     if (sequence === expected) return null;
     throw new KafkaRefusal(
       'OUT_OF_ORDER_SEQUENCE_NUMBER',
@@ -40,10 +40,10 @@ export class ProducerState {
     );
   }
 
-  stored({ producerId, epoch, sequence }: BatchIdentity, offset: number): void {
+  addBatch({ producerId, epoch, sequence }: BatchIdentity, offset: number): void {
     const producer = this.#producers.get(producerId);
-    const before = producer?.epoch === epoch ? producer.batches : [];
-    this.#producers.set(producerId, { epoch, batches: [...before, { sequence, offset }].slice(-batchesKept) });
+    const earlier = producer?.epoch === epoch ? producer.batches : [];
+    this.#producers.set(producerId, { epoch, batches: [...earlier, { sequence, offset }].slice(-batchesKept) });
   }
 
   /** Forgets the batches at or above `offset`, which a failover lost. */

@@ -1,9 +1,9 @@
 import type { Instant } from '../base/time.js';
 import type { LogRecord, NewRecord } from '../model/record.js';
-import { type ProducerConfig, type ProducerConfigGiven, producerConfig } from './client-config.js';
+import { configureProducer, type ProducerConfig, type ProducerOverrides } from './client-config.js';
 import type { Cluster } from './cluster.js';
 import { KafkaRefusal } from './errors.js';
-import { KeylessPartitions } from './keyless.js';
+import { KeylessPartitioner } from './keyless.js';
 import { partitionOfKey } from './partitioner.js';
 import type { BatchIdentity } from './producer-state.js';
 import { recordBatchBytes } from './record-size.js';
@@ -51,19 +51,19 @@ export class Producer {
   readonly #producerId: number;
   readonly #sequences = new Map<string, Sequences>();
   /** By topic. */
-  readonly #keyless = new Map<string, KeylessPartitions>();
+  readonly #keyless = new Map<string, KeylessPartitioner>();
   readonly #metadata = new Map<string, TopicMetadata>();
   /** By partition, the numbers of the sends that have no reply yet, oldest first. */
-  readonly #unanswered = new Map<string, number[]>();
+  readonly #inFlight = new Map<string, number[]>();
   #lastSend = 0;
   #hasFatalError = false;
 
   /** @throws KafkaRefusal ConfigException */
   constructor(
     readonly cluster: Cluster,
-    config: ProducerConfigGiven = {},
+    config: ProducerOverrides = {},
   ) {
-    this.config = producerConfig(config);
+    this.config = configureProducer(config);
     this.#producerId = cluster.newProducerId();
   }
 
@@ -80,8 +80,8 @@ export class Producer {
       state: 'pending',
       send: ++this.#lastSend,
     };
-    if (this.config['enable.idempotence']) this.#identify(enqueued);
-    this.#unansweredOf(enqueued.record).push(enqueued.send);
+    if (this.config['enable.idempotence']) this.#assignSequence(enqueued);
+    this.#inFlightOf(enqueued.record).push(enqueued.send);
     return enqueued;
   }
 
@@ -92,7 +92,7 @@ export class Producer {
    */
   checkInFlight({ record, send }: Pick<Enqueued, 'record' | 'send'>): void {
     const max = this.config['max.in.flight.requests.per.connection'];
-    if (this.#unansweredOf(record).indexOf(send) < max) return;
+    if (this.#inFlightOf(record).indexOf(send) < max) return;
     throw new KafkaRefusal(
       'max.in.flight.requests.per.connection',
       `the client sends it when fewer than ${max} records before it wait for their answers`,
@@ -107,25 +107,25 @@ export class Producer {
   ack(enqueued: Enqueued, now: Instant): Acknowledgement {
     const { record, createTime } = enqueued;
     const log = this.cluster.partition(record.topic, record.partition);
-    const identity = this.config['enable.idempotence'] ? this.#identify(enqueued) : null;
+    const identity = this.config['enable.idempotence'] ? this.#assignSequence(enqueued) : null;
     try {
       const { record: appended, duplicate } = log.appendBatch(record, {
         createTime: createTime ?? now,
         now,
         identity,
       });
-      const answered = this.config.acks !== 'all' || appended.offset < log.highWatermark;
-      if (answered) this.#answered(enqueued);
+      const hasReply = this.config.acks !== 'all' || appended.offset < log.highWatermark;
+      if (hasReply) this.#removeFromInFlight(enqueued);
       const send = this.#sequencesOf(enqueued).sends.get(enqueued.send);
       if (send) send.settled = true;
       return {
-        enqueued: answered ? { ...enqueued, state: 'acked' } : enqueued,
+        enqueued: hasReply ? { ...enqueued, state: 'acked' } : enqueued,
         ...{ appended, duplicate, refusal: null },
-        offset: answered ? this.#learnt(appended.offset) : null,
+        offset: hasReply ? this.#visibleOffset(appended.offset) : null,
       };
     } catch (error) {
       if (!(error instanceof KafkaRefusal) || this.config.acks !== '0') throw error;
-      this.#answered(enqueued);
+      this.#removeFromInFlight(enqueued);
       const acked: Enqueued = { ...enqueued, state: 'acked' };
       return { enqueued: acked, appended: null, duplicate: false, offset: -1, refusal: error };
     }
@@ -136,11 +136,11 @@ export class Producer {
    * for the partition and renumbers the remaining sends (KIP-360).
    */
   nack(enqueued: Enqueued): Enqueued {
-    this.#answered(enqueued);
+    this.#removeFromInFlight(enqueued);
     const sequences = this.#sequencesOf(enqueued);
-    const givenUp = sequences.sends.get(enqueued.send);
-    if (givenUp) {
-      givenUp.settled = true;
+    const abandoned = sequences.sends.get(enqueued.send);
+    if (abandoned) {
+      abandoned.settled = true;
       sequences.epoch++;
       sequences.next = 0;
       for (const send of sequences.sends.values()) {
@@ -170,24 +170,24 @@ export class Producer {
       throw new KafkaRefusal('ClusterAuthorizationException', 'the producer has dropped its queue');
   }
 
-  #unansweredOf({ topic, partition }: Enqueued['record']): number[] {
+  #inFlightOf({ topic, partition }: Enqueued['record']): number[] {
     const name = JSON.stringify([topic, partition]);
-    const sends = this.#unanswered.get(name) ?? [];
-    this.#unanswered.set(name, sends);
+    const sends = this.#inFlight.get(name) ?? [];
+    this.#inFlight.set(name, sends);
     return sends;
   }
 
-  #answered({ record, send }: Enqueued): void {
-    const sends = this.#unansweredOf(record);
+  #removeFromInFlight({ record, send }: Enqueued): void {
+    const sends = this.#inFlightOf(record);
     if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
   }
 
-  #learnt(offset: number): number {
+  #visibleOffset(offset: number): number {
     return this.config.acks === '0' ? -1 : offset;
   }
 
   /** Gives a new send the next sequence number. A retry keeps its number. */
-  #identify(enqueued: Enqueued): BatchIdentity {
+  #assignSequence(enqueued: Enqueued): BatchIdentity {
     const sequences = this.#sequencesOf(enqueued);
     const known = sequences.sends.get(enqueued.send);
     const send = known ?? { epoch: sequences.epoch, sequence: sequences.next++, settled: false };
@@ -223,8 +223,8 @@ export class Producer {
     const { cluster, config } = this;
     const metadata = this.#metadata.get(topic) ?? new TopicMetadata(cluster, topic, config['metadata.max.age.ms']);
     this.#metadata.set(topic, metadata);
-    metadata.refresh(cluster.now);
-    if (partition !== null && partition >= metadata.partitions) metadata.look(cluster.now);
+    metadata.refreshIfExpired(cluster.now);
+    if (partition !== null && partition >= metadata.partitions) metadata.refresh(cluster.now);
     return metadata.partitions;
   }
 
@@ -233,7 +233,7 @@ export class Producer {
   }
 
   #keylessPartition(record: NewRecord, partitions: number): number {
-    const keyless = this.#keyless.get(record.topic) ?? new KeylessPartitions(this.config, this.#producerId);
+    const keyless = this.#keyless.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);
     this.#keyless.set(record.topic, keyless);
     return keyless.next(partitions, recordBatchBytes(record), this.cluster.now);
   }

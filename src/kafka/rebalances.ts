@@ -2,15 +2,22 @@ import type { Instant } from '../base/time.js';
 import type { BrokerConfig } from './broker-config.js';
 import type { Emit, GroupView, RemovalCause } from './cluster-event.js';
 import type { BrokerErrorName } from './errors.js';
-import { type Group, type JoinAnswer, type JoinReply, type Member, type SyncReply, sessionDeadline } from './group.js';
+import {
+  type Group,
+  type JoinCallback,
+  type JoinReply,
+  type Member,
+  type SyncReply,
+  sessionDeadline,
+} from './group.js';
 
 /**
  * The state machine that takes a group to its next generation (`GroupMetadataManager`, classic protocol). In the join
  * phase all members must rejoin; in the sync phase they wait for the leader's assignment.
  */
-export class Rebalances {
-  readonly #answers: (() => void)[] = [];
-  #answering = false;
+export class Rebalancer {
+  readonly #replyQueue: (() => void)[] = [];
+  #flushing = false;
 
   constructor(
     readonly config: BrokerConfig,
@@ -22,7 +29,7 @@ export class Rebalances {
     for (const member of [...group.members.values()]) {
       if (isDue(sessionDeadline(member), now)) this.remove(group, member, 'session-timeout', now);
     }
-    if (isDue(group.joinPhase?.deadline ?? null, now)) this.#endJoinPhase(group, now);
+    if (isDue(group.joinPhase?.deadline ?? null, now)) this.#onJoinDeadline(group, now);
     if (isDue(group.syncDeadline, now)) this.#expireSync(group, now);
   }
 
@@ -33,29 +40,29 @@ export class Rebalances {
     this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  rejoin(group: Group, member: Member, now: Instant, answer: JoinAnswer, metadata: string): void {
+  rejoin(group: Group, member: Member, now: Instant, respond: JoinCallback, metadata: string): void {
     const metadataChanged = member.metadata !== metadata;
     member.metadata = metadata;
     member.lastSeen = now;
-    member.joining = answer;
+    member.awaitingJoin = respond;
     // With unchanged metadata, only the leader of a Stable group starts a rebalance: it may have seen new partitions.
-    const follows =
+    const canRepeatReply =
       group.state === 'CompletingRebalance' || (group.state === 'Stable' && group.leader !== member.memberId);
-    if (follows && !metadataChanged) this.#answerJoin(group, member, false, now);
+    if (canRepeatReply && !metadataChanged) this.#acceptJoin(group, member, false, now);
     else this.#rebalanceOrCompleteJoin(group, now);
   }
 
   /** Replaces a static member. In a Stable group, `next` inherits the assignment without a rebalance (rule G7). */
   replace(group: Group, old: Member, next: Member, now: Instant): void {
-    this.#join(old, refusal('FENCED_INSTANCE_ID'), now);
-    this.sync(old, { error: 'FENCED_INSTANCE_ID', partitions: [] }, now);
+    this.#replyToJoin(old, joinErrorReply('FENCED_INSTANCE_ID'), now);
+    this.replyToSync(old, { error: 'FENCED_INSTANCE_ID', partitions: [] }, now);
     group.replace(old.memberId, next);
     next.partitions = old.partitions;
     this.#emitMember(group, old, 'member-removed', now, 'fenced');
     this.#emitMember(group, next, 'member-joined', now);
     if (group.state === 'Stable') {
       this.emit({ kind: 'group-changed', ...group.view() }, now);
-      this.#answerJoin(group, next, true, now);
+      this.#acceptJoin(group, next, true, now);
     } else this.#rebalanceOrCompleteJoin(group, now);
   }
 
@@ -68,14 +75,14 @@ export class Rebalances {
     if (group.state === 'CompletingRebalance') {
       for (const member of group.members.values()) {
         member.partitions = [];
-        this.sync(member, { error: 'REBALANCE_IN_PROGRESS', partitions: [] }, now);
+        this.replyToSync(member, { error: 'REBALANCE_IN_PROGRESS', partitions: [] }, now);
       }
     }
     group.pendingSync.clear();
     group.syncDeadline = null;
-    const first = group.state === 'Empty';
-    this.become(group, 'PreparingRebalance', now);
-    if (!first) {
+    const isInitial = group.state === 'Empty';
+    this.transitionTo(group, 'PreparingRebalance', now);
+    if (!isInitial) {
       if (group.allHaveJoined) this.#completeJoin(group, now);
       else group.joinPhase = { deadline: now + group.rebalanceTimeout, waited: 0, remaining: null };
       return;
@@ -87,7 +94,7 @@ export class Rebalances {
   }
 
   /** If a member joined during the first rebalance's delay, waits again, up to the rebalance timeout (rule G2). */
-  #endJoinPhase(group: Group, now: Instant): void {
+  #onJoinDeadline(group: Group, now: Instant): void {
     const { waited = 0, remaining = null } = group.joinPhase ?? {};
     if (!group.newMemberAdded || remaining === null || remaining === 0) {
       this.#completeJoin(group, now);
@@ -102,7 +109,7 @@ export class Rebalances {
   #completeJoin(group: Group, now: Instant): void {
     group.joinPhase = null;
     for (const member of [...group.members.values()]) {
-      if (member.joining || member.instanceId !== null) continue;
+      if (member.awaitingJoin || member.instanceId !== null) continue;
       group.remove(member.memberId);
       this.#emitMember(group, member, 'member-removed', now, 'rebalance-timeout');
     }
@@ -111,12 +118,12 @@ export class Rebalances {
       return;
     }
     group.generation++;
-    this.become(group, group.members.size === 0 ? 'Empty' : 'CompletingRebalance', now);
+    this.transitionTo(group, group.members.size === 0 ? 'Empty' : 'CompletingRebalance', now);
     if (group.members.size === 0) return;
     group.syncDeadline = now + group.rebalanceTimeout;
     for (const member of group.members.values()) {
       group.pendingSync.add(member.memberId);
-      this.#answerJoin(group, member, false, now);
+      this.#acceptJoin(group, member, false, now);
     }
   }
 
@@ -132,17 +139,17 @@ export class Rebalances {
   }
 
   remove(group: Group, member: Member, cause: RemovalCause, now: Instant): void {
-    this.#join(member, refusal('UNKNOWN_MEMBER_ID'), now);
+    this.#replyToJoin(member, joinErrorReply('UNKNOWN_MEMBER_ID'), now);
     group.remove(member.memberId);
     this.#emitMember(group, member, 'member-removed', now, cause);
     if (group.state !== 'Empty') this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  #answerJoin(group: Group, member: Member, skipAssignment: boolean, now: Instant): void {
+  #acceptJoin(group: Group, member: Member, skipAssignment: boolean, now: Instant): void {
     const leader = group.leader === member.memberId;
     member.lastSeen = now;
     if (member.heartbeats) member.heartbeats = { ...member.heartbeats, since: now };
-    this.#join(
+    this.#replyToJoin(
       member,
       {
         ...{ error: null, memberId: member.memberId, generation: group.generation, leader },
@@ -155,22 +162,22 @@ export class Rebalances {
     );
   }
 
-  #join(member: Member, reply: JoinReply, now: Instant): void {
-    const answer = member.joining;
-    member.joining = null;
-    if (answer) this.later(() => answer(reply, now));
+  #replyToJoin(member: Member, reply: JoinReply, now: Instant): void {
+    const respond = member.awaitingJoin;
+    member.awaitingJoin = null;
+    if (respond) this.queueReply(() => respond(reply, now));
   }
 
-  sync(member: Member, reply: SyncReply, now: Instant): void {
-    const answer = member.syncing;
-    member.syncing = null;
-    if (!answer) return;
+  replyToSync(member: Member, reply: SyncReply, now: Instant): void {
+    const respond = member.awaitingSync;
+    member.awaitingSync = null;
+    if (!respond) return;
     member.lastSeen = now;
-    this.later(() => answer(reply, now));
+    this.queueReply(() => respond(reply, now));
   }
 
-  become(group: Group, state: GroupView['state'], now: Instant): void {
-    group.become(state, now);
+  transitionTo(group: Group, state: GroupView['state'], now: Instant): void {
+    group.transitionTo(state, now);
     this.emit({ kind: 'group-changed', ...group.view() }, now);
   }
 
@@ -187,18 +194,18 @@ export class Rebalances {
     else if (cause) this.emit({ kind: 'member-removed', cause, ...name }, now);
   }
 
-  later(answer: () => void): void {
-    this.#answers.push(answer);
+  queueReply(respond: () => void): void {
+    this.#replyQueue.push(respond);
   }
 
   /** A callback may send another request at once. Its reply then queues behind the ones already waiting. */
-  giveAnswers(): void {
-    if (this.#answering) return;
-    this.#answering = true;
+  flushReplies(): void {
+    if (this.#flushing) return;
+    this.#flushing = true;
     try {
-      for (let answer = this.#answers.shift(); answer; answer = this.#answers.shift()) answer();
+      for (let respond = this.#replyQueue.shift(); respond; respond = this.#replyQueue.shift()) respond();
     } finally {
-      this.#answering = false;
+      this.#flushing = false;
     }
   }
 }
@@ -207,6 +214,6 @@ function isDue(instant: Instant | null, now: Instant): boolean {
   return instant !== null && instant <= now;
 }
 
-export function refusal(error: BrokerErrorName): JoinReply {
+export function joinErrorReply(error: BrokerErrorName): JoinReply {
   return { error, memberId: '', generation: -1, leader: false, skipAssignment: false, members: [] };
 }

@@ -1,15 +1,15 @@
 import { type BrokerErrorName, exceptionOf, type InjectedErrorOf } from './errors.js';
 
 /** Needs an entry for every injectable error of the operation. Other broker errors are optional. */
-type ByError<Operation extends 'commit-offset' | 'fetch' | 'join' | 'leave' | 'produce', Seen> = Readonly<
-  Record<InjectedErrorOf<Operation>, Seen> & Partial<Record<BrokerErrorName | 'REQUEST_TIMED_OUT', Seen>>
+type ByError<Operation extends 'commit-offset' | 'fetch' | 'join' | 'leave' | 'produce', Reaction> = Readonly<
+  Record<InjectedErrorOf<Operation>, Reaction> & Partial<Record<BrokerErrorName | 'REQUEST_TIMED_OUT', Reaction>>
 >;
 
 /**
  * How the Java client 4.4 reacts to each broker error, according to its source: it throws the named exception, ignores
  * the error (null), or retries until the call times out (`retried`).
  */
-interface SeenErrors {
+interface ClientReactions {
   readonly fetch: ByError<'fetch', string | null>;
   readonly 'commit-offset': ByError<'commit-offset', string>;
   readonly join: ByError<'join', string | null>;
@@ -17,7 +17,7 @@ interface SeenErrors {
   readonly produce: ByError<'produce', string>;
 }
 
-const seenErrors: SeenErrors = {
+const clientReactions: ClientReactions = {
   // FetchCollector.handleInitializeErrors. The group error comes from poll's lookup of the committed offset.
   fetch: {
     CORRUPT_MESSAGE: 'KafkaException',
@@ -81,31 +81,31 @@ const seenErrors: SeenErrors = {
 
 /** The exception for a broker error, or null. Retries throw nothing: a poll that times out just returns no records. */
 export function pollException(call: 'fetch' | 'join' | 'leave', code: string): string | null {
-  const seen = seenOf(call, code, 'KafkaException');
-  return seen === 'retried' ? null : seen;
+  const reaction = reactionOf(call, code, 'KafkaException');
+  return reaction === 'retried' ? null : reaction;
 }
 
 /**
  * The exception of `commitSync`, or the one passed to the callback of `commitAsync`, which never retries (rule C10).
  */
 export function commitException(code: string, commit: 'sync' | 'async'): string {
-  const seen = seenOf('commit-offset', code, 'KafkaException') ?? code;
-  if (seen !== 'retried') return seen;
+  const reaction = reactionOf('commit-offset', code, 'KafkaException') ?? code;
+  if (reaction !== 'retried') return reaction;
   return commit === 'async' ? 'RetriableCommitFailedException' : 'TimeoutException';
 }
 
 /** The retries that fit in `delivery.timeout.ms` with the default backoff: 100, 200, 400, 800 ms, then 1 s each. */
-const repetitionsInTime = 122;
+const retriesBeforeTimeout = 122;
 
 /** The exception passed to a send's callback. If `retries` run out before the timeout, it is the broker's error. */
 export function produceException(code: string, retries: number): string {
-  const seen = seenOf('produce', code, exceptionOf(code)) ?? code;
-  if (seen !== 'retried') return seen;
-  return retries < repetitionsInTime ? exceptionOf(code) : 'TimeoutException';
+  const reaction = reactionOf('produce', code, exceptionOf(code)) ?? code;
+  if (reaction !== 'retried') return reaction;
+  return retries < retriesBeforeTimeout ? exceptionOf(code) : 'TimeoutException';
 }
 
-function seenOf(call: keyof SeenErrors, code: string, unexpected: string): string | null {
-  const errors: Readonly<Record<string, string | null | undefined>> = seenErrors[call];
-  const seen = errors[code];
-  return seen === undefined ? unexpected : seen;
+function reactionOf(call: keyof ClientReactions, code: string, fallback: string): string | null {
+  const errors: Readonly<Record<string, string | null | undefined>> = clientReactions[call];
+  const reaction = errors[code];
+  return reaction === undefined ? fallback : reaction;
 }

@@ -11,7 +11,7 @@ export interface Segment {
   readonly largestTimestamp: Instant | null;
 }
 
-interface Written {
+interface SegmentEntry {
   readonly offset: number;
   readonly bytes: number;
   readonly timestamp: Instant;
@@ -40,9 +40,9 @@ export class Segments {
   }
 
   /** Appends to the active segment, after rolling it if it is too full or too old (`LogSegment.shouldRoll`). */
-  write(written: Written, now: Instant): void {
-    if (this.#shouldRoll(written, now)) this.#roll(written.offset, now);
-    this.#list[this.#list.length - 1] = grown(this.#active(), written);
+  write(entry: SegmentEntry, now: Instant): void {
+    if (this.#shouldRoll(entry, now)) this.#roll(entry.offset, now);
+    this.#list[this.#list.length - 1] = withEntry(this.#active(), entry);
   }
 
   /** Drops the segments that are entirely below `start`. */
@@ -55,13 +55,13 @@ export class Segments {
   truncate(
     end: number,
     removedBytes: (segment: Segment) => number,
-    kept: (segment: Segment) => readonly Written[],
+    kept: (segment: Segment) => readonly SegmentEntry[],
   ): void {
-    const left = this.#list.filter(({ base }, index) => base < end || index === 0);
-    const last = left.at(-1);
+    const remaining = this.#list.filter(({ base }, index) => base < end || index === 0);
+    const last = remaining.at(-1);
     if (!last) return;
     const timestamps = kept(last).map(({ timestamp }) => timestamp);
-    this.#list = left.with(-1, {
+    this.#list = remaining.with(-1, {
       ...last,
       bytes: last.bytes - removedBytes(last),
       firstTimestamp: timestamps[0] ?? null,
@@ -78,7 +78,7 @@ export class Segments {
   deleteOld(log: { readonly end: number; readonly highWatermark: number }, now: Instant): [number, RetentionCause][] {
     const causes = ['retention-size', 'retention-time'] as const;
     return causes.flatMap((cause): [number, RetentionCause][] => {
-      const count = this.#deletable(log, cause === 'retention-size' ? this.#tooLarge() : this.#tooOld(now));
+      const count = this.#countDeletable(log, cause === 'retention-size' ? this.#tooLarge() : this.#tooOld(now));
       if (count === 0) return [];
       if (count === this.#list.length) this.#roll(log.end, now);
       this.#list = this.#list.slice(count);
@@ -88,22 +88,22 @@ export class Segments {
 
   /** The earliest time at which `deleteOld` would delete a segment, possibly in the past; null for never. */
   nextDeletion(log: { readonly end: number; readonly highWatermark: number }): Instant | null {
-    if (this.#deletable(log, this.#tooLarge()) > 0) return Number.NEGATIVE_INFINITY;
+    if (this.#countDeletable(log, this.#tooLarge()) > 0) return Number.NEGATIVE_INFINITY;
     const oldest = this.#list[0]?.largestTimestamp ?? null;
     const retention = this.config['retention.ms'];
     if (oldest === null || retention < 0 || log.highWatermark < (this.#list[1]?.base ?? log.end)) return null;
     return oldest + retention + 1;
   }
 
-  #deletable(
+  #countDeletable(
     log: { readonly end: number; readonly highWatermark: number },
-    goes: (segment: Segment) => boolean,
+    shouldDelete: (segment: Segment) => boolean,
   ): number {
     let count = 0;
     for (const [index, segment] of this.#list.entries()) {
       const next = this.#list[index + 1];
       const isLastAndEmpty = !next && segment.bytes === 0;
-      if (log.highWatermark < (next?.base ?? log.end) || isLastAndEmpty || !goes(segment)) break;
+      if (log.highWatermark < (next?.base ?? log.end) || isLastAndEmpty || !shouldDelete(segment)) break;
       count++;
     }
     return count;
@@ -127,10 +127,10 @@ export class Segments {
     };
   }
 
-  #shouldRoll({ bytes, timestamp }: Written, now: Instant): boolean {
+  #shouldRoll({ bytes, timestamp }: SegmentEntry, now: Instant): boolean {
     const { bytes: size, firstTimestamp, created } = this.#active();
-    const waited = firstTimestamp === null ? now - created : timestamp - firstTimestamp;
-    return size > this.config['segment.bytes'] - bytes || (size > 0 && waited > this.config['segment.ms']);
+    const age = firstTimestamp === null ? now - created : timestamp - firstTimestamp;
+    return size > this.config['segment.bytes'] - bytes || (size > 0 && age > this.config['segment.ms']);
   }
 
   /** Starts a new segment, unless the active one already starts at `base` and so is empty. */
@@ -147,7 +147,7 @@ function emptySegment(base: number, created: Instant): Segment {
   return { base, created, bytes: 0, firstTimestamp: null, largestTimestamp: null };
 }
 
-function grown(segment: Segment, { bytes, timestamp }: Written): Segment {
+function withEntry(segment: Segment, { bytes, timestamp }: SegmentEntry): Segment {
   return {
     ...segment,
     bytes: segment.bytes + bytes,

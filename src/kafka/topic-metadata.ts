@@ -3,7 +3,7 @@ import type { Cluster } from './cluster.js';
 
 /** A client's cached partition count for a topic, valid for `metadata.max.age.ms` (rule L11). */
 export class TopicMetadata {
-  #seen: { readonly partitions: number; readonly at: Instant } | null = null;
+  #cached: { readonly partitions: number; readonly at: Instant } | null = null;
 
   constructor(
     readonly cluster: Cluster,
@@ -14,30 +14,30 @@ export class TopicMetadata {
 
   /** 0 before the first refresh. */
   get partitions(): number {
-    return this.#seen?.partitions ?? 0;
+    return this.#cached?.partitions ?? 0;
   }
 
   /** Whether the cached count differs from the real one. */
   isOutdated(): boolean {
-    return this.#seen?.partitions !== this.cluster.partitions(this.topic).length;
+    return this.#cached?.partitions !== this.cluster.partitions(this.topic).length;
+  }
+
+  /** Returns whether the count changed. */
+  refreshIfExpired(now: Instant): boolean {
+    return this.#cached && now < this.#cached.at + this.maxAge ? false : this.refresh(now);
   }
 
   /** Returns whether the count changed. */
   refresh(now: Instant): boolean {
-    return this.#seen && now < this.#seen.at + this.maxAge ? false : this.look(now);
-  }
-
-  /** Returns whether the count changed. */
-  look(now: Instant): boolean {
-    const news = this.isOutdated();
-    this.#seen = { partitions: this.cluster.partitions(this.topic).length, at: now };
-    return news;
+    const changed = this.isOutdated();
+    this.#cached = { partitions: this.cluster.partitions(this.topic).length, at: now };
+    return changed;
   }
 
   /** The time of the first periodic refresh after `now`. */
-  nextLook(now: Instant): Instant {
+  nextRefresh(now: Instant): Instant {
     const age = Math.max(1, this.maxAge);
-    const at = this.#seen?.at ?? now;
+    const at = this.#cached?.at ?? now;
     return at + (Math.floor(Math.max(0, now - at) / age) + 1) * age;
   }
 }

@@ -29,9 +29,9 @@ export class WorldState {
   readonly #assigned = new Map<string, readonly number[]>();
   readonly #committed = new Map<string, number>();
   /** By consumer, then by partition. */
-  readonly #positions = new Map<string, Map<string, number>>();
+  readonly #fetchPositions = new Map<string, Map<string, number>>();
   /** Each pair of consumer and partition that ever had a position. */
-  readonly #read = new Set<string>();
+  readonly #everPositioned = new Set<string>();
   /** The records of each event in append order, including those below the log start. */
   readonly #recordsByEvent = new Map<string, LogRecord[]>();
 
@@ -61,7 +61,7 @@ export class WorldState {
       case 'process': {
         const process = this.processes.get(event.name);
         if (process) process.alive = event.state === 'started';
-        if (event.state !== 'started') this.#forget(event.name);
+        if (event.state !== 'started') this.#clearConsumerState(event.name);
         break;
       }
       case 'rows-committed':
@@ -104,7 +104,7 @@ export class WorldState {
         break;
       case 'position-moved':
         this.#moveTo(event.process, event.topic, event.partition, event.offset);
-        this.#read.add(partitionKey(event.process, event.topic, event.partition));
+        this.#everPositioned.add(partitionKey(event.process, event.topic, event.partition));
         break;
       case 'operation':
         for (const { topic, partition, offset } of fetchedRecords(event)) {
@@ -147,12 +147,12 @@ export class WorldState {
 
   /** The consumer's fetch position; null if it has none or is not running. */
   position(process: string, topic: string, partition: number): number | null {
-    return this.#positions.get(process)?.get(partitionName(topic, partition)) ?? null;
+    return this.#fetchPositions.get(process)?.get(partitionName(topic, partition)) ?? null;
   }
 
   /** Stays true after the consumer crashes, stops or loses the partition. */
   hasPosition(process: string, topic: string, partition: number): boolean {
-    return this.#read.has(partitionKey(process, topic, partition));
+    return this.#everPositioned.has(partitionKey(process, topic, partition));
   }
 
   /**
@@ -164,9 +164,9 @@ export class WorldState {
     for (const { process, memberId, partitions } of members) {
       const name = process ?? memberId;
       const alive = this.processes.get(name)?.alive === true;
-      const read = state === 'Stable' ? partitions : alive ? this.partitionsOf(name) : [];
+      const owned = state === 'Stable' ? partitions : alive ? this.partitionsOf(name) : [];
       // A restarted participant can have two members, because the crashed one stays until its session expires.
-      assignment.set(name, [...new Set([...(assignment.get(name) ?? []), ...read])]);
+      assignment.set(name, [...new Set([...(assignment.get(name) ?? []), ...owned])]);
     }
     return assignment;
   }
@@ -201,7 +201,7 @@ export class WorldState {
 
   /** Like `fingerprint`, for the state of one participant. */
   memoryOf(name: string): unknown {
-    const positions = Object.fromEntries(this.#positions.get(name) ?? []);
+    const positions = Object.fromEntries(this.#fetchPositions.get(name) ?? []);
     return [this.processes.get(name)?.alive, this.#assigned.get(name), positions];
   }
 
@@ -215,9 +215,9 @@ export class WorldState {
   #truncate(topic: string, number: number, end: number): void {
     const partition = this.partition(topic, number);
     for (const { record, event } of partition.records.splice(Math.max(0, end - partition.start))) {
-      const known = event === null ? undefined : this.#recordsByEvent.get(event);
-      const index = known?.indexOf(record) ?? -1;
-      if (index >= 0) known?.splice(index, 1);
+      const eventRecords = event === null ? undefined : this.#recordsByEvent.get(event);
+      const index = eventRecords?.indexOf(record) ?? -1;
+      if (index >= 0) eventRecords?.splice(index, 1);
     }
     partition.end = end;
   }
@@ -227,21 +227,21 @@ export class WorldState {
     partition.records.push({ record, event, step: this.step });
     partition.end = record.offset + 1;
     if (event === null) return;
-    const known = this.#recordsByEvent.get(event);
-    if (known) known.push(record);
+    const eventRecords = this.#recordsByEvent.get(event);
+    if (eventRecords) eventRecords.push(record);
     else this.#recordsByEvent.set(event, [record]);
   }
 
-  #forget(process: string): void {
+  #clearConsumerState(process: string): void {
     const topic = this.groups.get(this.processes.get(process)?.group ?? '')?.topic;
     if (topic === undefined) return;
-    this.#positions.delete(process);
+    this.#fetchPositions.delete(process);
     this.#assigned.delete(process);
   }
 
-  #moveTo(reader: string, topic: string, partition: number, offset: number): void {
-    const positions = this.#positions.get(reader) ?? new Map<string, number>();
-    this.#positions.set(reader, positions.set(partitionName(topic, partition), offset));
+  #moveTo(consumer: string, topic: string, partition: number, offset: number): void {
+    const positions = this.#fetchPositions.get(consumer) ?? new Map<string, number>();
+    this.#fetchPositions.set(consumer, positions.set(partitionName(topic, partition), offset));
   }
 }
 

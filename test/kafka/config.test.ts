@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { brokerSettings, topicSettings } from '../../src/kafka/broker-config.js';
-import { consumerConfig, consumerSettings, producerConfig, producerSettings } from '../../src/kafka/client-config.js';
+import {
+  configureConsumer,
+  configureProducer,
+  consumerSettings,
+  producerSettings,
+} from '../../src/kafka/client-config.js';
 import { configure, problemWithSetting, type Settings } from '../../src/kafka/config.js';
 import { answer } from './rules/lab.js';
 
@@ -39,7 +44,7 @@ test("the defaults are Kafka's", () => {
     'offsets.retention.check.interval.ms': 600_000,
     'log.retention.check.interval.ms': 300_000,
   });
-  expect(consumerConfig({})).toEqual({
+  expect(configureConsumer({})).toEqual({
     'group.instance.id': null,
     'client.id': null,
     'session.timeout.ms': 45_000,
@@ -53,7 +58,7 @@ test("the defaults are Kafka's", () => {
     'group.protocol': 'classic',
     'isolation.level': 'read_uncommitted',
   });
-  expect(producerConfig({})).toEqual({
+  expect(configureProducer({})).toEqual({
     acks: 'all',
     'enable.idempotence': true,
     'max.in.flight.requests.per.connection': 5,
@@ -97,8 +102,8 @@ describe('a setting', () => {
 
 test('a wrong configuration is ConfigException', () => {
   expect([
-    answer(() => consumerConfig({ 'session.timeout.ms': 3000 })),
-    answer(() => consumerConfig({ 'max.poll.records': 0 })),
+    answer(() => configureConsumer({ 'session.timeout.ms': 3000 })),
+    answer(() => configureConsumer({ 'max.poll.records': 0 })),
     answer(() => configure(topicSettings, { 'segment.bytes': 13 })),
   ]).toEqual(['ConfigException', 'ConfigException', 'ConfigException']);
 });

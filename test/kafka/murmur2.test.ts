@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { murmur2, partitionForKey } from '../../src/kafka/murmur2.js';
+import { murmur2, murmur2Partition } from '../../src/kafka/murmur2.js';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 
@@ -36,10 +36,10 @@ describe('partitionForKey', () => {
     ['', [0, 1, 0, 1, 3, 9]],
     ['日本', [0, 1, 0, 3, 3, 3]],
   ])('puts %j, for 1, 2, 3, 4, 6 and 12 partitions, into %j', (key, partitions) => {
-    expect(counts.map((count) => partitionForKey(key, count))).toEqual(partitions);
+    expect(counts.map((count) => murmur2Partition(key, count))).toEqual(partitions);
   });
 
   test('puts ticket-42 into partition 1 of 3', () => {
-    expect(partitionForKey('ticket-42', 3)).toBe(1);
+    expect(murmur2Partition('ticket-42', 3)).toBe(1);
   });
 });

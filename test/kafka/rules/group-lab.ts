@@ -1,12 +1,12 @@
-import type { BrokerConfigGiven } from '../../../src/kafka/broker-config.js';
-import type { ConsumerConfigGiven } from '../../../src/kafka/client-config.js';
+import type { BrokerOverrides } from '../../../src/kafka/broker-config.js';
+import type { ConsumerOverrides } from '../../../src/kafka/client-config.js';
 import { Cluster } from '../../../src/kafka/cluster.js';
 import { Consumer } from '../../../src/kafka/consumer.js';
 import type { ResetPolicy } from '../../../src/model/names.js';
 import { append, topic } from './lab.js';
 
 /** A cluster with one topic of `partitions` partitions, `records` in each; groups begin without the initial delay. */
-export function groupCluster(partitions: number, records = 0, config: BrokerConfigGiven = {}): Cluster {
+export function groupCluster(partitions: number, records = 0, config: BrokerOverrides = {}): Cluster {
   const cluster = new Cluster({ 'group.initial.rebalance.delay.ms': 0, ...config }, 0);
   cluster.createTopic(topic, partitions);
   for (let partition = 0; partition < partitions; partition++) append(cluster, partition, records);
@@ -17,7 +17,7 @@ export function groupCluster(partitions: number, records = 0, config: BrokerConf
 export function member(
   cluster: Cluster,
   clientId: string,
-  config: ConsumerConfigGiven = {},
+  config: ConsumerOverrides = {},
   reset: ResetPolicy = 'earliest',
 ): Consumer {
   const consumer = new Consumer(cluster, {
@@ -35,7 +35,7 @@ export function rejoin(consumer: Consumer, now: number): void {
 }
 
 /** Two members that share the topic, in generation 2: the second one came when the first had its assignment. */
-export function pair(cluster: Cluster, config: ConsumerConfigGiven = {}): [Consumer, Consumer] {
+export function pair(cluster: Cluster, config: ConsumerOverrides = {}): [Consumer, Consumer] {
   const one = member(cluster, 'one', config);
   const two = member(cluster, 'two', config);
   one.poll(0);

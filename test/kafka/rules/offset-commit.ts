@@ -73,7 +73,7 @@ export const offsetCommitRules: readonly Rule[] = [
     says: 'group Dead: COORDINATOR_NOT_AVAILABLE, whoever asks',
     seen: () => {
       const group = new Group('history', 0);
-      group.become('Dead', 0);
+      group.transitionTo('Dead', 0);
       return [-1, 1].map((generation) =>
         answer(() => checkOffsetCommit(group, { memberId: '', generation, instanceId: null })),
       );

@@ -1,4 +1,4 @@
-import type { TopicConfigGiven } from '../../../src/kafka/broker-config.js';
+import type { TopicOverrides } from '../../../src/kafka/broker-config.js';
 import { Cluster } from '../../../src/kafka/cluster.js';
 import { recordBatchBytes } from '../../../src/kafka/record-size.js';
 import { answer, append, bounds, clusterWith, newRecord, type Rule, reader, topic } from './lab.js';
@@ -7,7 +7,7 @@ const minute = 60_000;
 const day = 1440 * minute;
 
 /** A cluster whose one partition has got a record at each of `timestamps`, at the broker's time of the last of them. */
-function logged(timestamps: readonly number[], config: TopicConfigGiven = {}, fields = {}): Cluster {
+function logged(timestamps: readonly number[], config: TopicOverrides = {}, fields = {}): Cluster {
   const cluster = new Cluster({}, 0);
   cluster.createTopic(topic, 1, config);
   for (const timestamp of timestamps) cluster.partition(topic, 0).append(newRecord(fields), timestamp);

@@ -1,11 +1,11 @@
-import type { ProducerConfigGiven } from '../../../src/kafka/client-config.js';
+import type { ProducerOverrides } from '../../../src/kafka/client-config.js';
 import { Cluster } from '../../../src/kafka/cluster.js';
 import { PARTITIONERS } from '../../../src/kafka/partitioner.js';
 import { type Enqueued, Producer } from '../../../src/kafka/producer.js';
 import { answer, bounds, clusterWith, newRecord, type Rule, readAll, reader, topic } from './lab.js';
 
 /** A producer over one empty partition, and what its log holds. */
-function session(config: ProducerConfigGiven = {}) {
+function session(config: ProducerOverrides = {}) {
   const cluster = clusterWith(0);
   const producer = new Producer(cluster, config);
   const log = cluster.partition(topic, 0);
@@ -312,12 +312,12 @@ export const sendingRules: readonly Rule[] = [
     rule: 'P5',
     says: 'idempotence needs acks=all, retries, and at most 5 requests in flight; unasked it gives way to the first two',
     seen: () => {
-      const contradictions: readonly ProducerConfigGiven[] = [
+      const contradictions: readonly ProducerOverrides[] = [
         { acks: '1' },
         { retries: 0 },
         { 'max.in.flight.requests.per.connection': 6 },
       ];
-      const idempotent = (config: ProducerConfigGiven) =>
+      const idempotent = (config: ProducerOverrides) =>
         answer(() => new Producer(clusterWith(0), config).config['enable.idempotence']);
       return contradictions.map((config) =>
         [config, { ...config, 'enable.idempotence': true }, { ...config, 'enable.idempotence': false }].map(idempotent),
@@ -334,7 +334,7 @@ export const sendingRules: readonly Rule[] = [
     says: 'acks other than all and retries=0 switch idempotence off where it is not written down',
     seen: () =>
       [{}, { acks: '-1' }, { acks: '1' }, { acks: '0' }, { retries: 0 }].map(
-        (config) => new Producer(clusterWith(0), config as ProducerConfigGiven).config['enable.idempotence'],
+        (config) => new Producer(clusterWith(0), config as ProducerOverrides).config['enable.idempotence'],
       ),
     expected: [true, true, false, false, false],
   },

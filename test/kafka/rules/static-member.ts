@@ -1,11 +1,11 @@
-import type { ConsumerConfigGiven } from '../../../src/kafka/client-config.js';
+import type { ConsumerOverrides } from '../../../src/kafka/client-config.js';
 import { deeds, groupCluster, history, member, pair, rejoin, standingOf } from './group-lab.js';
 import { type Rule, refusal } from './lab.js';
 
 const second = 1000;
 
 /** Two static members, of which `a` leads, in generation 2. */
-function staticPair(records = 0, config: ConsumerConfigGiven = {}) {
+function staticPair(records = 0, config: ConsumerOverrides = {}) {
   const cluster = groupCluster(2, records);
   const a = member(cluster, 'one', { ...config, 'group.instance.id': 'a' });
   const b = member(cluster, 'two', { ...config, 'group.instance.id': 'b' });
