@@ -1,7 +1,7 @@
 import type { Instant } from '../base/time.js';
+import type { MemberIdentity } from './broker/group.js';
 import type { ConsumerEvent } from './consumer-event.js';
 import { KafkaRefusal } from './errors.js';
-import type { MemberIdentity } from './group.js';
 
 /** An OffsetCommit request. */
 export interface SentCommit {

@@ -2,7 +2,7 @@ import { limits } from '../base/limits.js';
 import type { SettingConflict } from '../model/kafka-setting.js';
 import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './config.js';
 import { KafkaRefusal } from './errors.js';
-import { PARTITIONERS } from './partitioner.js';
+import { PARTITIONERS } from './producer/partitioner.js';
 
 const int32 = 2 ** 31 - 1;
 

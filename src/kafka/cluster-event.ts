@@ -1,5 +1,5 @@
 import type { Instant } from '../base/time.js';
-import type { RetentionCause } from './segments.js';
+import type { RetentionCause } from './broker/segments.js';
 
 /** Mirrors Kafka's `ClassicGroupState`. */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';

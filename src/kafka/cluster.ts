@@ -1,5 +1,10 @@
 import { limits } from '../base/limits.js';
 import type { Instant } from '../base/time.js';
+import type { MemberIdentity } from './broker/group.js';
+import { GroupCoordinator } from './broker/group-coordinator.js';
+import { checkOffsetCommit, noMember } from './broker/offset-commit.js';
+import { type CommittedOffset, OffsetStore, unusedSince } from './broker/offset-store.js';
+import { PartitionLog } from './broker/partition-log.js';
 import {
   type BrokerConfig,
   type BrokerOverrides,
@@ -10,11 +15,6 @@ import {
 import type { ClusterEvent, Emit, GroupView } from './cluster-event.js';
 import { configure } from './config.js';
 import { KafkaRefusal } from './errors.js';
-import type { MemberIdentity } from './group.js';
-import { GroupCoordinator } from './group-coordinator.js';
-import { checkOffsetCommit, noMember } from './offset-commit.js';
-import { type CommittedOffset, OffsetStore, unusedSince } from './offset-store.js';
-import { PartitionLog } from './partition-log.js';
 
 /** A client with a background thread. `Cluster.tick` drives it on the broker's clock. */
 export interface BackgroundClient {

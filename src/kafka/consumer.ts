@@ -2,15 +2,15 @@ import type { Instant } from '../base/time.js';
 import type { ResetPolicy } from '../model/names.js';
 import type { LogRecord } from '../model/record.js';
 import { AsyncCommits, type SentCommit } from './async-commits.js';
-import { AutoCommit } from './auto-commit.js';
+import { noMember } from './broker/offset-commit.js';
 import { type ConsumerConfig, type ConsumerOverrides, configureConsumer } from './client-config.js';
 import type { BackgroundClient, Cluster } from './cluster.js';
+import { AutoCommit } from './consumer/auto-commit.js';
+import { Membership } from './consumer/membership.js';
+import { parseOffsetReset } from './consumer/offset-reset.js';
+import { Positions } from './consumer/positions.js';
 import type { ConsumerEvent } from './consumer-event.js';
 import { KafkaRefusal } from './errors.js';
-import { Membership } from './membership.js';
-import { noMember } from './offset-commit.js';
-import { parseOffsetReset } from './offset-reset.js';
-import { Positions } from './positions.js';
 import { commitException } from './seen-errors.js';
 
 export interface ConsumerOptions {

@@ -1,11 +1,11 @@
 import type { Instant } from '../base/time.js';
 import type { LogRecord, NewRecord } from '../model/record.js';
+import type { BatchIdentity } from './broker/producer-state.js';
 import { configureProducer, type ProducerConfig, type ProducerOverrides } from './client-config.js';
 import type { Cluster } from './cluster.js';
 import { KafkaRefusal } from './errors.js';
-import { KeylessPartitioner } from './keyless.js';
-import { partitionOfKey } from './partitioner.js';
-import type { BatchIdentity } from './producer-state.js';
+import { KeylessPartitioner } from './producer/keyless-partitioner.js';
+import { partitionOfKey } from './producer/partitioner.js';
 import { recordBatchBytes } from './record-size.js';
 import { TopicMetadata } from './topic-metadata.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { crc32, fnv1a, PARTITIONERS, partitionOfKey } from '../../src/kafka/partitioner.js';
+import { crc32, fnv1a, PARTITIONERS, partitionOfKey } from '../../src/kafka/producer/partitioner.js';
 import { recordBatchBytes } from '../../src/kafka/record-size.js';
 import { newRecord } from './rules/lab.js';
 

@@ -1,7 +1,7 @@
+import type { PartitionLog } from '../../../src/kafka/broker/partition-log.js';
 import { Cluster } from '../../../src/kafka/cluster.js';
 import { Consumer, type ConsumerOptions } from '../../../src/kafka/consumer.js';
 import { KafkaRefusal } from '../../../src/kafka/errors.js';
-import type { PartitionLog } from '../../../src/kafka/partition-log.js';
 import { type LogRecord, type NewRecord, recordName } from '../../../src/model/record.js';
 
 /** One rule of Kafka, by the code that the sources name it with, as something to watch: what is seen, and what must be seen. */

@@ -1,5 +1,5 @@
+import { PartitionLog } from '../../../src/kafka/broker/partition-log.js';
 import { lastHeader } from '../../../src/kafka/headers.js';
-import { PartitionLog } from '../../../src/kafka/partition-log.js';
 import type { Headers } from '../../../src/model/record.js';
 import { answer, append, bounds, clusterWith, newRecord, type Rule, readAll, reader, topic } from './lab.js';
 

@@ -1,6 +1,6 @@
 import type { ProducerOverrides } from '../../../src/kafka/client-config.js';
 import { Cluster } from '../../../src/kafka/cluster.js';
-import { PARTITIONERS } from '../../../src/kafka/partitioner.js';
+import { PARTITIONERS } from '../../../src/kafka/producer/partitioner.js';
 import { type Enqueued, Producer } from '../../../src/kafka/producer.js';
 import { answer, bounds, clusterWith, newRecord, type Rule, readAll, reader, topic } from './lab.js';
 

@@ -1,4 +1,4 @@
-import { KafkaRefusal } from './errors.js';
+import { KafkaRefusal } from '../errors.js';
 
 /** The fields that an idempotent producer adds to each batch. */
 export interface BatchIdentity {

@@ -1,12 +1,12 @@
-import type { Instant } from '../base/time.js';
-import { PendingReply } from './awaited-answer.js';
-import type { ConsumerConfig } from './client-config.js';
-import type { Cluster } from './cluster.js';
-import { type BrokerErrorName, KafkaRefusal } from './errors.js';
-import type { JoinReply, MemberIdentity, SyncReply } from './group.js';
-import { HeartbeatTimer } from './heartbeats.js';
+import type { Instant } from '../../base/time.js';
+import type { JoinReply, MemberIdentity, SyncReply } from '../broker/group.js';
+import type { ConsumerConfig } from '../client-config.js';
+import type { Cluster } from '../cluster.js';
+import { type BrokerErrorName, KafkaRefusal } from '../errors.js';
+import { TopicMetadata } from '../topic-metadata.js';
+import { HeartbeatTimer } from './heartbeat-timer.js';
+import { PendingReply } from './pending-reply.js';
 import { assignRanges } from './range-assignor.js';
-import { TopicMetadata } from './topic-metadata.js';
 
 export interface MembershipOptions {
   readonly group: string;

@@ -1,4 +1,4 @@
-import { compareStrings } from '../base/compare.js';
+import { compareStrings } from '../../base/compare.js';
 
 export interface MemberInfo {
   readonly memberId: string;

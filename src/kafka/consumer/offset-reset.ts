@@ -1,6 +1,6 @@
-import { parseIsoDuration } from '../base/time.js';
-import type { RESET_POLICIES } from '../model/names.js';
-import { KafkaRefusal } from './errors.js';
+import { parseIsoDuration } from '../../base/time.js';
+import type { RESET_POLICIES } from '../../model/names.js';
+import { KafkaRefusal } from '../errors.js';
 
 /** A parsed `auto.offset.reset`. The duration is in milliseconds. */
 export type ParsedReset =

@@ -1,7 +1,7 @@
-import type { Instant } from '../base/time.js';
-import type { BrokerConfig } from './broker-config.js';
-import type { Emit, GroupView } from './cluster-event.js';
-import { type BrokerErrorName, KafkaRefusal } from './errors.js';
+import type { Instant } from '../../base/time.js';
+import type { BrokerConfig } from '../broker-config.js';
+import type { Emit, GroupView } from '../cluster-event.js';
+import { type BrokerErrorName, KafkaRefusal } from '../errors.js';
 import {
   Group,
   type JoinCallback,
@@ -11,7 +11,7 @@ import {
   sessionDeadline,
   stopHeartbeats,
 } from './group.js';
-import { joinErrorReply, Rebalancer } from './rebalances.js';
+import { joinErrorReply, Rebalancer } from './rebalancer.js';
 
 export interface JoinRequest {
   readonly group: string;

@@ -1,4 +1,4 @@
-import { type BrokerErrorName, KafkaRefusal } from './errors.js';
+import { type BrokerErrorName, KafkaRefusal } from '../errors.js';
 import type { Group, MemberIdentity } from './group.js';
 
 /** The identity of an administrator or a consumer with manually assigned partitions. */

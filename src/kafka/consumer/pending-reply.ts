@@ -1,4 +1,4 @@
-import type { Instant } from '../base/time.js';
+import type { Instant } from '../../base/time.js';
 
 type ReplyHandler<Reply> = (reply: Reply, now: Instant) => void;
 

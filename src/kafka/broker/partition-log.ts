@@ -1,10 +1,10 @@
-import type { Instant } from '../base/time.js';
-import type { LogRecord, NewRecord } from '../model/record.js';
-import { type TopicConfig, topicSettings } from './broker-config.js';
-import { configure } from './config.js';
-import { KafkaRefusal } from './errors.js';
+import type { Instant } from '../../base/time.js';
+import type { LogRecord, NewRecord } from '../../model/record.js';
+import { type TopicConfig, topicSettings } from '../broker-config.js';
+import { configure } from '../config.js';
+import { KafkaRefusal } from '../errors.js';
+import { recordBatchBytes } from '../record-size.js';
 import { type BatchIdentity, ProducerState } from './producer-state.js';
-import { recordBatchBytes } from './record-size.js';
 import { type RetentionCause, type Segment, Segments } from './segments.js';
 
 export interface AppendOptions {

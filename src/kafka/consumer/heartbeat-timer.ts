@@ -1,4 +1,4 @@
-import type { Instant } from '../base/time.js';
+import type { Instant } from '../../base/time.js';
 
 /** Computes when a member's background thread sends its heartbeats. */
 export class HeartbeatTimer {

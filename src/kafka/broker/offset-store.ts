@@ -1,4 +1,4 @@
-import type { Instant } from '../base/time.js';
+import type { Instant } from '../../base/time.js';
 import type { Group } from './group.js';
 
 export interface CommittedOffset {
