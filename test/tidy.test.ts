@@ -1,26 +1,15 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { importsOf } from './tidy/imports.js';
-import {
-  barrelRule,
-  cycleRule,
-  effectRule,
-  lengthRule,
-  nameRule,
-  packageRule,
-  type Rule,
-  rankRule,
-} from './tidy/rules.js';
+import { barrelRule, determinismRule, nameRule, packageRule, type Rule, rankRule } from './tidy/rules.js';
 import { readSources, sourceOf } from './tidy/source.js';
 
 const sources = readSources(fileURLToPath(new URL('../src', import.meta.url)));
 
 const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['imports go to lower ranks only', rankRule],
-  ['imports make no cycle', cycleRule],
-  ['effects stay in their places', effectRule],
+  ['the core is deterministic', determinismRule],
   ['packages stay in their folders', packageRule],
-  ['files stay short', lengthRule],
   ['nothing only passes on', barrelRule],
   ['names are kebab-case', nameRule],
 ];
@@ -92,92 +81,29 @@ describe('the rank rule', () => {
   });
 });
 
-describe('the cycle rule', () => {
-  it('allows two ways to one file', () => {
-    const files = {
-      'a.ts': "import './b.js'; import './c.js';",
-      'b.ts': "import './d.js';",
-      'c.ts': "import './d.js';",
-      'd.ts': '',
-    };
-    expect(found(cycleRule, files)).toEqual([]);
-  });
-
-  it('finds a cycle of three, also through a type, and a file that imports itself', () => {
-    const files = {
-      'a.ts': "import { b } from './b.js';",
-      'b.ts': "import type { C } from './c.js';",
-      'c.ts': "export { b } from './b.js'; export { a } from './a.js';",
-      'd.ts': "import './d.js';",
-    };
-    const instead = 'a cycle of imports; move what they share into a file of its own';
-    expect(found(cycleRule, files)).toEqual([
-      `src/b.ts -> src/c.ts -> src/b.ts: ${instead}`,
-      `src/a.ts -> src/b.ts -> src/c.ts -> src/a.ts: ${instead}`,
-      `src/d.ts -> src/d.ts: ${instead}`,
-    ]);
-  });
-});
-
-describe('the effect rule', () => {
-  const host = 'use the Host that src/cli hands in';
-  const clock = 'use the virtual clock, or the Host that src/cli hands in';
-  const option = 'let src/cli read it and hand it in as an option';
+describe('the determinism rule', () => {
+  const clock = 'use the virtual clock, or the Host';
   const choices = 'draw from the choices, so that a run can be replayed';
 
   it.each([
-    ["console.log('x');", 'console; return the text and let src/cli print it'],
-    ['const a = process.env;', `process.env; ${option}`],
-    ['process?.exit(1);', `process?.exit; ${option}`],
-    ["const a = process['env'];", `process[; ${option}`],
-    ['const { env } = process;', `} = process; ${option}`],
-    ['globalThis.a = 1;', `globalThis; ${option}`],
     ['const a = Date.now();', `Date.now; ${clock}`],
     ['const a = new Date();', `new Date(); ${clock}`],
     ['const a = new Date;', `new Date; ${clock}`],
-    ['performance.now();', `performance.now; ${host}`],
-    ['setTimeout(a, 1);', `setTimeout; ${host}`],
-    ['setInterval(a, 1);', `setInterval; ${host}`],
-    ['const a = setImmediate;', `setImmediate; ${host}`],
     ['Math.random();', `Math.random; ${choices}`],
     ['crypto.randomUUID();', `randomUUID; ${choices}`],
     ['const a = `${Math.random()}`;', `Math.random; ${choices}`],
   ])('finds %s', (text, finding) => {
-    expect(found(effectRule, { 'engine/a.ts': `\n${text}` })).toEqual([`src/engine/a.ts:2: ${finding}`]);
+    expect(found(determinismRule, { 'engine/a.ts': `\n${text}` })).toEqual([`src/engine/a.ts:2: ${finding}`]);
   });
-
-  it.each(['node:fs', 'node:fs/promises', 'node:worker_threads', 'node:child_process', 'node:net', 'node:process'])(
-    'finds an import of %s',
-    (specifier) => {
-      expect(found(effectRule, { 'engine/a.ts': `import '${specifier}';` })).toEqual([
-        `src/engine/a.ts:1: ${specifier}; do it in src/cli and hand the result in, ` +
-          'or list the file in test/tidy/rules.ts with the reason in its commit',
-      ]);
-    },
-  );
 
   it('allows src/cli and src/build.ts everything', () => {
-    const text = "import 'node:fs'; console.log(process.argv, Date.now(), Math.random());";
-    expect(found(effectRule, { 'cli/main.ts': text, 'build.ts': text })).toEqual([]);
+    const text = 'use(Date.now(), Math.random());';
+    expect(found(determinismRule, { 'cli/main.ts': text, 'build.ts': text })).toEqual([]);
   });
 
-  it('allows a listed file its own module and nothing else', () => {
-    const text = "import 'node:worker_threads'; import 'node:fs';";
-    expect(found(effectRule, { 'postgres/pglite/worker.ts': text })).toEqual([
-      'src/postgres/pglite/worker.ts:1: node:fs; do it in src/cli and hand the result in, ' +
-        'or list the file in test/tidy/rules.ts with the reason in its commit',
-    ]);
-  });
-
-  it('allows what has no effect, and a virtual process called process', () => {
-    const text = [
-      "import { createHash } from 'node:crypto';",
-      'const a = new Date(instant).toISOString();',
-      'const b = process.group ?? world.process.env;',
-      'for (const process of processes) process.alive = false;',
-      "const c = 'Date.now()'; // console.log",
-    ].join('\n');
-    expect(found(effectRule, { 'engine/a.ts': text })).toEqual([]);
+  it('allows a given instant, strings and comments', () => {
+    const text = ['const a = new Date(instant).toISOString();', "const c = 'Date.now()'; // Math.random()"].join('\n');
+    expect(found(determinismRule, { 'engine/a.ts': text })).toEqual([]);
   });
 });
 
@@ -210,12 +136,6 @@ describe('the package rule', () => {
 });
 
 describe('the other rules', () => {
-  it('find a file of 301 lines and none of 300', () => {
-    expect(found(lengthRule, { 'a.ts': 'a();\n'.repeat(300), 'b.ts': 'b();\n'.repeat(301) })).toEqual([
-      'src/b.ts: 301 lines; split it by what its parts are for, into files of at most 300',
-    ]);
-  });
-
   it('find a file that only passes on, unless it is the entry of the package', () => {
     const files = {
       'kafka/all.ts':

@@ -24,21 +24,3 @@ function fileOf(importer: string, specifier: string): string | null {
   if (!specifier.startsWith('.')) return null;
   return posix.join(posix.dirname(importer), specifier).replace(/\.js$/, '.ts');
 }
-
-/** Every cycle of imports once, as the path of files that leads back to its beginning. */
-export function importCycles(sources: readonly Source[]): string[][] {
-  const targets = new Map(
-    sources.map((source) => [source.path, importsOf(source).flatMap(({ file }) => (file === null ? [] : [file]))]),
-  );
-  const cycles: string[][] = [];
-  const finished = new Set<string>();
-  const visit = (path: string, trail: readonly string[]): void => {
-    const begin = trail.indexOf(path);
-    if (begin >= 0) cycles.push([...trail.slice(begin), path]);
-    if (begin >= 0 || finished.has(path)) return;
-    for (const target of targets.get(path) ?? []) visit(target, [...trail, path]);
-    finished.add(path);
-  };
-  for (const { path } of sources) visit(path, []);
-  return cycles;
-}

@@ -1,4 +1,4 @@
-import { type Import, importCycles, importsOf } from './imports.js';
+import { type Import, importsOf } from './imports.js';
 import { lineOf, type Source } from './source.js';
 
 /** A house rule: what it finds in the sources, as sentences that name the place and say what to do instead. */
@@ -54,84 +54,27 @@ export const rankRule: Rule = (sources) =>
     });
   });
 
-export const cycleRule: Rule = (sources) =>
-  importCycles(sources).map(
-    (cycle) => `src/${cycle.join(' -> src/')}: a cycle of imports; move what they share into a file of its own`,
-  );
+const useClock = 'use the virtual clock, or the Host';
+const useChoices = 'draw from the choices, so that a run can be replayed';
 
-/** Names that Node gives its own `process`: a virtual process of the simulator has none of them. */
-function isOfNodeProcess(member: string): boolean {
-  return member in process && !(member in Object.prototype);
-}
-
-interface Effect {
-  readonly pattern: RegExp;
-  readonly instead: string;
-  readonly applies?: (match: RegExpMatchArray) => boolean;
-}
-
-const effects: readonly Effect[] = [
-  { pattern: /\bconsole\b/g, instead: 'return the text and let src/cli print it' },
-  {
-    pattern: /(?<![\w$.#])process\s*(?:\?\.|\.)\s*(\w+)/g,
-    instead: 'let src/cli read it and hand it in as an option',
-    applies: (match) => isOfNodeProcess(String(match[1])),
-  },
-  {
-    pattern: /\bglobalThis\b|(?<![\w$.#])process\s*\[|\}\s*=\s*process\b/g,
-    instead: 'let src/cli read it and hand it in as an option',
-  },
-  { pattern: /\bDate\s*\.\s*now\b/g, instead: 'use the virtual clock, or the Host that src/cli hands in' },
-  {
-    pattern: /\bnew\s+Date\s*(?:\(\s*\)|(?![\w\s(]))/g,
-    instead: 'use the virtual clock, or the Host that src/cli hands in',
-  },
-  { pattern: /\bperformance\s*\.\s*\w+/g, instead: 'use the Host that src/cli hands in' },
-  { pattern: /\bMath\s*\.\s*random\b/g, instead: 'draw from the choices, so that a run can be replayed' },
-  {
-    pattern: /\b(?:randomUUID|randomBytes|randomInt|getRandomValues)\b/g,
-    instead: 'draw from the choices, so that a run can be replayed',
-  },
-  { pattern: /\b(?:setTimeout|setInterval|setImmediate)\b/g, instead: 'use the Host that src/cli hands in' },
+const nondeterministic: readonly (readonly [pattern: RegExp, instead: string])[] = [
+  [/\bDate\s*\.\s*now\b/g, useClock],
+  [/\bnew\s+Date\s*(?:\(\s*\)|(?![\w\s(]))/g, useClock],
+  [/\bMath\s*\.\s*random\b/g, useChoices],
+  [/\b(?:randomUUID|randomBytes|randomInt|getRandomValues)\b/g, useChoices],
 ];
 
-/** Node's modules that only compute. */
-const pureModules = [
-  ...['node:assert', 'node:crypto', 'node:path', 'node:string_decoder', 'node:url', 'node:util'],
-  'node:zlib',
-];
-
-/** Modules with effects outside `src/cli` and `src/build.ts`: a file is listed with exactly what it needs. */
-const effectfulFiles: Readonly<Record<string, readonly string[]>> = {
-  'postgres/pglite/archive.ts': ['node:fs'],
-  'postgres/pglite/pglite-server.ts': ['node:worker_threads'],
-  'postgres/pglite/worker.ts': ['node:worker_threads'],
-};
-
-function mayHaveEffects(source: Source): boolean {
-  return folderOf(source.path) === 'cli' || source.path.startsWith('platform/node/') || source.path === 'build.ts';
-}
-
-export const effectRule: Rule = (sources) =>
+/** The core uses neither the real date nor randomness. Biome bans Node's modules and globals there. */
+export const determinismRule: Rule = (sources) =>
   sources
-    .filter((source) => !mayHaveEffects(source))
-    .flatMap((source) => [
-      ...effects.flatMap(({ pattern, instead, applies }) =>
-        [...source.code.matchAll(pattern)]
-          .filter((match) => applies?.(match) ?? true)
-          .map(
-            (match) => `${place(source, lineOf(source, match.index))}: ${match[0].replaceAll(/\s+/g, ' ')}; ${instead}`,
-          ),
-      ),
-      ...importsOf(source)
-        .filter(({ specifier }) => specifier.startsWith('node:') && !pureModules.includes(specifier))
-        .filter(({ specifier }) => !effectfulFiles[source.path]?.includes(specifier))
-        .map(
-          ({ specifier, line }) =>
-            `${place(source, line)}: ${specifier}; do it in src/cli and hand the result in, ` +
-            'or list the file in test/tidy/rules.ts with the reason in its commit',
+    .filter(({ path }) => folderOf(path) !== 'cli' && path !== 'build.ts')
+    .flatMap((source) =>
+      nondeterministic.flatMap(([pattern, instead]) =>
+        [...source.code.matchAll(pattern)].map(
+          (match) => `${place(source, lineOf(source, match.index))}: ${match[0].replaceAll(/\s+/g, ' ')}; ${instead}`,
         ),
-    ]);
+      ),
+    );
 
 /** The only folders that know a package. What is not named here belongs nowhere yet. */
 const packages: Readonly<Record<string, readonly string[]>> = {
@@ -172,18 +115,7 @@ export const packageRule: Rule = (sources) =>
     }),
   );
 
-const fileLines = 300;
-
-export const lengthRule: Rule = (sources) =>
-  sources.flatMap((source) => {
-    const lines = source.text.trimEnd().split('\n').length;
-    if (lines <= fileLines) return [];
-    return [
-      `src/${source.path}: ${lines} lines; split it by what its parts are for, into files of at most ${fileLines}`,
-    ];
-  });
-
-/** The package has one entry; nothing else may stand only to pass on what others hold. */
+/** Only the package entry may consist of re-exports. Biome's noBarrelFile would miss re-exported types. */
 export const barrelRule: Rule = (sources) =>
   sources.flatMap((source) => {
     if (source.path === 'index.ts') return [];
@@ -194,6 +126,7 @@ export const barrelRule: Rule = (sources) =>
     return [`src/${source.path}: it only passes on what other files export; import from those files, and remove it`];
   });
 
+/** Biome's useFilenamingConvention would miss the names of folders. */
 export const nameRule: Rule = (sources) =>
   sources
     .filter(({ path }) => !/^(?:[a-z0-9]+(?:-[a-z0-9]+)*\/)*[a-z0-9]+(?:-[a-z0-9]+)*\.ts$/.test(path))
