@@ -34,47 +34,47 @@ export type {
 } from './trace/document.js';
 export type { ClientView, ServerView } from './trace/event.js';
 
-/** How a scenario is played. The limits are those of `inbox-sim run`: a run that goes beyond one is `inconclusive`. */
+/** The limits are those of `inbox-sim run`. A run that exceeds one is `inconclusive`. */
 export interface ScenarioOptions {
-  /** Another variant of the scenario's programs than the one that it names. */
+  /** The program variant to run instead of the one that the scenario names. */
   readonly variant?: string | undefined;
-  /** How long one statement may take, in milliseconds; 5000 unless given. */
+  /** Time limit per statement, in milliseconds. Default: 5000. */
   readonly statementTimeout?: number | undefined;
-  /** How long PostgreSQL may work for the scenario, in milliseconds; 30,000 unless given. */
+  /** Limit on PostgreSQL's total work for the scenario, in milliseconds. Default: 30,000. */
   readonly scenarioTimeout?: number | undefined;
-  /** How much memory the whole process may take, in MiB; 1536 unless given. */
+  /** Memory limit for the whole process, in MiB. Default: 1536. */
   readonly memoryLimit?: number | undefined;
-  /** How many rows a statement may answer; 10,000 unless given. */
+  /** Limit on the rows that a statement returns. Default: 10,000. */
   readonly maxRows?: number | undefined;
 }
 
 /**
- * What came of a scenario. It is the same on every machine. `trace` and `notes` are not enumerable: they are no part of a
- * snapshot, of `toEqual`, or of a copy.
+ * The result is the same on every machine. `trace` and `notes` are not enumerable, so snapshots, `toEqual` and copies
+ * ignore them.
  */
 export interface ScenarioResult {
   readonly id: string;
-  /** The variant that was asked for; null where each process had its own. */
+  /** The `variant` option; null if it was not given. */
   readonly variant: string | null;
-  /** Of all branches together. */
+  /** The combined verdict of all branches. */
   readonly verdict: DocumentVerdict;
   /**
-   * All that keeps the run from being as announced, each with the line of the scenario where there is one; empty exactly
-   * where `verdict` is `as-announced`.
+   * Why the run did not end as expected, with scenario line numbers if available. Empty if and only if `verdict` is
+   * `as-announced`.
    */
   readonly problems: readonly string[];
-  /** The report in English, each step with what it has changed: the very text that `inbox-sim test` stores as a snapshot. */
+  /** The English report of each step and its changes, exactly as `inbox-sim test` stores it in a snapshot. */
   readonly text: string;
-  /** What `inbox-sim run --format json` prints. */
+  /** The output of `inbox-sim run --format json`. */
   readonly trace: TraceDocument;
   /**
-   * What `inbox-sim run` writes to the standard error: warnings about the scenario, and what PostgreSQL itself said of
-   * errors that the scenario does not expect. Empty where there is nothing to say.
+   * The stderr of `inbox-sim run`: warnings about the scenario, and PostgreSQL's messages for unexpected errors. Empty
+   * if there are none.
    */
   readonly notes: string;
 }
 
-/** A scenario cannot be played. The message is what the command line says: what is wrong, where, and how to mend it. */
+/** The scenario cannot be played. As on the command line, the message says what is wrong and how to fix it. */
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
 }
@@ -84,13 +84,13 @@ const sharedServer = new SharedServer(startPglite);
 /**
  * Plays a scenario over PostgreSQL and a simulated Kafka log, as `inbox-sim run` does.
  *
- * All runs of a process share one PostgreSQL, which starts with the first of them and keeps no process alive; runs that are
- * asked for at the same time come one after another.
+ * All runs in a process share one PostgreSQL. It starts with the first run and does not keep the process alive.
+ * Concurrent calls run one after another.
  *
- * @param scenario the path of a YAML file, from the current folder; the id of a bundled scenario; or the URL of a file,
- *   such as `new URL('./my.yaml', import.meta.url)`.
- * @throws {ScenarioError} where the scenario is missing or wrong, has no such variant, or needs what PostgreSQL refuses.
- * @throws {RangeError} where a limit cannot be that large or small.
+ * @param scenario the path of a YAML file, relative to the current folder; the id of a lesson; or a file URL, such as
+ *   `new URL('./my.yaml', import.meta.url)`.
+ * @throws {ScenarioError} if the scenario is missing or invalid, lacks the variant, or has SQL that PostgreSQL rejects.
+ * @throws {RangeError} if a limit is out of range.
  */
 export async function runScenario(scenario: string | URL, options: ScenarioOptions = {}): Promise<ScenarioResult> {
   checkLimits(options);
@@ -103,7 +103,7 @@ export async function runScenario(scenario: string | URL, options: ScenarioOptio
   }
 }
 
-/** @throws UsageError or NothingPlayed, where the scenario cannot be played. */
+/** @throws UsageError or NothingPlayed if the scenario cannot be played. */
 async function play(wanted: string, options: ScenarioOptions): Promise<ScenarioResult> {
   const { variant } = options;
   const loaded = loadFile(readScenario(wanted), 'en');

@@ -6,7 +6,7 @@ import { LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { diagnosticSentence } from '../report/diagnostics.js';
 import {
-  brokenOffText,
+  abortText,
   limitText,
   refusalSentence,
   refusalText,
@@ -35,7 +35,7 @@ export function explainError(error: unknown, file: string, lang: Language): unkn
 export function abortReasonOf(error: unknown, file: string, lang: Language): string | null {
   const cause = error instanceof UsageError ? error.cause : null;
   if (!(cause instanceof StepRefused || cause instanceof ScenarioFailed)) return null;
-  return brokenOffText(cause, file, wordings[lang]);
+  return abortText(cause, file, wordings[lang]);
 }
 
 /** Explains why a step that the user typed or changed cannot be played. */

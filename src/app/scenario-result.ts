@@ -8,8 +8,8 @@ import type { SuiteCase } from '../suite/cases.js';
 import { wholeVerdict } from '../suite/play.js';
 
 /**
- * What `runScenario` resolves with. Users keep it in snapshots of their test runner, which show the enumerable properties:
- * `trace` and `notes` are none, and no other may be added.
+ * Builds the result of `runScenario`. Users snapshot its enumerable properties, so never add one. That is why `trace`
+ * and `notes` are hidden.
  */
 export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], variant: string | null, notes: string) {
   const { scenario } = suiteCase;
@@ -22,8 +22,8 @@ export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], var
     trace: traceDocument({ scenario, runs, options: { target: scenario.id, variant, lang: 'en' } }),
     notes,
   };
-  for (const aside of ['trace', 'notes'] satisfies (keyof typeof result)[]) {
-    Object.defineProperty(result, aside, { enumerable: false });
+  for (const hidden of ['trace', 'notes'] satisfies (keyof typeof result)[]) {
+    Object.defineProperty(result, hidden, { enumerable: false });
   }
   return result;
 }

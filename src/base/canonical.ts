@@ -1,6 +1,6 @@
 /**
- * Plain data as a text that is the same for equal data, in whatever order the keys of its objects came to be. `replace`
- * gives the value to write in the place of another one.
+ * Serialises plain data as JSON with sorted keys, so equal data gives equal text. `replace` can substitute nested
+ * values, like the replacer of `JSON.stringify`.
  */
 export function canonical(
   value: unknown,

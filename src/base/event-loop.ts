@@ -1,27 +1,24 @@
 import type { Host } from './host.js';
 
-/** Short enough that a signal seems to be heard at once, and long enough that the turns cost nothing. */
-const workMilliseconds = 50;
+/** Short enough that Ctrl-C feels instant, long enough that yielding costs nothing. */
+const yieldIntervalMilliseconds = 50;
 
-type Machine = Pick<Host, 'milliseconds' | 'nextTurn'>;
+type EventLoop = Pick<Host, 'milliseconds' | 'nextTurn'>;
 
-let machine: Machine | null = null;
-let lastTurn = 0;
+let eventLoop: EventLoop | null = null;
+let lastYield = 0;
 
-/**
- * From now on long work lets the event loop of `host` turn now and then; null ends that. A process has one event loop, so that
- * this holds for all runs together.
- */
-export function shareEventLoop(host: Machine | null): void {
-  machine = host;
+/** Enables {@link yieldIfDue} for the whole process; null disables it. */
+export function enableYielding(host: EventLoop | null): void {
+  eventLoop = host;
 }
 
 /**
- * Lets the event loop turn if it may have stood still for long. Work that goes on by itself awaits this again and again:
- * where it needs no answer from PostgreSQL, the event loop would not turn before its end.
+ * Yields to the event loop if the last yield was a while ago. Call it in long loops: without a query to await, they
+ * would block signals and timers until they end.
  */
 export async function turnIfDue(): Promise<void> {
-  if (!machine || machine.milliseconds() - lastTurn < workMilliseconds) return;
-  await machine.nextTurn();
-  lastTurn = machine?.milliseconds() ?? 0;
+  if (!eventLoop || eventLoop.milliseconds() - lastYield < yieldIntervalMilliseconds) return;
+  await eventLoop.nextTurn();
+  lastYield = eventLoop?.milliseconds() ?? 0;
 }

@@ -1,13 +1,13 @@
-/** What the program's surroundings give it; `src/cli` hands it in, so that everything below runs without any. */
+/** Real time and memory use, as opposed to a scenario's virtual clock. `platform.host` implements it. */
 export interface Host {
-  /** A clock that only goes forward, from wherever it starts. */
+  /** A monotonic clock with an arbitrary origin. */
   milliseconds(): number;
-  /** The CPU time that this process has used, in all its threads together. */
+  /** CPU time of this process, summed over its threads. */
   cpuMilliseconds(): number;
-  /** Calls `act` once when the time has passed, unless what it returns is called before. It keeps no process alive. */
-  later(milliseconds: number, act: () => void): () => void;
-  /** The memory of the whole process that is resident. */
+  /** Sets a timer and returns a function that cancels it. The timer does not keep the process alive. */
+  later(milliseconds: number, callback: () => void): () => void;
+  /** Resident memory of the whole process. */
   residentBytes(): number;
-  /** Lets the event loop turn once, so that signals, keys and timers are heard. */
+  /** Yields to the event loop once, so that it can handle signals, key presses and timers. */
   nextTurn(): Promise<void>;
 }

@@ -1,101 +1,97 @@
-/** Every bound of the program, each with its unit in its name. */
+/** The limits of the program. Each is a maximum unless it says otherwise. */
 export const limits = {
-  /** A larger scenario file is refused by its size, before it is read. */
+  /** Checked before the file is read. */
   scenarioBytes: 2 * 1024 * 1024,
-  /** Deeper nesting is refused before anything is composed: the parser recurses, and a deep file could abort the process. */
+  /** Checked before the YAML tree is built: the parser is recursive, and deep nesting could crash the process. */
   scenarioDepthLevels: 100,
-  /** Errors of one scenario that are told, and as many warnings: whoever has more has one cause for many of them. */
+  /** Errors collected per scenario, and as many warnings. More than that usually share one cause. */
   diagnostics: 500,
-  /** Steps of all branches of a scenario together; what the branches share counts for each. */
+  /** Summed over all branches; shared steps count once per branch. */
   steps: 100_000,
-  /** Answers to one question: each has a digit. */
+  /** Answers to a quiz question: the user picks one with a single digit. */
   answers: 9,
-  /** Databases of one scenario. */
+  /** Per scenario. */
   databases: 8,
-  /** No step of a scenario may make more events than this with `count`. */
+  /** The `count` of a step that produces events. */
   eventsPerProduce: 100_000,
-  /** Records that one fetch hands out, at most. */
   recordsPerFetch: 10_000,
-  /** A process that works until idle stops after so many units of one step. */
+  /** Units of work of a process that runs until idle. */
   unitsPerStep: 1_000_000,
-  /** It also stops when the same record has ended unknown so often in a row: it would come back to it for ever. */
+  /** That process also stops after this many unknown outcomes in a row for one record, or it would retry forever. */
   attemptsPerRecord: 10,
-  /** How much virtual time groups get at the end to give every member its partitions. */
+  /** Virtual time that consumer groups get at the end of a run to finish rebalancing. */
   settlingMilliseconds: 3_600_000,
   explore: {
-    /** So often does a process try the same record in vain, with nothing going wrong; what comes of it next is known by then. */
+    /** Failed attempts at one record without an injected fault. More attempts would show nothing new. */
     attemptsInVain: 2,
-    /** A schedule that takes more moves than this is taken for one without an end. */
+    /** A longer schedule counts as endless. */
     moves: 500,
-    /** States that are found at most: each takes more than a kilobyte of memory. */
+    /** Each state takes more than a kilobyte of memory. */
     states: 250_000,
-    /** States that are looked at in one go: the search can be interrupted between two. */
+    /** The search can be interrupted after each batch of this many states. */
     statesPerSearch: 20_000,
-    /** Questions to PostgreSQL are collected up to so many: those from states that lie near each other cost less together. */
+    /** Queries collected into one batch: queries from nearby states are cheaper together. */
     questionsAtOnce: 32,
-    /** Schedules that are looked at to find one that shows how a program breaks, the shortest first. */
+    /** Schedules tried as a counterexample, shortest first. */
     waysTried: 200,
   },
-  /** The database engine: what one statement and one scenario may take of it. */
+  /** Default resource limits for PostgreSQL. */
   engine: {
     statementMilliseconds: 5000,
-    /** Only the time counts in which PostgreSQL works. */
+    /** Counts only the time in which PostgreSQL is busy. */
     scenarioMilliseconds: 30_000,
-    /** Of the whole process; PostgreSQL in WASM gives back nothing that it has once taken. */
+    /** For the whole process. PostgreSQL in WASM never releases memory. */
     residentBytes: 1536 * 1024 * 1024,
     rowsPerAnswer: 10_000,
     answerBytes: 16 * 1024 * 1024,
   },
-  /** A thread of PostgreSQL serves no more: it keeps something of every table that it has ever had, and of every change. */
+  /** After these the PGlite thread is replaced: every table and every change leaves some garbage in it. */
   databasesPerThread: 500,
   resetsPerThread: 5000,
-  /** The virtual clock goes no further than this from its start. */
+  /** How far the virtual clock can advance. */
   clockDays: 36_525,
-  /** Partitions of one topic. */
+  /** Per topic. */
   partitions: 1024,
-  /** Which occurrence of an operation within a step a fault may name, at most. */
+  /** A fault can target the nth occurrence of an operation in a step, up to this n. */
   faultOccurrence: 1_000_000,
-  /** Kafka's own default for the length of a commit's metadata (`offset.metadata.max.bytes`). */
+  /** Kafka's default for `offset.metadata.max.bytes`. */
   offsetMetadataChars: 4096,
-  /** Kafka's own default for `batch.size`: after so many bytes a record without a key goes to another partition. */
+  /** Kafka's default for `batch.size`: after this many bytes, records without a key go to another partition. */
   producerBatchBytes: 16_384,
-  /** Pieces of evidence that a check keeps of one violated invariant; the first is what a person needs. */
+  /** Kept per violated invariant; the first piece is usually enough. */
   evidencePieces: 10,
-  /** What a report for people shows of each; the rest is counted, or summed up. */
+  /** How much the text report shows. It counts or summarises the rest. */
   report: {
-    /** Of one table. */
+    /** Per table. */
     rows: 12,
-    /** Of one partition. */
+    /** Per partition. */
     records: 6,
-    /** Units of work of one step. */
+    /** Units of work per step. */
     units: 4,
-    /** Partitions whose log has changed in one step. */
+    /** Changed partitions per step. */
     partitions: 8,
-    /** Lines about where a consumer reads on, for one step. */
+    /** Lines about consumer positions per step. */
     positions: 8,
-    /** Pieces of evidence of one violated invariant. */
+    /** Per violated invariant. */
     evidence: 10,
-    /** Lines of one difference between what was expected and what was found. */
+    /** Lines per diff of expected and actual. */
     differences: 40,
-    /** Lines that are alike, before and after what differs. */
+    /** Context lines around a difference. */
     alike: 3,
-    /** Pairs of lines that are compared to find what two texts have in common. */
+    /** Pairs of lines that a diff compares. */
     comparedPairs: 1_000_000,
-    /** Unmet expectations of steps that the end repeats. */
+    /** Unmet step expectations repeated in the summary. */
     unmet: 10,
-    /** Of what was expected and of what was found, where the end repeats it. */
+    /** Length of an expected or actual value in that summary. */
     unmetChars: 60,
-    /** Of the line of a statement that PostgreSQL points at. */
+    /** Width of the SQL line that an error points at. */
     statementColumns: 80,
-    /** Of one value: a cell, a key, a header. */
+    /** Length of a cell, key or header. */
     valueChars: 300,
-    /** Of anything longer that an author has written or a check has found: a statement, a record, a sentence. */
+    /** Length of a longer text: a statement, a record, a sentence. */
     passageChars: 1000,
   },
-  /**
-   * The same for snapshots, results and traces. Users have stored them and compare them with what a later release prints, so
-   * none of these numbers ever changes.
-   */
+  /** The same for snapshots, results and traces. Never change these: users compare stored output across releases. */
   stored: {
     rows: 1000,
     records: 1000,
@@ -112,20 +108,20 @@ export const limits = {
     valueChars: Infinity,
     passageChars: Infinity,
   },
-  /** Characters of one table in a report for people: cli-table3 lays a table out in one go, and no signal is heard meanwhile. */
+  /** Per table in the text report: cli-table3 lays it out synchronously, which blocks Ctrl-C. */
   tableChars: 10_000,
-  /** Diagnostics of one file that are shown; the rest is counted. */
+  /** Per file; the rest are only counted. */
   shownDiagnostics: 200,
-  /** Known names that a diagnostic lists where none is near; the rest is left out. */
+  /** Valid names that a diagnostic lists if none is similar to the wrong one. */
   shownNames: 30,
-  /** Of one sentence of a diagnostic, which may hold a text of the author's. */
+  /** Length of a diagnostic's message, which may quote the scenario. */
   sentenceChars: 1000,
-  /** Of what was found in the place of what a diagnostic expects. */
+  /** Length of the wrong value that a diagnostic quotes. */
   foundChars: 60,
-  /** Columns of a diagnostic's frame where nothing is known of the place that it goes to. */
+  /** Width of a diagnostic's code frame if the terminal width is unknown. */
   frameColumns: 80,
   /** Longer lines are hard to read, however wide the terminal is. */
   widestColumns: 120,
-  /** No output is laid out for fewer columns than this; a narrower terminal wraps. */
+  /** The minimum layout width; a narrower terminal wraps lines. */
   minimumColumns: 40,
 } as const;

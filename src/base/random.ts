@@ -1,7 +1,6 @@
 /**
- * Numbers that look drawn at random and are the same for the same `seed`, on every machine and in every version: a test
- * holds them to what they were (the generator is known as mulberry32). Each call answers a whole number from 0 to below
- * `count`.
+ * A seeded generator (mulberry32) of integers from 0 to `count - 1`. A seed must give the same sequence on every
+ * machine and in every release; a test pins it.
  */
 export function randomNumbers(seed: number): (count: number) => number {
   let state = seed >>> 0;

@@ -1,4 +1,4 @@
-import { shareEventLoop } from '../base/event-loop.js';
+import { enableYielding } from '../base/event-loop.js';
 import { nodeHost } from '../platform/node/host.js';
 import { exitCodes } from './exit.js';
 
@@ -63,7 +63,7 @@ let isWatching = false;
  */
 export function watchInterrupts(): void {
   isWatching = true;
-  shareEventLoop(nodeHost);
+  enableYielding(nodeHost);
   for (const [signal, handler] of handlers) process.on(signal, handler);
 }
 

@@ -5,41 +5,40 @@ import type { FreeWorld } from '../scenario/scenario-text.js';
 import type { Schedule } from '../scenario/schedule.js';
 import { type Counterexample, textOf } from './counterexample.js';
 
-/** Grows when a token means something else than before. */
+/** Increment this when the meaning of a token changes. */
 const version = '1';
 const hashChars = 12;
 
-/** What a token carries besides the scenario that it belongs to. */
-interface Carried extends Schedule, Pick<FreeWorld, 'branch' | 'variant' | 'processes'> {
+interface TokenPayload extends Schedule, Pick<FreeWorld, 'branch' | 'variant' | 'processes'> {
   readonly violates: readonly string[];
 }
 
-/** A schedule as a word to paste: it belongs to the text of one scenario, and says which. */
+/** Encodes a schedule for `run --replay`. The token includes the scenario's hash and works only with that text. */
 export function tokenOf(
   { scenario, branch, variant, processes }: FreeWorld,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
 ): string {
-  const carried: Carried = { ...schedule, branch, variant, processes, violates: violated };
-  const packed = platform.deflate(JSON.stringify(carried));
+  const payload: TokenPayload = { ...schedule, branch, variant, processes, violates: violated };
+  const packed = platform.deflate(JSON.stringify(payload));
   return [version, scenario.hash.slice(0, hashChars), packed].join('.');
 }
 
-/** Why a token says nothing about a scenario: it is none, or it was made for another text, by `made`. */
+/** The token is malformed, has another format version, or was made for another scenario text. */
 export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario';
 
-/** The scenario that a token tells, made from the text that it belongs to. */
+/** Rewrites the scenario's source so that its steps play the token's schedule. */
 export function replayedText(
   source: string,
   scenario: Scenario,
   token: string,
 ): { readonly text: string } | { readonly problem: TokenProblem } {
-  const [made, hash, packed] = token.split('.');
-  if (!made || !hash || !packed) return { problem: 'no-token' };
-  if (made !== version) return { problem: 'other-version' };
+  const [tokenVersion, hash, packed] = token.split('.');
+  if (!tokenVersion || !hash || !packed) return { problem: 'no-token' };
+  if (tokenVersion !== version) return { problem: 'other-version' };
   if (hash !== scenario.hash.slice(0, hashChars)) return { problem: 'other-scenario' };
-  const carried = unpacked(packed);
-  if (!carried || !scenario.branches.some(({ name }) => name === carried.branch)) return { problem: 'no-token' };
-  const { branch, variant, processes, violates, steps, without } = carried;
+  const payload = unpack(packed);
+  if (!payload || !scenario.branches.some(({ name }) => name === payload.branch)) return { problem: 'no-token' };
+  const { branch, variant, processes, violates, steps, without } = payload;
   try {
     return { text: textOf({ source, scenario, branch, variant, processes }, { steps, without }, { violates }) };
   } catch {
@@ -47,12 +46,12 @@ export function replayedText(
   }
 }
 
-function unpacked(packed: string): Carried | null {
+function unpack(packed: string): TokenPayload | null {
   try {
     const text = platform.inflate(packed, limits.scenarioBytes);
-    const carried: unknown = JSON.parse(text);
-    return typeof carried === 'object' && carried !== null && 'steps' in carried && 'without' in carried
-      ? (carried as Carried)
+    const payload: unknown = JSON.parse(text);
+    return typeof payload === 'object' && payload !== null && 'steps' in payload && 'without' in payload
+      ? (payload as TokenPayload)
       : null;
   } catch {
     return null;

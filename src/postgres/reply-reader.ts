@@ -1,6 +1,5 @@
 import { platform } from '#platform';
 
-/** How much one answer may hold. */
 export interface AnswerBounds {
   readonly rowsPerAnswer: number;
   readonly answerBytes: number;
@@ -10,31 +9,30 @@ const headerBytes = 5;
 const dataRow = 'D'.charCodeAt(0);
 
 /**
- * Cuts what PostgreSQL sends into messages and hands on whole ones, several at a time. Rows beyond the bounds are thrown
- * away unread, so that a statement may answer millions of them and nobody runs out of memory; `overflow` then says which
- * bound it was.
+ * Splits PostgreSQL's byte stream into protocol messages and passes on complete ones in batches. It drops rows beyond
+ * the limits without parsing them, so a huge result cannot exhaust memory; `overflow` then names the limit.
  */
 export class ReplyReader {
   overflow: keyof AnswerBounds | null = null;
   #bounds: AnswerBounds | null;
   #rows = 0;
   #bytes = 0;
-  /** The beginning of a message whose rest is still to come, and how long it will be. */
-  #held: Uint8Array[] = [];
-  #heldBytes = 0;
-  #wantedBytes = headerBytes;
-  /** So much of what comes next belongs to a row that is thrown away. */
-  #skippedBytes = 0;
+  /** The chunks of an incomplete message, their total size, and the size needed to continue. */
+  #partial: Uint8Array[] = [];
+  #partialBytes = 0;
+  #neededBytes = headerBytes;
+  /** The remaining bytes of a dropped row. */
+  #bytesToSkip = 0;
 
   constructor(
     bounds: AnswerBounds | null,
-    /** What it is given may be overwritten afterwards. */
-    readonly handOn: (messages: Uint8Array) => void,
+    /** Must not keep the bytes: they may be overwritten after the call. */
+    readonly onMessages: (messages: Uint8Array) => void,
   ) {
     this.#bounds = bounds;
   }
 
-  /** From here on comes another answer, with bounds of its own. */
+  /** Resets the counters and sets the limits for the next reply. */
   nextAnswer(bounds: AnswerBounds | null): void {
     this.#bounds = bounds;
     this.overflow = null;
@@ -42,49 +40,49 @@ export class ReplyReader {
     this.#bytes = 0;
   }
 
-  /** Takes the next piece of the answer; it may be overwritten afterwards. */
-  read(piece: Uint8Array): void {
-    const skipped = Math.min(this.#skippedBytes, piece.length);
-    this.#skippedBytes -= skipped;
-    const rest = piece.subarray(skipped);
-    if (this.#heldBytes === 0) {
-      this.#cut(rest);
+  /** The caller may overwrite `chunk` afterwards. */
+  read(chunk: Uint8Array): void {
+    const skipped = Math.min(this.#bytesToSkip, chunk.length);
+    this.#bytesToSkip -= skipped;
+    const rest = chunk.subarray(skipped);
+    if (this.#partialBytes === 0) {
+      this.#split(rest);
       return;
     }
-    this.#hold(rest);
-    if (this.#heldBytes < this.#wantedBytes) return;
-    const whole = platform.concatBytes(this.#held);
-    this.#held = [];
-    this.#heldBytes = 0;
-    this.#cut(whole);
+    this.#keepPartial(rest);
+    if (this.#partialBytes < this.#neededBytes) return;
+    const whole = platform.concatBytes(this.#partial);
+    this.#partial = [];
+    this.#partialBytes = 0;
+    this.#split(whole);
   }
 
-  #cut(bytes: Uint8Array): void {
+  #split(bytes: Uint8Array): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     let parsed = 0;
     let at = 0;
-    this.#wantedBytes = headerBytes;
+    this.#neededBytes = headerBytes;
     while (at + headerBytes <= bytes.length) {
       const length = 1 + view.getUint32(at + 1);
       const isRow = bytes[at] === dataRow;
-      if (isRow && this.#isTooMuch(length)) {
+      if (isRow && this.#exceedsLimit(length)) {
         this.#flush(bytes.subarray(parsed, at));
         at += length;
         parsed = at;
-        this.#skippedBytes = Math.max(0, at - bytes.length);
+        this.#bytesToSkip = Math.max(0, at - bytes.length);
         continue;
       }
-      this.#wantedBytes = length;
+      this.#neededBytes = length;
       if (at + length > bytes.length) break;
       if (isRow) this.#count(length);
       at += length;
-      this.#wantedBytes = headerBytes;
+      this.#neededBytes = headerBytes;
     }
     this.#flush(bytes.subarray(parsed, at));
-    this.#hold(bytes.subarray(at));
+    this.#keepPartial(bytes.subarray(at));
   }
 
-  #isTooMuch(length: number): boolean {
+  #exceedsLimit(length: number): boolean {
     if (this.overflow || !this.#bounds) return this.overflow !== null;
     if (this.#rows >= this.#bounds.rowsPerAnswer) this.overflow = 'rowsPerAnswer';
     else if (this.#bytes + length > this.#bounds.answerBytes) this.overflow = 'answerBytes';
@@ -97,12 +95,12 @@ export class ReplyReader {
   }
 
   #flush(messages: Uint8Array): void {
-    if (messages.length > 0) this.handOn(messages);
+    if (messages.length > 0) this.onMessages(messages);
   }
 
-  #hold(rest: Uint8Array): void {
+  #keepPartial(rest: Uint8Array): void {
     if (rest.length === 0) return;
-    this.#held.push(rest.slice());
-    this.#heldBytes += rest.length;
+    this.#partial.push(rest.slice());
+    this.#partialBytes += rest.length;
   }
 }

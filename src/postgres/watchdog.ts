@@ -2,48 +2,47 @@ import type { Host } from '../base/host.js';
 import type { limits } from '../base/limits.js';
 import { LimitExceeded } from './ports.js';
 
-/** The bounds of the database engine; `limits` has their usual values. */
+/** `limits.engine` has the defaults. */
 export type EngineLimits = { readonly [Name in keyof typeof limits.engine]: number };
 
-/** How often it looks while PostgreSQL works. */
-const watchMilliseconds = 25;
+const pollMilliseconds = 25;
 
 /**
- * So much of each statement does not count against the scenario. A scenario may have a hundred thousand short statements, and
- * on a busy machine each takes several times as long as on an idle one; a runaway is a statement that takes far longer.
+ * This much of each statement does not count towards the scenario's limit. Otherwise a hundred thousand short
+ * statements could exceed it on a busy machine; a runaway statement takes far longer.
  */
-const shortMilliseconds = 5;
+const freeMilliseconds = 5;
 
-/** A statement that waits without using the CPU is ended, too, but only when it takes so many times the limit. */
+/** A statement that uses no CPU is stopped too, but only after this many times the limit. */
 const waitingFactor = 10;
 
-/** Time in milliseconds: how much has passed, and how much CPU time the process has used in it. */
+/** Wall-clock time and the CPU time of the process, in milliseconds. */
 interface Time {
-  readonly passed: number;
+  readonly wall: number;
   readonly cpu: number;
 }
 
-const noTime: Time = { passed: 0, cpu: 0 };
+const noTime: Time = { wall: 0, cpu: 0 };
 
 /**
- * Looks from outside at how long PostgreSQL works and how much memory that takes, because nobody inside can: a runaway
- * statement occupies its thread, and the memory of WASM has no bound of its own.
+ * Enforces PostgreSQL's time and memory limits by polling from the main thread. PGlite cannot do it: a runaway
+ * statement blocks its thread, and WASM memory is not capped.
  */
 export class Watchdog {
-  /** Since when the statement counts against the scenario; null while there is nothing to do. */
+  /** When the current statement began to count towards the scenario's limit; null while idle. */
   #busySince: Time | null = null;
-  /** What the statements before it count, since the scenario began. */
+  /** The time counted for the scenario's earlier statements. */
   #busyBefore = noTime;
   #statementSince = noTime;
   #statement = 0;
-  /** The statement that was found too long the last time. */
-  #suspected: number | null = null;
-  #watching = false;
+  /** The statement that was over its limit at the last poll. */
+  #overdueStatement: number | null = null;
+  #polling = false;
 
   constructor(
     readonly host: Host,
     private bounds: EngineLimits,
-    readonly exceeded: (error: LimitExceeded) => void,
+    readonly onExceeded: (error: LimitExceeded) => void,
   ) {}
 
   setLimits(bounds: EngineLimits): void {
@@ -55,70 +54,70 @@ export class Watchdog {
     if (this.#busySince !== null) this.#busySince = this.#now();
   }
 
-  /** There is a next statement: nobody was working before, or its predecessor has ended. */
+  /** Also ends the previous statement, if there is one. */
   statementBegins(): void {
     if (this.#busySince !== null) this.rests();
     this.#statementSince = this.#now();
     this.#statement++;
     this.#busySince = this.#statementSince;
-    if (!this.#watching) this.#watch();
+    if (!this.#polling) this.#schedulePoll();
   }
 
-  /** All statements have been answered: from here on no time counts. */
+  /** Stops counting time until the next statement. */
   rests(): void {
-    this.#busyBefore = this.#busy();
+    this.#busyBefore = this.#busyTime();
     this.#busySince = null;
   }
 
-  #watch(): void {
-    this.#watching = true;
-    this.host.later(watchMilliseconds, () => {
-      this.#watching = false;
-      this.#look();
-      if (this.#busySince !== null) this.#watch();
+  #schedulePoll(): void {
+    this.#polling = true;
+    this.host.later(pollMilliseconds, () => {
+      this.#polling = false;
+      this.#poll();
+      if (this.#busySince !== null) this.#schedulePoll();
     });
   }
 
-  #look(): void {
+  #poll(): void {
     if (this.#busySince === null) return;
     const { statementMilliseconds, scenarioMilliseconds, residentBytes } = this.bounds;
     if (this.host.residentBytes() > residentBytes) {
-      this.exceeded(new LimitExceeded('memory', residentBytes, 'bytes'));
-    } else if (isBeyond(this.#busy(), scenarioMilliseconds)) {
-      this.exceeded(new LimitExceeded('scenario-time', scenarioMilliseconds, 'ms'));
-    } else if (!isBeyond(difference(this.#now(), this.#statementSince), statementMilliseconds)) {
-      this.#suspected = null;
-    } else if (this.#suspected === this.#statement) {
-      this.exceeded(new LimitExceeded('statement-time', statementMilliseconds, 'ms'));
+      this.onExceeded(new LimitExceeded('memory', residentBytes, 'bytes'));
+    } else if (exceeds(this.#busyTime(), scenarioMilliseconds)) {
+      this.onExceeded(new LimitExceeded('scenario-time', scenarioMilliseconds, 'ms'));
+    } else if (!exceeds(difference(this.#now(), this.#statementSince), statementMilliseconds)) {
+      this.#overdueStatement = null;
+    } else if (this.#overdueStatement === this.#statement) {
+      this.onExceeded(new LimitExceeded('statement-time', statementMilliseconds, 'ms'));
     } else {
-      // If this thread was the busy one, the answer may lie here unread; the next look tells.
-      this.#suspected = this.#statement;
+      // If the main thread was busy, the reply may already be queued. Wait for the next poll.
+      this.#overdueStatement = this.#statement;
     }
   }
 
   #now(): Time {
-    return { passed: this.host.milliseconds(), cpu: this.host.cpuMilliseconds() };
+    return { wall: this.host.milliseconds(), cpu: this.host.cpuMilliseconds() };
   }
 
-  /** How long statements have worked since the scenario began, without the short time of each that is free. */
-  #busy(): Time {
+  /** The total statement time of this scenario, minus each statement's free allowance. */
+  #busyTime(): Time {
     if (this.#busySince === null) return this.#busyBefore;
-    const { passed, cpu } = difference(this.#now(), this.#busySince);
+    const { wall, cpu } = difference(this.#now(), this.#busySince);
     return {
-      passed: this.#busyBefore.passed + Math.max(0, passed - shortMilliseconds),
-      cpu: this.#busyBefore.cpu + Math.max(0, cpu - shortMilliseconds),
+      wall: this.#busyBefore.wall + Math.max(0, wall - freeMilliseconds),
+      cpu: this.#busyBefore.cpu + Math.max(0, cpu - freeMilliseconds),
     };
   }
 }
 
 function difference(later: Time, earlier: Time): Time {
-  return { passed: later.passed - earlier.passed, cpu: later.cpu - earlier.cpu };
+  return { wall: later.wall - earlier.wall, cpu: later.cpu - earlier.cpu };
 }
 
 /**
- * Whether PostgreSQL has worked for longer than `limit`. On a busy machine time passes in which it gets no CPU, and the CPU
- * time includes that of other threads, so that neither says it alone.
+ * Needs both clocks: on a busy machine wall-clock time passes while PostgreSQL gets no CPU, and CPU time includes other
+ * threads.
  */
-function isBeyond({ passed, cpu }: Time, limit: number): boolean {
-  return passed > limit && (cpu > limit || passed > waitingFactor * limit);
+function exceeds({ wall, cpu }: Time, limit: number): boolean {
+  return wall > limit && (cpu > limit || wall > waitingFactor * limit);
 }

@@ -12,7 +12,7 @@ import type { Wording } from './wording/wording.js';
 const frameIndent = '  ';
 const frameColumns = 80;
 
-/** What PostgreSQL does not take of a scenario: `file:line: subject: sentence`, then the place in the statement. */
+/** A definition that PostgreSQL rejects: `file:line: subject: message`, then the position in the statement. */
 export function scenarioFailedText(failed: ScenarioFailed, file: string, wording: Wording): string {
   const { subject, line, problem, statement } = failed;
   return [
@@ -40,17 +40,16 @@ function problemText(problem: ScenarioProblem, { failure }: Wording): string {
   }
 }
 
-/** Why nothing of a scenario could be played. */
 export function setupStoppedText({ subject, line, reason }: SetupStopped, file: string, wording: Wording): string {
   return `${file}:${line}: ${visible(subject)}: ${limitText(reason instanceof LimitExceeded ? reason : null, wording)}`;
 }
 
-/** What was too much, and how to allow more; null where PostgreSQL has stopped answering. */
+/** Names the exceeded limit and how to raise it. Pass null if PostgreSQL stopped responding. */
 export function limitText(reached: LimitExceeded | null, wording: Wording): string {
   return stopText({ why: reached?.limit ?? 'broken', limit: reached?.value ?? null }, wording);
 }
 
-/** Why a run has been stopped, and how to allow more. */
+/** Says why a run was stopped and which flag raises the limit. */
 export function stopText(
   { why, limit }: Pick<RunStopped, 'why' | 'limit'>,
   { failure }: Pick<TraceWords, 'failure'>,
@@ -72,7 +71,7 @@ function shownLimit(why: StopReason, limit: number): string {
   return why === 'answer-rows' ? String(limit) : `${Math.round(limit / 1024 / 1024)} MiB`;
 }
 
-/** A step that needs what the engine cannot give. */
+/** {@link refusalSentence}, prefixed with the step's position. */
 export function refusalText(refused: StepRefused, file: string, wording: Wording): string {
   const { step, line } = refused;
   const place =
@@ -80,7 +79,7 @@ export function refusalText(refused: StepRefused, file: string, wording: Wording
   return `${place}: ${refusalSentence(refused, wording)}`;
 }
 
-/** What the embedded PostgreSQL cannot give, and what to do instead. */
+/** Says what the embedded PostgreSQL does not support, and what to do instead. */
 export function refusalSentence({ refusal }: StepRefused, { failure }: Wording): string {
   const [session = '', other = ''] = refusal.sessions.map(visible);
   const { reason, obstacle } = refusal;
@@ -88,15 +87,15 @@ export function refusalSentence({ refusal }: StepRefused, { failure }: Wording):
   return failure.engine[reason](session, other, why);
 }
 
-/** Why a report breaks off. The words of PostgreSQL are no part of a report. */
-export function brokenOffText(error: StepRefused | ScenarioFailed, file: string, wording: Wording): string {
+/** Says why a report ends early. Leaves out PostgreSQL's own message, which reports never contain. */
+export function abortText(error: StepRefused | ScenarioFailed, file: string, wording: Wording): string {
   if (error instanceof StepRefused) return refusalSentence(error, wording);
   const { subject, line, problem } = error;
   const what = problem.kind === 'postgres' ? wording.failure.postgresRefuses : problemText(problem, wording);
   return `${file}:${line}: ${visible(subject)}: ${visible(what)}`;
 }
 
-/** What PostgreSQL said of errors that the scenario does not expect, for whoever writes it. */
+/** PostgreSQL's messages for unexpected errors, for the scenario's author. */
 export function notesText(notes: readonly ErrorNote[], file: string, { failure }: Wording): string {
   return notes
     .flatMap(({ step, line, message, statement, position }) => [

@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
-import { shareEventLoop, turnIfDue } from '../../src/base/event-loop.js';
+import { enableYielding, turnIfDue } from '../../src/base/event-loop.js';
 import { play, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
-afterEach(() => shareEventLoop(null));
+afterEach(() => enableYielding(null));
 
 /** A machine on which `milliseconds` pass between two looks at the clock. */
 function machine(milliseconds: number) {
@@ -24,7 +24,7 @@ function machine(milliseconds: number) {
 
 test('the event loop turns when the work has lasted 50 ms, and not before', async () => {
   const host = machine(10);
-  shareEventLoop(host);
+  enableYielding(host);
   for (let work = 0; work < 50; work++) await turnIfDue();
   expect(host.turns).toBeGreaterThanOrEqual(8);
   expect(host.turns).toBeLessThanOrEqual(10);
@@ -37,7 +37,7 @@ test('a run comes out the same when the event loop turns before each operation',
   );
   const { trace } = await play(server, text);
   const host = machine(1000);
-  shareEventLoop(host);
+  enableYielding(host);
   expect((await play(server, text)).trace).toEqual(trace);
   expect(host.turns).toBeGreaterThan(10);
   await server.close();

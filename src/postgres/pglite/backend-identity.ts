@@ -13,106 +13,110 @@ import {
 } from '../session-role.js';
 import type { Backend, TransactionStatus } from './backend.js';
 
-/** A session as far as the backend has to know it. */
-export interface Sitter {
-  /** The number of a session; the definition of a database has none. */
+/** The session, or database definition, that the backend runs statements for. */
+export interface SessionIdentity {
+  /** The session id, or `definition` while a database's DDL runs. */
   readonly owner: number | 'definition';
   readonly database: string;
   readonly role: string;
   /** Whether all its transactions are read-only, as on a standby. */
   readonly readOnly: boolean;
-  /** What its `now()` answers. */
+  /** The value of `now()`. */
   readonly clock: Instant;
 }
 
-/** Whom the one backend speaks for: whose role, search path, clock and settings it has. */
+/**
+ * All sessions share PGlite's one backend. This class tracks and switches its role, search path, clock and settings.
+ */
 export class BackendIdentity {
-  /** Null while it is the server's own. */
-  #sitter: Omit<Sitter, 'clock'> | null = null;
-  /** What the server's setting says; without one, `now()` answers the start of every scenario. */
-  #clockSet: Instant | null = scenarioStart;
-  /** Whether the backend has the role and the search path of its sitter. */
-  #settled = false;
-  /** What the settings were when the sitter was given them. */
+  /** Null while the backend acts as the server. */
+  #current: Omit<SessionIdentity, 'clock'> | null = null;
+  /** The current clock setting; null if unknown. If it is unset, `now()` returns `scenarioStart`. */
+  #clockSetting: Instant | null = scenarioStart;
+  /** Whether the backend has the role and search path of the current identity. */
+  #applied = false;
+  /** The protected settings as they were last applied. */
   #settings: Row = [];
-  /** Whether the sitter may have left more than the next one is given anyway. */
-  #traces = true;
+  /** Whether the session may have left state that only DISCARD ALL removes. */
+  #dirty = true;
 
   constructor(readonly backend: Backend) {}
 
-  /** Gives the backend to `sitter`, between two transactions. What somebody else has set is gone before. */
-  give({ owner, database, role, readOnly, clock: now }: Sitter): void {
-    const changes = this.#sitter?.owner !== owner;
-    // What a connection remembers of sequences goes even where there is nothing else to forget.
-    const forget = changes && this.#sitter !== null && !this.#traces ? 'DISCARD SEQUENCES; ' : '';
-    if (changes && this.#sitter !== null && this.#traces) this.#discard();
-    if (changes) this.#settled = false;
-    const before = this.#sitter?.readOnly ?? false;
-    this.#sitter = { owner, database, role, readOnly };
-    this.#traces = changes ? owner === 'definition' : this.#traces;
-    const given = [
-      ...(this.#clockSet === now ? [] : [clock(isoInstant(now))]),
-      ...(this.#settled ? [] : [belongings(database, role)]),
-      ...(readOnly !== before || (readOnly && !this.#settled) ? [readOnlyFromNow(readOnly)] : []),
+  /** Discards the previous session's state and applies the given identity. Call it between transactions. */
+  give({ owner, database, role, readOnly, clock: now }: SessionIdentity): void {
+    const isSwitch = this.#current?.owner !== owner;
+    // Sequence state (`currval`, cached values) must go even if the session left nothing else.
+    const discardSequences = isSwitch && this.#current !== null && !this.#dirty ? 'DISCARD SEQUENCES; ' : '';
+    if (isSwitch && this.#current !== null && this.#dirty) this.#discard();
+    if (isSwitch) this.#applied = false;
+    const wasReadOnly = this.#current?.readOnly ?? false;
+    this.#current = { owner, database, role, readOnly };
+    this.#dirty = isSwitch ? owner === 'definition' : this.#dirty;
+    const assignments = [
+      ...(this.#clockSetting === now ? [] : [clock(isoInstant(now))]),
+      ...(this.#applied ? [] : [belongings(database, role)]),
+      ...(readOnly !== wasReadOnly || (readOnly && !this.#applied) ? [readOnlyFromNow(readOnly)] : []),
     ];
-    this.#settled = true;
-    this.#clockSet = now;
-    if (given.length === 0) return;
-    this.#settings = settingsIn(this.backend.runInternal(`${forget}SELECT ${[...given, allSettings].join(', ')}`));
+    this.#applied = true;
+    this.#clockSetting = now;
+    if (assignments.length === 0) return;
+    this.#settings = settingsIn(
+      this.backend.runInternal(`${discardSequences}SELECT ${[...assignments, allSettings].join(', ')}`),
+    );
   }
 
-  /** The sitter has said something that may outlast its transaction, so that all of it has to be forgotten. */
+  /** Call this when the session may have changed state that outlives its transaction. */
   leavesTraces(): void {
-    this.#traces = true;
+    this.#dirty = true;
   }
 
-  /** Dynamic SQL can say what no reader of a statement sees; a session that has lost its way is not let go on. */
+  /** Refuses a session that changed a protected setting. Dynamic SQL can hide that from the checks of the SQL text. */
   check(session: string, found: SqlResult | undefined, status: TransactionStatus): void {
     const changed = settingChanged(this.#settings, settingsIn(found), status);
     if (changed !== null) throw new EngineRefusal('setting', [session, changed]);
   }
 
-  /** Sets role and search path right again: inside a transaction at once, else before the next statement. */
+  /** Restores the role and search path: at once inside a transaction, otherwise before the next statement. */
   settle(status: TransactionStatus): void {
-    const { database, role, readOnly } = this.#sitter ?? { database: '', role: serverRole, readOnly: false };
+    const { database, role, readOnly } = this.#current ?? { database: '', role: serverRole, readOnly: false };
     const mode = readOnly ? `, ${readOnlyFromNow(true)}` : '';
     if (status === 'T') this.backend.runInternal(`SELECT ${belongings(database, role)}${mode}`);
-    this.#settled = status === 'T';
-    this.#clockSet = null;
+    this.#applied = status === 'T';
+    this.#clockSetting = null;
   }
 
-  /** Statements of the server's own between two of a session, within its transaction if it has one open. */
+  /** Wraps internal statements so that they run as the server, inside the session's transaction if one is open. */
   aside(statements: string): string {
-    const role = this.#sitter?.role ?? serverRole;
+    const role = this.#current?.role ?? serverRole;
     return `SELECT ${authorize(serverRole)}, ${allSettings}; ${statements}; SELECT ${authorize(role)}`;
   }
 
-  /** A statement that gives the backend the server's role, until a session is given it. */
+  /** SQL that switches to the server's role. The caller must run it. */
   asServerSql(): string {
-    this.#settled = false;
+    this.#applied = false;
     return `SELECT ${authorize(serverRole)}`;
   }
 
-  /** A statement that gives the backend back the role of its sitter, which it has had before. */
+  /** SQL that switches back to the session's role. The caller must run it. */
   asSessionSql(): string {
-    this.#settled = true;
-    return `SELECT ${authorize(this.#sitter?.role ?? serverRole)}`;
+    this.#applied = true;
+    return `SELECT ${authorize(this.#current?.role ?? serverRole)}`;
   }
 
-  /** Brings the backend back to how a new connection finds it, between two transactions. */
+  /** Resets the backend to the state of a new connection. Call it between transactions. */
   clear(): void {
-    if (this.#sitter !== null) this.#discard();
+    if (this.#current !== null) this.#discard();
   }
 
-  /** Nothing of `owner` is left. */
-  leave(owner: number): void {
-    if (this.#sitter?.owner === owner) this.#discard();
+  /** Discards the state of a closed session if the backend still has it. */
+  release(owner: number): void {
+    if (this.#current?.owner === owner) this.#discard();
   }
 
   #discard(): void {
     this.backend.runInternal(`SELECT ${authorize(serverRole)}`);
     this.backend.runInternal('DISCARD ALL');
-    this.#sitter = null;
-    this.#clockSet = scenarioStart;
+    this.#current = null;
+    this.#clockSetting = scenarioStart;
   }
 }

@@ -9,31 +9,30 @@ import { type AnswerBounds, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { LockWaits } from '../sessions/lock-waits.js';
 
-/** PostgreSQL's own word on the transaction after a message: idle, in a transaction, in an aborted one. */
+/** The status in ReadyForQuery: idle, in a transaction, in an aborted transaction. */
 export type TransactionStatus = 'I' | 'T' | 'E';
 
 export interface BackendReply {
-  /** One for each statement that ended well. */
+  /** One per successful statement. */
   readonly results: readonly TypedResult[];
   readonly failure: SqlFailure | null;
   readonly status: TransactionStatus;
-  /** The bound that the rows have gone beyond; those that are missing then are lost. */
+  /** The limit that the reply exceeded; rows beyond it were dropped. */
   readonly overflow: keyof AnswerBounds | null;
 }
 
-/** What PGlite's backend answers. */
 export interface LocalReply extends BackendReply {
-  /** Where PostgreSQL was when it failed: the lines of its CONTEXT, innermost first; empty where it says nothing. */
+  /** The error's CONTEXT lines, innermost first; empty if there are none. */
   readonly context: string;
 }
 
 const { serialize } = protocol;
 
-/** The answer to an empty text, which PostgreSQL takes as a statement without a tag. */
-const nothing: TypedResult = { tag: '', columns: [], types: [], rows: [] };
+/** The result of an empty query, which has no command tag. */
+const emptyResult: TypedResult = { tag: '', columns: [], types: [], rows: [] };
 
-/** A Blob that lends its bytes without a copy: they are many, and copies of them would be the peak of the start's memory. */
-class LentBlob extends Blob {
+/** Copies of the archive would set the peak memory use at start-up, so this Blob returns the original bytes. */
+class ZeroCopyBlob extends Blob {
   readonly #bytes: Uint8Array<ArrayBuffer>;
 
   constructor(bytes: Uint8Array<ArrayBuffer>) {
@@ -47,15 +46,12 @@ class LentBlob extends Blob {
   }
 }
 
-/**
- * Nobody here has data for COPY ... FROM STDIN, and without an answer the backend would wait for ever. To any other
- * statement this one says nothing.
- */
-function noData(text: string): Uint8Array[] {
+/** COPY ... FROM STDIN would wait forever for data, so CopyFail follows it. Other statements ignore that message. */
+function copyFailFor(text: string): Uint8Array[] {
   return /copy/i.test(text) ? [serialize.copyFail('no data')] : [];
 }
 
-/** The one PostgreSQL backend that PGlite runs, spoken to in the wire protocol, so that nothing is lost or converted. */
+/** PGlite's single PostgreSQL backend. It is driven by the wire protocol, so that no value is lost or converted. */
 export class Backend {
   readonly #pglite: PGlite;
 
@@ -67,9 +63,8 @@ export class Backend {
   }
 
   /**
-   * Starts from the files in `archive` (a tar of a data directory), or from `initdb` when there is none. `waitOffset` is
-   * where this build of PostgreSQL notes that it waits ({@link LockWaits.offset}); null where that is unknown. `module` is
-   * PostgreSQL as another thread has compiled it ({@link LockWaits.module}).
+   * Starts from `archive` (a tar of a data directory), or runs `initdb` if that is null. `waitOffset` is the offset of
+   * `PGPROC.waitLock`, null if unknown. `module` is the WASM module that an earlier thread compiled.
    */
   static async start(
     archive: Uint8Array<ArrayBuffer> | null,
@@ -81,17 +76,17 @@ export class Backend {
         postgresqlconf: serverSettings,
         extensions: { pageinspect },
         ...(module ? { pgliteWasmModule: module } : {}),
-        ...(archive ? { loadDataDir: new LentBlob(archive) } : { initDbStartParams: ['--wal-segsize=1'] }),
+        ...(archive ? { loadDataDir: new ZeroCopyBlob(archive) } : { initDbStartParams: ['--wal-segsize=1'] }),
       });
     return new Backend(...(await LockWaits.around(start, waitOffset)));
   }
 
   /** One or more statements without parameters, in the simple query protocol. */
   script(text: string, bounds: AnswerBounds | null = null): LocalReply {
-    return this.#send(platform.concatBytes([serialize.query(text), ...noData(text)]), bounds);
+    return this.#send(platform.concatBytes([serialize.query(text), ...copyFailFor(text)]), bounds);
   }
 
-  /** One statement in the extended query protocol; values go and come as text. Without bounds all rows are kept. */
+  /** One statement in the extended query protocol, with all values as text. Without bounds it keeps all rows. */
   statement(text: string, values: readonly SqlValue[], bounds: AnswerBounds | null = null): LocalReply {
     return this.#send(
       platform.concatBytes([
@@ -99,20 +94,20 @@ export class Backend {
         serialize.bind({ values: [...values] }),
         serialize.describe({ type: 'P' }),
         serialize.execute({}),
-        ...noData(text),
+        ...copyFailFor(text),
         serialize.sync(),
       ]),
       bounds,
     );
   }
 
-  /** Runs `text` of our own, which cannot fail, and returns its last result. */
+  /** Runs the simulator's own SQL and returns the last result. A failure is a {@link Bug}. */
   runInternal(text: string, values?: readonly SqlValue[]): TypedResult {
-    return this.#resultsOf(values ? this.statement(text, values) : this.script(text)).at(-1) ?? nothing;
+    return this.#resultsOf(values ? this.statement(text, values) : this.script(text)).at(-1) ?? emptyResult;
   }
 
-  /** The same for several statements, with the result of each. */
-  ownEach(statements: readonly string[]): readonly TypedResult[] {
+  /** Like {@link runInternal}, but returns one result per statement. */
+  runInternalBatch(statements: readonly string[]): readonly TypedResult[] {
     return this.#resultsOf(this.script(statements.join(';\n')));
   }
 
@@ -121,7 +116,7 @@ export class Backend {
     return results;
   }
 
-  /** @throws EngineBroken when PostgreSQL no longer answers what it is asked: some errors leave it answering nonsense. */
+  /** @throws EngineBroken if a trivial query gets a wrong reply. Some errors corrupt the backend. */
   checkAlive(): void {
     const { results, failure, status } = this.script('SELECT 42');
     const isAlive = status === 'E' ? failure?.code === '25P02' : results[0]?.rows[0]?.[0] === '42';
@@ -170,12 +165,12 @@ export class Backend {
       } else if (received instanceof protocol.messages.ReadyForQueryMessage) {
         status = received.status as TransactionStatus;
       } else if (received.name === 'emptyQuery') {
-        results.push(nothing);
+        results.push(emptyResult);
       }
     };
-    // All of it happens before the promise is there. What it rejects with says no more than that no answer has come.
+    // PGlite delivers the whole reply synchronously. A rejection only means no reply, which is checked below.
     this.#pglite
-      .execProtocolRawStream(message, { syncToFs: false, onRawData: (piece) => reader.read(piece) })
+      .execProtocolRawStream(message, { syncToFs: false, onRawData: (chunk) => reader.read(chunk) })
       .catch(() => {});
     if (status === null) throw new EngineBroken('PostgreSQL did not get ready for the next statement');
     return { results, failure, context, status, overflow: reader.overflow };

@@ -21,34 +21,34 @@ import { identifier } from '../sql/quote.js';
 import type { Backend } from './backend.js';
 import { BackendIdentity } from './backend-identity.js';
 import { removeLeftovers } from './leftovers.js';
-import { makesTablesOnly, ReusableDatabases } from './reusable-databases.js';
+import { RestartPolicy } from './restart-policy.js';
+import { createsOnlyTables, ReusableDatabases } from './reusable-databases.js';
 import { SavedRows } from './saved-state.js';
-import { Wear } from './wear.js';
 
-/** What a call came to; the sessions of what it has let go on are numbers here. */
-export interface Turned extends Omit<Executed, 'resumed'> {
+/** The result of a call as it crosses threads: resumed statements name their sessions by id. */
+export interface WorkerCallResult extends Omit<Executed, 'resumed'> {
   readonly resumed: readonly Ended[];
 }
 
 /**
- * Databases and sessions over the one backend that PGlite has. Before a session's statement the backend is given that
- * session's role and search path; while another one has a transaction open, that is parked before.
+ * The server inside the worker thread: many databases and sessions over PGlite's one backend. Before a session's
+ * statement it parks any other open transaction and switches role and search path. See ../sessions/README.md.
  */
 export class Instance {
   readonly #sessions = new Map<number, SessionState>();
   readonly #databases = new Map<string, DatabaseState>();
   readonly #ids = new ServerIds();
-  readonly #standing: ReusableDatabases;
-  /** Whether there is anything that a reset would have to remove. */
+  readonly #reusable: ReusableDatabases;
+  /** Whether a reset has anything to remove. */
   #used = false;
-  readonly #wear = new Wear();
+  readonly #restartPolicy = new RestartPolicy();
   #clock: Instant = scenarioStart;
   readonly #saved: SavedRows;
   readonly #identity: BackendIdentity;
   readonly #captured: Captured;
   readonly #replicas: Replicas;
   readonly #parking: Parking;
-  readonly #turns: SessionScheduler;
+  readonly #scheduler: SessionScheduler;
   readonly #waiting: Waiting;
   readonly #bounds: AnswerBounds;
 
@@ -59,7 +59,7 @@ export class Instance {
   ) {
     this.#bounds = { ...bounds };
     if (!bootstrapped) backend.runInternal(bootstrapSql);
-    this.#standing = new ReusableDatabases(backend);
+    this.#reusable = new ReusableDatabases(backend);
     this.#saved = new SavedRows(backend, this.#databases);
     this.#identity = new BackendIdentity(backend);
     const log = new CommitLog();
@@ -80,39 +80,39 @@ export class Instance {
       },
       ...{ ids: this.#ids, sessions: this.#sessions, now: () => this.#clock },
     };
-    this.#turns = new SessionScheduler(shared);
-    this.#waiting = new Waiting(shared, this.#turns);
+    this.#scheduler = new SessionScheduler(shared);
+    this.#waiting = new Waiting(shared, this.#scheduler);
   }
 
-  /** A schema with roles of its own: PostgreSQL itself then refuses a look into another database. Answers its tables. */
+  /** A database is a schema with its own roles, so PostgreSQL itself denies access to others. Returns its tables. */
   createDatabase(name: string, definition: string): TableRows[] {
     this.#asServer();
-    assert(!this.#databases.has(name), `there is a database ${name} already`);
+    assert(!this.#databases.has(name), `database ${name} already exists`);
     const roles = this.#nextRoles();
     if (this.#databases.size === 0) this.#ids.begin(() => this.backend.waits.nextXid());
     this.#ids.follow(definition);
     this.#used = true;
-    this.#saved.changed(name);
-    const standing = this.#standing.take(name, definition, roles);
-    if (standing) {
-      this.#databases.set(name, standing);
-      return this.#read(standing);
+    this.#saved.markChanged(name);
+    const reused = this.#reusable.take(name, definition, roles);
+    if (reused) {
+      this.#databases.set(name, reused);
+      return this.#read(reused);
     }
-    const database = this.#enter(name, definition, roles, false);
-    this.#wear.runs(definition);
+    const database = this.#register(name, definition, roles, false);
+    this.#restartPolicy.recordSql(definition);
     const refused = refusalOfDefinition(name, definition);
     if (refused) throw refused;
     this.#define(name, definition);
-    return this.#made(name, database);
+    return this.#finishCreation(name, database);
   }
 
-  /** A schema that is defined like that of `primary`, holds the same rows, and only repeats from then on. */
+  /** A replica is a copy of the primary's schema and rows that afterwards changes only through {@link replay}. */
   createReplica(name: string, primary: string): TableRows[] {
     this.#asServer();
-    this.#standing.drop();
+    this.#reusable.drop();
     const original = this.#database(primary);
     original.mayStand = false;
-    const replica = this.#enter(name, original.definition, this.#nextRoles(), true);
+    const replica = this.#register(name, original.definition, this.#nextRoles(), true);
     this.#replicas.create(name, primary, () => this.#define(name, original.definition));
     replica.tables = original.tables.map((table) => ({
       name: table.name,
@@ -123,7 +123,7 @@ export class Instance {
 
   replay(name: string, count: number): RowChange[][] {
     this.#asServer();
-    this.#saved.changed(name);
+    this.#saved.markChanged(name);
     return this.#replicas.replay(name, count);
   }
 
@@ -133,17 +133,17 @@ export class Instance {
     return roles;
   }
 
-  #enter(name: string, definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
+  #register(name: string, definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
     const database = newState(definition, roles, readOnly);
     this.#databases.set(name, database);
-    this.#wear.makesDatabase();
+    this.#restartPolicy.recordDatabase();
     return database;
   }
 
-  #made(name: string, database: DatabaseState): TableRows[] {
+  #finishCreation(name: string, database: DatabaseState): TableRows[] {
     database.tables = captureChanges(this.backend, name, database.roles);
     const initial = this.#read(database);
-    database.mayStand = makesTablesOnly(database.definition) && initial.every(({ rows }) => rows.length === 0);
+    database.mayStand = createsOnlyTables(database.definition) && initial.every(({ rows }) => rows.length === 0);
     return initial;
   }
 
@@ -163,25 +163,25 @@ export class Instance {
     this.#sessions.set(id, { id, name, database, transaction: null, prepared: null, blocked: null, place: null });
   }
 
-  call(id: number, call: SessionCall): Turned {
+  call(id: number, call: SessionCall): WorkerCallResult {
     const session = this.#session(id);
-    assert(session.blocked === null, `the statement of ${session.name} waits`);
-    this.#wear.runs(call.text);
+    assert(session.blocked === null, `the statement of ${session.name} is blocked`);
+    this.#restartPolicy.recordSql(call.text);
     this.#ids.follow(call.text, ...call.parameters);
-    this.#standing.drop();
+    this.#reusable.drop();
     this.#waiting.check(session, call);
-    const turn = this.#turns.run(session, call, this.#clock);
+    const turn = this.#scheduler.run(session, call, this.#clock);
     const { outcome, releases } = turn.wait
       ? this.#waiting.block(session, call, turn.wait, this.#clock)
       : { outcome: { ...turn.executed, answer: present(turn.executed.answer, 'answer') }, releases: turn.releases };
     this.#waiting.committed(session.database, outcome.changes);
     if (releases) this.#waiting.released(session);
     const resumed = this.#resume();
-    if (outcome.changes.length > 0) this.#saved.changed(session.database);
+    if (outcome.changes.length > 0) this.#saved.markChanged(session.database);
     return { ...outcome, resumed };
   }
 
-  /** The statement that `id` waits with ends with an error. */
+  /** Fails the blocked statement of session `id` with the given error. */
   cancel(id: number, code: string, message: string): Ended[] {
     const ended = this.#waiting.cancel(this.#session(id), code, message, this.#clock);
     return [ended, ...this.#resume()];
@@ -189,31 +189,31 @@ export class Instance {
 
   uncommitted(id: number): RowChange[] {
     const { name, database, transaction, blocked } = this.#session(id);
-    assert(blocked === null, `the statement of ${name} waits`);
+    assert(blocked === null, `the statement of ${name} is blocked`);
     const { image } = transaction ?? {};
     if (!transaction || image?.aborted) return [];
     const rows = image ? image.levels.flatMap(({ changes }) => changes) : this.#captured.uncommitted();
-    // In an aborted transaction nothing can be read, and nothing of it will ever be seen.
+    // An aborted transaction cannot be read, and its changes will never become visible.
     return rows === null ? [] : this.#captured.changes(rows, database, this.#database(database));
   }
 
   closeSession(id: number): Ended[] {
     const session = this.#sessions.get(id);
     if (!session) return [];
-    this.#turns.drop(session);
+    this.#scheduler.drop(session);
     this.#sessions.delete(id);
-    this.#identity.leave(id);
+    this.#identity.release(id);
     this.#waiting.released(session);
     return this.#resume();
   }
 
-  /** Resumes the waiting statements that can go on, and tells the replicas what has been committed. */
+  /** Resumes the statements that are no longer blocked, and publishes the replication positions. */
   #resume(): Ended[] {
     const resumed = this.#waiting.resume();
     for (const { session, changes } of resumed) {
-      if (changes.length > 0) this.#saved.changed(this.#session(session).database);
+      if (changes.length > 0) this.#saved.markChanged(this.#session(session).database);
     }
-    this.#replicas.tell(this.#turns.isOpen);
+    this.#replicas.tell(this.#scheduler.isOpen);
     return resumed;
   }
 
@@ -247,11 +247,11 @@ export class Instance {
     return { ...this.#saved.save(), numbers: this.#ids.save() };
   }
 
-  /** Rolls back every open transaction, and brings back what {@link save} has found. */
+  /** Rolls back every open transaction and restores a state from {@link save}. */
   restore(state: SavedState): void {
     for (const session of this.#sessions.values()) {
-      this.#turns.drop(session);
-      // All end at once, so that a statement that waits for one of them does not go on.
+      this.#scheduler.drop(session);
+      // All transactions end together, so no blocked statement resumes.
       session.blocked = null;
     }
     this.#asServer();
@@ -259,18 +259,15 @@ export class Instance {
     this.#ids.restore(state.numbers);
   }
 
-  /**
-   * Ends every session and removes every database. Returns whether the server is as good as new then; one that is not
-   * has to be thrown away.
-   */
+  /** Ends all sessions and removes all databases. Returns false if the thread must be replaced instead. */
   reset(): boolean {
-    if (this.#wear.isTooMuch) return false;
-    // A server that nobody has used has nothing to remove, and the first look at the catalogue is slow.
+    if (this.#restartPolicy.needsRestart) return false;
+    // An unused server has nothing to remove, and the first catalogue query is slow.
     if (!this.#used) return true;
-    this.#turns.reset();
+    this.#scheduler.reset();
     this.#sessions.clear();
     this.#identity.clear();
-    removeLeftovers(this.backend, this.#standing.leave(this.#databases));
+    removeLeftovers(this.backend, this.#reusable.recycle(this.#databases));
     this.#databases.clear();
     this.#saved.reset();
     this.#parking.reset();
@@ -278,7 +275,7 @@ export class Instance {
     this.#replicas.reset();
     this.#ids.reset();
     this.#clock = scenarioStart;
-    this.#wear.resets();
+    this.#restartPolicy.recordReset();
     this.#used = false;
     return true;
   }
@@ -291,9 +288,9 @@ export class Instance {
     return present(this.#sessions.get(id), `session ${id}`);
   }
 
-  /** Gives the backend to the server itself: what a session has open is parked. */
+  /** Parks any open transaction and switches to the server's role. */
   #asServer(): void {
-    this.#turns.makeRoom();
+    this.#scheduler.makeRoom();
     this.#identity.clear();
   }
 }

@@ -1,13 +1,13 @@
 import { present } from '../../base/assert.js';
 import type { Backend } from './backend.js';
 
-/** More room than this is not kept for captured changes, because whoever reads them has to pass through it. */
+/** A larger capture table is truncated, because every read scans its dead rows. */
 const captureBytes = 8192;
 
 /**
- * Removes what a scenario has left when its sessions have ended: prepared transactions, which hold their locks; its
- * databases, as `removal` says; what PostgreSQL has counted; where the generators of ids and of chance stand. It may have
- * chosen the seed of `random()`, so that is drawn anew. Owners can create nothing outside their schemas.
+ * Cleans up after a scenario's sessions have ended: rolls back prepared transactions, which hold locks, runs `removal`
+ * to drop or empty the databases, and resets the statistics and the UUID sequence. It also reseeds `random()`, in case
+ * the scenario set a seed. That is enough, because owners can create nothing outside their schemas.
  */
 export function removeLeftovers(backend: Backend, removal: readonly string[]): void {
   const prepared = backend.runInternal(

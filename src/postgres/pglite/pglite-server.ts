@@ -14,9 +14,9 @@ import {
   type TableRows,
 } from '../ports.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
-import { type Ask, PgliteSession } from './pglite-session.js';
+import { PgliteSession, type SendRequest } from './pglite-session.js';
 import {
-  errorOf,
+  deserialiseError,
   type WorkerReply,
   type WorkerRequest,
   type WorkerStart,
@@ -25,65 +25,64 @@ import {
 } from './worker-messages.js';
 
 export interface PgliteOptions {
-  /** The built worker; tests that run the sources name it. */
+  /** Replaces the worker's module, for tests. */
   readonly worker?: URL;
-  /** False runs `initdb` even where an archive would fit. */
+  /** False runs `initdb` even if there is an archive. */
   readonly useArchive?: boolean;
-  /** Watches time and memory; without one only the size of an answer is bounded. */
+  /** Enables the time and memory limits; without it only the size of a reply is limited. */
   readonly host?: Host;
-  /** What differs from the usual `limits.engine`. */
+  /** Overrides of `limits.engine`. */
   readonly limits?: Partial<EngineLimits>;
 }
 
-/** PostgreSQL as the last thread has compiled it. With it the next one starts faster; null while there was none. */
-let compiled: unknown = null;
+/** The WASM module that the last thread compiled, which lets the next one start faster; null at first. */
+let compiledModule: unknown = null;
 
 /**
- * PostgreSQL in this process: PGlite in a worker thread of its own. When it breaks or goes beyond a limit, its thread is
- * ended: nothing else ends a runaway statement and gives its memory back. What was asked then rejects, and so does
- * whatever comes later, until a reset starts a new thread. The process stays alive while it starts and while an answer is
- * waited for; an idle server ends with the process.
+ * The main thread's client for PGlite, which runs in a worker thread. If PostgreSQL breaks or exceeds a time or memory
+ * limit, the thread is terminated: nothing else stops a runaway statement or frees its memory. Pending and later
+ * requests then reject until a reset starts a new thread. The thread keeps the process alive only while it starts or a
+ * request is pending.
  */
 export class PgliteServer implements DatabaseServer {
   readonly #file: URL;
-  readonly #waiting = new Map<number, { resolve: (value: unknown) => void; reject: (error: Error) => void }>();
+  readonly #pending = new Map<number, { resolve: (value: unknown) => void; reject: (error: Error) => void }>();
   readonly #watchdog: Watchdog | null;
-  /** Those of the scenario, by the numbers that the thread knows them by. */
+  /** The sessions of the current scenario, by id. */
   readonly #sessions = new Map<number, Session>();
-  /** What the next thread is started with. */
-  #start: { readonly useArchive: boolean; readonly bounds: EngineLimits };
+  #startOptions: { readonly useArchive: boolean; readonly bounds: EngineLimits };
   #worker: Thread;
   #started: Promise<WorkerStarted>;
   #lastRequest = 0;
   #lastSession = 0;
-  /** Why there is nobody to ask. */
-  #ended: Error | null = null;
+  /** Why the thread ended; null while it runs. */
+  #endReason: Error | null = null;
   #closed = false;
-  /** Whether the thread may have taken more memory than it may now, which it gives back only when it ends. */
+  /** Set when the memory limit is lowered: the thread may already exceed it, and frees memory only by ending. */
   #mayBeTooLarge = false;
 
-  /** Begins to start at once; whoever asks first waits for it. */
-  constructor({ worker, useArchive = true, host, limits: changed }: PgliteOptions = {}) {
-    const bounds: EngineLimits = { ...limits.engine, ...changed };
+  /** Starts PostgreSQL in the background; the first request waits for it. */
+  constructor({ worker, useArchive = true, host, limits: overrides }: PgliteOptions = {}) {
+    const bounds: EngineLimits = { ...limits.engine, ...overrides };
     this.#file = worker ?? new URL('./worker.js', import.meta.url);
-    this.#start = { useArchive, bounds };
-    this.#watchdog = host ? new Watchdog(host, bounds, (error) => this.#giveUp(error)) : null;
+    this.#startOptions = { useArchive, bounds };
+    this.#watchdog = host ? new Watchdog(host, bounds, (error) => this.#abort(error)) : null;
     this.#worker = this.#startWorker();
     this.#started = this.#waitForStart();
   }
 
-  /** Whether the data directory came from the archive of the build; false after an `initdb`. */
+  /** False if the thread had to run `initdb`. */
   async startedFromArchive(): Promise<boolean> {
     return (await this.#started).fromArchive;
   }
 
   async createDatabase(name: string, definition: string): Promise<Database> {
-    return this.#database(name, await this.#ask('createDatabase', name, definition), false);
+    return this.#database(name, await this.#request('createDatabase', name, definition), false);
   }
 
   async createReplica(name: string, primary: string): Promise<Replica> {
-    const initial = await this.#ask('createReplica', name, primary);
-    return { ...this.#database(name, initial, true), replay: (count) => this.#ask('replay', name, count) };
+    const initial = await this.#request('createReplica', name, primary);
+    return { ...this.#database(name, initial, true), replay: (count) => this.#request('replay', name, count) };
   }
 
   #database(name: string, initial: readonly TableRows[], standby: boolean): Database {
@@ -91,46 +90,46 @@ export class PgliteServer implements DatabaseServer {
       name,
       initial,
       session: (session) => this.#openSession(name, session, standby),
-      tables: (): Promise<readonly TableRows[]> => this.#ask('tables', name),
+      tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),
     };
   }
 
   setClock(now: Instant): void {
-    this.#ask('setClock', now).catch(() => {});
+    this.#request('setClock', now).catch(() => {});
   }
 
-  /** Changes the limits of what is asked from now on; `changed` differs from the usual `limits.engine`. */
-  setLimits(changed: Partial<EngineLimits>): void {
-    const before = this.#start.bounds;
-    const bounds = { ...limits.engine, ...changed };
+  /** Applies to later requests. Limits that are not given return to their defaults. */
+  setLimits(overrides: Partial<EngineLimits>): void {
+    const before = this.#startOptions.bounds;
+    const bounds = { ...limits.engine, ...overrides };
     this.#mayBeTooLarge ||= bounds.residentBytes < before.residentBytes;
-    this.#start = { ...this.#start, bounds };
+    this.#startOptions = { ...this.#startOptions, bounds };
     this.#watchdog?.setLimits(bounds);
-    this.#ask('setLimits', bounds).catch(() => {});
+    this.#request('setLimits', bounds).catch(() => {});
   }
 
   save(): Promise<SavedState> {
-    return this.#ask('save');
+    return this.#request('save');
   }
 
   restore(state: SavedState): Promise<void> {
-    return this.#ask('restore', state);
+    return this.#request('restore', state);
   }
 
   async reset(): Promise<void> {
-    if (this.#ended || this.#mayBeTooLarge) await this.#startAnew();
+    if (this.#endReason || this.#mayBeTooLarge) await this.#restart();
     this.#sessions.clear();
     this.#watchdog?.scenarioBegins();
-    const isAsNew = await this.#ask('reset');
-    if (!isAsNew) await this.#startAnew();
+    const isClean = await this.#request('reset');
+    if (!isClean) await this.#restart();
   }
 
-  /** Gives up the thread for a new one, unless the server is closed. */
-  async #startAnew(): Promise<void> {
-    // The memory of the old thread has to be back before anybody looks at it again.
+  /** Replaces the thread, unless the server is closed. */
+  async #restart(): Promise<void> {
+    // The old thread's memory must be freed before the watchdog measures again.
     await this.#worker.terminate();
     if (this.#closed) return;
-    this.#ended = null;
+    this.#endReason = null;
     this.#mayBeTooLarge = false;
     this.#worker = this.#startWorker();
     this.#started = this.#waitForStart();
@@ -147,86 +146,89 @@ export class PgliteServer implements DatabaseServer {
     const ifCurrent = (handle: () => void) => {
       if (worker === this.#worker) handle();
     };
-    const worker = platform.startThread(this.#file, { ...this.#start, module: compiled } satisfies WorkerStart, {
-      onMessage: (reply) => ifCurrent(() => this.#settle(reply as WorkerReply)),
-      onError: (error) => ifCurrent(() => this.#end(new EngineBroken(error.message))),
-      onExit: () => ifCurrent(() => this.#end(new EngineBroken('the database thread has ended'))),
-    });
+    const worker = platform.startThread(
+      this.#file,
+      { ...this.#startOptions, module: compiledModule } satisfies WorkerStart,
+      {
+        onMessage: (reply) => ifCurrent(() => this.#handleReply(reply as WorkerReply)),
+        onError: (error) => ifCurrent(() => this.#end(new EngineBroken(error.message))),
+        onExit: () => ifCurrent(() => this.#end(new EngineBroken('the database thread has ended'))),
+      },
+    );
     return worker;
   }
 
   #waitForStart(): Promise<WorkerStarted> {
-    const started = this.#reply(0) as Promise<WorkerStarted>;
-    // Whoever asks gets the failure too; alone, this promise must not end the process with an unhandled rejection.
+    const started = this.#awaitReply(0) as Promise<WorkerStarted>;
+    // Requests report a failed start too, so this promise must not cause an unhandled rejection.
     started.then(
       ({ module }) => {
-        compiled = module;
+        compiledModule = module;
       },
       () => {},
     );
     return started;
   }
 
-  /** The number is given here, so that requests reach the thread in the order in which they are made. */
+  /** The main thread assigns the id, so the session's requests need not wait for a reply and stay in order. */
   #openSession(database: string, name: string, standby: boolean): Session {
     const id = ++this.#lastSession;
-    this.#ask('openSession', id, database, name).catch(() => {});
+    this.#request('openSession', id, database, name).catch(() => {});
     const sessionOf = (other: number) => present(this.#sessions.get(other), 'session');
-    const session = new PgliteSession(name, id, this.#ask, sessionOf, standby);
+    const session = new PgliteSession(name, id, this.#request, sessionOf, standby);
     this.#sessions.set(id, session);
     return session;
   }
 
-  readonly #ask: Ask = (method, ...args) => {
+  readonly #request: SendRequest = (method, ...args) => {
     const id = ++this.#lastRequest;
-    const isFirst = this.#waiting.size === 0;
-    const reply = this.#reply(id);
-    if (!this.#ended) {
+    const isFirst = this.#pending.size === 0;
+    const reply = this.#awaitReply(id);
+    if (!this.#endReason) {
       this.#worker.post({ id, method, args } satisfies WorkerRequest);
       if (isFirst) this.#watchdog?.statementBegins();
     }
-    // The type of a reply follows from the method's name; a message between threads has none of its own.
+    // Messages between threads are untyped; the method determines the type of the reply.
     return reply as Promise<WorkerValue<typeof method>>;
   };
 
-  #reply(id: number): Promise<unknown> {
-    if (this.#ended) return Promise.reject(this.#ended);
+  #awaitReply(id: number): Promise<unknown> {
+    if (this.#endReason) return Promise.reject(this.#endReason);
     this.#worker.keepAlive(true);
-    return new Promise((resolve, reject) => this.#waiting.set(id, { resolve, reject }));
+    return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
   }
 
-  #settle(reply: WorkerReply): void {
-    // Nobody waits for it any more; but somebody may wait for the end of the thread, and for that the process stays alive.
-    if (this.#ended) return;
-    const waiting = this.#waiting.get(reply.id);
-    this.#waiting.delete(reply.id);
-    // The start is nobody's statement: the first one begins when it is over.
-    if (this.#waiting.size > 0) this.#watchdog?.statementBegins();
-    else this.#rest();
+  #handleReply(reply: WorkerReply): void {
+    // Ignore a late reply. Going idle here could let the process exit while a caller awaits the termination.
+    if (this.#endReason) return;
+    const pending = this.#pending.get(reply.id);
+    this.#pending.delete(reply.id);
+    // The next queued request begins now, so start-up does not count as statement time.
+    if (this.#pending.size > 0) this.#watchdog?.statementBegins();
+    else this.#becomeIdle();
     if (reply.kind === 'done') {
-      waiting?.resolve(reply.value);
+      pending?.resolve(reply.value);
       return;
     }
-    const error = errorOf(reply.failure);
-    waiting?.reject(error);
-    if (error instanceof EngineBroken) this.#giveUp(error);
+    const error = deserialiseError(reply.failure);
+    pending?.reject(error);
+    if (error instanceof EngineBroken) this.#abort(error);
   }
 
-  /** Ends the thread, whatever it is doing. */
-  #giveUp(error: Error): void {
+  /** Rejects the pending requests and terminates the thread, even in the middle of a statement. */
+  #abort(error: Error): void {
     this.#end(error);
     void this.#worker.terminate();
   }
 
   #end(error: Error): void {
-    this.#ended ??= error;
-    for (const { reject } of this.#waiting.values()) reject(this.#ended);
-    this.#waiting.clear();
-    this.#rest();
+    this.#endReason ??= error;
+    for (const { reject } of this.#pending.values()) reject(this.#endReason);
+    this.#pending.clear();
+    this.#becomeIdle();
   }
 
-  /** Nobody waits for anything any more. */
-  #rest(): void {
+  #becomeIdle(): void {
     this.#watchdog?.rests();
     this.#worker.keepAlive(false);
   }

@@ -5,25 +5,25 @@ import type { SessionCall } from '../session-call.js';
 import type { Ended } from '../sessions/waiting.js';
 import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.js';
 
-/** Asks the thread of PostgreSQL for something. */
-export type Ask = <M extends WorkerMethod>(method: M, ...args: WorkerArguments<M>) => Promise<WorkerValue<M>>;
+/** Calls a method of `Instance` in the worker thread. */
+export type SendRequest = <M extends WorkerMethod>(method: M, ...args: WorkerArguments<M>) => Promise<WorkerValue<M>>;
 
-/** A session of the PostgreSQL in the other thread, which knows it by its number. */
+/** The main thread's proxy for a session in the worker thread. */
 export class PgliteSession implements Session {
   readonly #id: number;
-  readonly #ask: Ask;
+  readonly #request: SendRequest;
   readonly #sessionOf: (id: number) => Session;
 
   constructor(
     readonly name: string,
     id: number,
-    ask: Ask,
+    request: SendRequest,
     sessionOf: (id: number) => Session,
     /** Whether its database is a replica. */
     readonly standby: boolean,
   ) {
     this.#id = id;
-    this.#ask = ask;
+    this.#request = request;
     this.#sessionOf = sessionOf;
   }
 
@@ -50,23 +50,23 @@ export class PgliteSession implements Session {
   }
 
   uncommitted(): Promise<readonly RowChange[]> {
-    return this.#ask('uncommitted', this.#id);
+    return this.#request('uncommitted', this.#id);
   }
 
   async cancel(code: string, message: string): Promise<readonly Resumed[]> {
-    return this.#resumed(await this.#ask('cancel', this.#id, code, message));
+    return this.#resolveSessions(await this.#request('cancel', this.#id, code, message));
   }
 
   async close(): Promise<readonly Resumed[]> {
-    return this.#resumed(await this.#ask('closeSession', this.#id));
+    return this.#resolveSessions(await this.#request('closeSession', this.#id));
   }
 
   async #call(call: SessionCall): Promise<Executed> {
-    const { resumed, ...executed } = await this.#ask('call', this.#id, call);
-    return { ...executed, resumed: this.#resumed(resumed) };
+    const { resumed, ...executed } = await this.#request('call', this.#id, call);
+    return { ...executed, resumed: this.#resolveSessions(resumed) };
   }
 
-  #resumed(ended: readonly Ended[]): Resumed[] {
+  #resolveSessions(ended: readonly Ended[]): Resumed[] {
     return ended.map(({ session, ...rest }) => ({ session: this.#sessionOf(session), ...rest }));
   }
 }

@@ -4,19 +4,19 @@ import { isWord, splitStatements } from '../sql/split.js';
 import type { Backend } from './backend.js';
 
 /**
- * Databases of a scenario that is over, whose tables are empty again. Making tables and dropping them is most of what a
- * short scenario asks of PostgreSQL, and the next one often begins with the same.
+ * Keeps the emptied databases of the last scenario. Creating and dropping tables is most of PostgreSQL's work in a
+ * short scenario, and the next scenario often has the same schema.
  *
- * Only what nobody can tell from a new one may stand: its definition makes tables and indexes alone, so that it has no
- * function that could lend a session its owner, and sessions can change nothing but rows and the sequences of columns.
- * TRUNCATE gives both a new beginning. Nobody sees what stands: it is taken, or dropped before anybody else speaks.
+ * A reused database must be indistinguishable from a new one, so its definition may create only tables and indexes. It
+ * then has no function that runs as the owner, sessions can change only rows and column sequences, and TRUNCATE resets
+ * both. Databases that are not reused are dropped before any session runs a statement.
  */
 export class ReusableDatabases {
   #databases: (readonly [name: string, database: DatabaseState])[] = [];
 
   constructor(readonly backend: Backend) {}
 
-  /** The database of this name, definition and place in the order, if it stands; else nothing stands any more. */
+  /** Returns the next kept database if its name, definition and roles match; otherwise drops all kept databases. */
   take(name: string, definition: string, roles: DatabaseState['roles']): DatabaseState | null {
     const [next] = this.#databases;
     if (next?.[0] === name && next[1].definition === definition && next[1].roles === roles) {
@@ -27,37 +27,37 @@ export class ReusableDatabases {
     return null;
   }
 
-  /** Drops what has not been taken. */
+  /** Drops the kept databases that were not taken. */
   drop(): void {
     if (this.#databases.length === 0) return;
-    this.backend.runInternal(dropSchemas(this.#databases.map(([name]) => name)));
+    this.backend.runInternal(dropSchemasSql(this.#databases.map(([name]) => name)));
     this.#databases = [];
   }
 
-  /** The statements that empty those of `databases` that may stand and drop the others. */
-  leave(databases: ReadonlyMap<string, DatabaseState>): string[] {
+  /** Keeps the reusable databases. Returns the SQL that empties them and drops the others. */
+  recycle(databases: ReadonlyMap<string, DatabaseState>): string[] {
     const all = [...databases];
     const dropped = all.filter(([, { mayStand }]) => !mayStand).map(([name]) => name);
     this.#databases = all.filter(([, { mayStand }]) => mayStand);
-    return [...this.#emptying(), ...(dropped.length === 0 ? [] : [dropSchemas(dropped)])];
+    return [...this.#truncateSql(), ...(dropped.length === 0 ? [] : [dropSchemasSql(dropped)])];
   }
 
-  #emptying(): string[] {
+  #truncateSql(): string[] {
     const tables = this.#databases.flatMap(([, { tables }]) => tables.map(({ source }) => source));
     if (tables.length === 0) return [];
     const schemas = this.#databases.map(([name]) => `${literal(identifier(name))}::regnamespace`);
     return [
-      // Nothing of this is captured.
+      // Disables the capture triggers.
       "SELECT set_config('session_replication_role', 'replica', true)",
       `TRUNCATE ${tables.join(', ')} RESTART IDENTITY`,
-      // The planner knows an index that was made for an empty table as one page without rows.
+      // Gives each index the planner statistics of a new one: one page, no rows.
       `UPDATE pg_class SET relpages = 1, reltuples = 0 WHERE relkind = 'i' AND relnamespace IN (${schemas.join(', ')})`,
     ];
   }
 }
 
-/** Whether a database may stand that `definition` has made, without any rows. */
-export function makesTablesOnly(definition: string): boolean {
+/** Whether `definition` creates only plain tables and indexes. */
+export function createsOnlyTables(definition: string): boolean {
   return splitStatements(definition).every(({ tokens }) => {
     const [create, second, third] = tokens;
     const isTable = isWord(second, 'table') || (isWord(second, 'unique') && isWord(third, 'index'));
@@ -68,6 +68,6 @@ export function makesTablesOnly(definition: string): boolean {
   });
 }
 
-function dropSchemas(names: readonly string[]): string {
+function dropSchemasSql(names: readonly string[]): string {
   return `DROP SCHEMA IF EXISTS ${names.map(identifier).join(', ')} CASCADE`;
 }

@@ -4,15 +4,14 @@ import type { SavedState } from '../ports.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { Backend } from './backend.js';
 
-/** The tables of each database. */
 type Databases = ReadonlyMap<string, { readonly tables: readonly Table[] }>;
 
-/** PostgreSQL's own size of a page. */
+/** PostgreSQL's page size. */
 const pageBytes = 8192;
 
-/** Reads all rows and sequences of some databases, and puts them back. */
+/** Saves and restores the rows and sequences of all databases. */
 export class SavedRows {
-  /** Tells the states of each database's rows apart; one that is not here has changed since it was saved. */
+  /** The version of each database's rows, so a restore can skip unchanged ones. Missing if changed since a save. */
   readonly #versions = new Map<string, number>();
   #lastVersion = 0;
   readonly #columns = new Map<string, readonly string[]>();
@@ -24,23 +23,22 @@ export class SavedRows {
     readonly databases: Databases,
   ) {}
 
-  /** Takes note that something has been committed in a database, or that it has been made. */
-  changed(database: string): void {
+  /** Call this after creating a database or committing to it. */
+  markChanged(database: string): void {
     this.#versions.delete(database);
   }
 
-  /** Every database is gone. */
   reset(): void {
     for (const known of [this.#versions, this.#columns, this.#large]) known.clear();
   }
 
-  /** The rows as the texts of whole rows, and the sequences, also the one behind the UUIDs. */
+  /** Saves each row as text, and all sequences, including the one that generates UUIDs. */
   save(): Omit<SavedState, 'numbers'> {
     const tables = [...this.databases].flatMap(([database, { tables }]) =>
       tables.map(({ name, source }) => ({ database, table: name, source })),
     );
     const names = [...[...this.databases.keys()].flatMap((database) => this.#sequencesOf(database)), 'inbox_sim.uuid'];
-    const results = this.backend.ownEach([
+    const results = this.backend.runInternalBatch([
       ...tables.map(({ source }) => `SELECT t::text FROM ${source} t`),
       ...names.map((name) => `SELECT last_value, is_called FROM ${name}`),
     ]);
@@ -60,24 +58,24 @@ export class SavedRows {
     };
   }
 
-  /** Puts back what {@link save} has read. Triggers and foreign keys rest meanwhile: the rows have met them before. */
+  /** Triggers and foreign keys are disabled during a restore: the rows have already passed them. */
   restore({ tables, sequences, versions = {} }: Omit<SavedState, 'numbers'>): void {
     const calls = sequences.map(({ name, lastValue, called }) => `setval(${literal(name)}, ${lastValue}, ${called})`);
     const statements = calls.length > 0 ? [`SELECT ${calls.join(', ')}`] : [];
-    const other = [...new Set(tables.map(({ database }) => database))].filter(
+    const stale = [...new Set(tables.map(({ database }) => database))].filter(
       (database) => versions[database] === undefined || versions[database] !== this.#versions.get(database),
     );
-    if (other.length > 0) {
+    if (stale.length > 0) {
       statements.push(
         'BEGIN',
         'SET LOCAL session_replication_role = replica',
-        ...other.flatMap((each) => this.#empty(each)),
+        ...stale.flatMap((each) => this.#deleteSql(each)),
       );
-      for (const table of tables) if (other.includes(table.database)) statements.push(...this.#fill(table));
+      for (const table of tables) if (stale.includes(table.database)) statements.push(...this.#insertSql(table));
       statements.push('COMMIT');
     }
     if (statements.length > 0) this.backend.runInternal(statements.join(';\n'));
-    for (const database of other) {
+    for (const database of stale) {
       const version = versions[database];
       if (version === undefined) this.#versions.delete(database);
       else this.#versions.set(database, version);
@@ -94,10 +92,10 @@ export class SavedRows {
   }
 
   /**
-   * Removes all rows. Those that come back have to lie in the same order each time, and they do as long as they lie on one
-   * page; TRUNCATE, which takes far longer, gives a table its first page again.
+   * Restored rows must have the same physical order every time. After DELETE they do only if the table fits one page;
+   * larger tables need the much slower TRUNCATE.
    */
-  #empty(database: string): string[] {
+  #deleteSql(database: string): string[] {
     const sources = present(this.databases.get(database), `database ${database}`).tables.map(({ source }) => source);
     if (sources.length === 0) return [];
     return this.#large.has(database)
@@ -105,11 +103,11 @@ export class SavedRows {
       : sources.map((source) => `DELETE FROM ${source}`);
   }
 
-  #fill({ database, table, rows }: SavedState['tables'][number]): string[] {
+  #insertSql({ database, table, rows }: SavedState['tables'][number]): string[] {
     if (rows.length === 0) return [];
     const target = `${identifier(database)}.${identifier(table)}`;
     const columns = this.#storedColumns(target);
-    // A table of generated columns alone has nothing to be listed.
+    // A table with only generated columns has no column list.
     const list = columns.length > 0 ? `(${columns.map(identifier).join(', ')})` : '';
     const values = columns.map((column) => `(r::${target}).${identifier(column)}`).join(', ');
     const texts = `{${rows.map((row) => `"${row.replaceAll(/["\\]/g, '\\$&')}"`).join(',')}}`;

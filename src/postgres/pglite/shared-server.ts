@@ -1,24 +1,21 @@
 import type { EngineLimits } from '../watchdog.js';
 import type { PgliteServer } from './pglite-server.js';
 
-/**
- * One server for the whole process, because each takes hundreds of megabytes. Its users come one after another, in the
- * order in which they ask; the first one starts it.
- */
+/** Shares one lazily started server, because each takes hundreds of megabytes. Callers use it in turn, in order. */
 export class SharedServer {
-  readonly #open: (changed: Partial<EngineLimits>) => PgliteServer;
+  readonly #open: (overrides: Partial<EngineLimits>) => PgliteServer;
   #server: PgliteServer | null = null;
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(open: (changed: Partial<EngineLimits>) => PgliteServer) {
+  constructor(open: (overrides: Partial<EngineLimits>) => PgliteServer) {
     this.#open = open;
   }
 
-  /** Calls `work` when it is its turn, with the server to itself until it settles. `changed` differs from the usual limits. */
-  use<T>(changed: Partial<EngineLimits>, work: (server: PgliteServer) => Promise<T>): Promise<T> {
+  /** Gives `work` exclusive use of the server until it settles, with the given overrides of the default limits. */
+  use<T>(overrides: Partial<EngineLimits>, work: (server: PgliteServer) => Promise<T>): Promise<T> {
     const turn = this.#last.then(() => {
-      this.#server ??= this.#open(changed);
-      this.#server.setLimits(changed);
+      this.#server ??= this.#open(overrides);
+      this.#server.setLimits(overrides);
       return work(this.#server);
     });
     this.#last = turn.catch(() => {});

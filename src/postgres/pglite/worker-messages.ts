@@ -4,15 +4,15 @@ import { EngineBroken, EngineRefusal, LimitExceeded } from '../ports.js';
 import type { AnswerBounds } from '../reply-reader.js';
 import type { Instance } from './instance.js';
 
-/** What a worker is started with. Without the archive it runs `initdb`. */
+/** The start options of a worker. Without the archive it runs `initdb`. */
 export interface WorkerStart {
   readonly useArchive: boolean;
   readonly bounds: AnswerBounds;
-  /** PostgreSQL as an earlier thread has compiled it; null for the first. */
+  /** The WASM module that an earlier thread compiled; null for the first thread. */
   readonly module: unknown;
 }
 
-/** What a worker answers when it has started. */
+/** The worker's first reply. */
 export interface WorkerStarted {
   readonly fromArchive: boolean;
   readonly module: unknown;
@@ -41,7 +41,7 @@ export interface WorkerRequest {
   readonly args: readonly unknown[];
 }
 
-/** An error on its way from thread to thread, which keeps nothing of it but plain data. */
+/** An error as plain data, because its class and fields would not survive the transfer between threads. */
 export type WorkerFailure =
   | Pick<EngineRefusal, 'name' | 'reason' | 'sessions' | 'obstacle'>
   | Pick<LimitExceeded, 'name' | 'limit' | 'value' | 'unit'>
@@ -49,7 +49,7 @@ export type WorkerFailure =
   | Pick<EngineBroken, 'name' | 'message'>
   | { readonly name: 'Bug'; readonly message: string };
 
-/** Replies carry the id of their request; id 0 tells once that the server has started, or why it has not. */
+/** A reply has the id of its request. Id 0 reports whether the worker started. */
 export type WorkerReply =
   | { readonly id: number; readonly kind: 'done'; readonly value: unknown }
   | { readonly id: number; readonly kind: 'failed'; readonly failure: WorkerFailure };
@@ -57,8 +57,7 @@ export type WorkerReply =
 export type WorkerArguments<M extends WorkerMethod> = Parameters<Instance[M]>;
 export type WorkerValue<M extends WorkerMethod> = ReturnType<Instance[M]>;
 
-/** What is sent of `error`. */
-export function failureOf(error: unknown): WorkerFailure {
+export function serialiseError(error: unknown): WorkerFailure {
   if (error instanceof EngineRefusal) {
     return { name: error.name, reason: error.reason, sessions: error.sessions, obstacle: error.obstacle };
   }
@@ -72,8 +71,7 @@ export function failureOf(error: unknown): WorkerFailure {
   return { name: 'Bug', message: error instanceof Error ? error.message : String(error) };
 }
 
-/** The error that {@link failureOf} has sent. */
-export function errorOf(failure: WorkerFailure): Error {
+export function deserialiseError(failure: WorkerFailure): Error {
   switch (failure.name) {
     case 'EngineRefusal':
       return new EngineRefusal(failure.reason, failure.sessions, failure.obstacle);

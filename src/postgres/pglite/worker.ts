@@ -1,39 +1,38 @@
+// The entry point of PGlite's worker thread. A statement blocks its thread until it ends, so PGlite runs here, and the
+// main thread stays free to handle Ctrl-C and terminate the worker.
+
 import { platform } from '#platform';
 import { readArchive, readWaitOffset } from './archive.js';
 import { Backend } from './backend.js';
 import { Instance } from './instance.js';
 import {
-  failureOf,
+  serialiseError,
   type WorkerReply,
   type WorkerRequest,
   type WorkerStart,
   type WorkerStarted,
 } from './worker-messages.js';
 
-/**
- * PGlite's thread. A statement occupies its thread from beginning to end, so that the main thread has to be another
- * one: it can then answer Ctrl-C and end the worker.
- */
 const parent = await platform.parentThread();
 const { useArchive, bounds, module } = parent.data as WorkerStart;
 
 const started = start();
-parent.onMessage((request) => void answer(request as WorkerRequest));
+parent.onMessage((request) => void handleRequest(request as WorkerRequest));
 
-async function answer({ id, method, args }: WorkerRequest): Promise<void> {
+async function handleRequest({ id, method, args }: WorkerRequest): Promise<void> {
   let reply: WorkerReply;
   try {
     const { instance } = await started;
-    // The methods and their arguments were checked against Instance where the request was made.
+    // The caller's types have checked the method and its arguments against Instance.
     const call = instance[method] as (...values: readonly unknown[]) => unknown;
     reply = { id, kind: 'done', value: call.apply(instance, [...args]) };
   } catch (error) {
-    reply = { id, kind: 'failed', failure: failureOf(error) };
+    reply = { id, kind: 'failed', failure: serialiseError(error) };
   }
   parent.post(reply);
 }
 
-/** Keeps no hold of the archive's bytes: they are needed only while the server starts. */
+/** Keeps no reference to the archive, so its memory is freed after the start. */
 async function start(): Promise<{ instance: Instance; fromArchive: boolean }> {
   const archive = useArchive ? readArchive() : null;
   const open = async (from: typeof archive) =>
@@ -42,7 +41,7 @@ async function start(): Promise<{ instance: Instance; fromArchive: boolean }> {
     try {
       return { instance: await open(archive), fromArchive: true };
     } catch {
-      // An archive that is damaged is as good as none: initdb makes everything anew.
+      // The archive is damaged: fall back to initdb.
     }
   }
   return { instance: await open(null), fromArchive: false };
@@ -53,5 +52,5 @@ void started.then(
     const value: WorkerStarted = { fromArchive, module: instance.backend.waits.module };
     parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
   },
-  (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: failureOf(error) } satisfies WorkerReply),
+  (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serialiseError(error) } satisfies WorkerReply),
 );
