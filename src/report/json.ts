@@ -15,12 +15,12 @@ import type {
   TraceDocument,
 } from '../trace/document.js';
 import type { OperationDone } from '../trace/event.js';
+import { eventsOf, type StepEvents, stepsOf } from '../trace/steps.js';
 import type { WorldState } from '../trace/world-state.js';
 import { escapedJson } from './escaped-json.js';
 import { faultText } from './fault-text.js';
 import { problemsOf } from './problems.js';
 import type { Report } from './report.js';
-import { eventsOf, type StepEvents, stepsOf } from './steps.js';
 import { traceEn } from './stored-words/trace-en.js';
 import { traceRu } from './stored-words/trace-ru.js';
 import type { TraceWords } from './stored-words/words.js';

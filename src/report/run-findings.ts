@@ -2,9 +2,9 @@ import { limits } from '../base/limits.js';
 import type { JudgedInvariant, Run } from '../engine/run.js';
 import { INVARIANTS } from '../model/names.js';
 import type { ProblemDocument } from '../trace/document.js';
+import { eventsOf } from '../trace/steps.js';
 import { problemsOf } from './problems.js';
 import type { ShownCounts } from './report.js';
-import { eventsOf } from './steps.js';
 import type { ReportWords } from './stored-words/words.js';
 import { visibleLines } from './text/visible.js';
 

@@ -5,9 +5,9 @@ import type { Concluded, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { GroupChanged, PositionMoved } from '../trace/group-event.js';
 import type { PartitionState } from '../trace/partition-state.js';
+import { eventsOf } from '../trace/steps.js';
 import type { RowsCommitted } from '../trace/store-event.js';
 import type { WorldState } from '../trace/world-state.js';
-import { eventsOf } from './steps.js';
 import type { ReportWords } from './stored-words/words.js';
 
 /** The first few units of a step, and the first few of the others in which something went other than well. */

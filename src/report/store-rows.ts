@@ -5,10 +5,10 @@ import type { Row, RowChange } from '../model/sql.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { GroupMember } from '../trace/group-event.js';
 import type { PartitionState } from '../trace/partition-state.js';
+import { eventsOf } from '../trace/steps.js';
 import type { RowsCommitted } from '../trace/store-event.js';
 import type { TableRows } from '../trace/table-rows.js';
 import type { WorldState } from '../trace/world-state.js';
-import { eventsOf } from './steps.js';
 
 export interface StoreRow {
   readonly sign: '+' | '~' | '-' | '';

@@ -5,8 +5,9 @@ import type { LocalText } from '../model/text.js';
 import { programOf } from '../programs/registry.js';
 import { makingKnobs, otherVariant, setVariant } from '../programs/variant-of.js';
 import { readableText } from './readable-text.js';
-import type { ProcessSpec, Scenario } from './scenario.js';
+import type { Scenario } from './scenario.js';
 import type { Place, Schedule, ScheduledFault, ScheduledStep } from './schedule.js';
+import type { ProcessSpec } from './setup.js';
 import { parseYaml } from './yaml/syntax.js';
 
 /** A scenario in which nobody says who acts when: what becomes of the world that its author has set up. */

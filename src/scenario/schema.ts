@@ -2,7 +2,8 @@ import { faultSchema, longForm, ofOneOperation } from './faults.js';
 import { config } from './grammar/config.js';
 import { record, row, stateExpectation, stepExpectation, violates } from './grammar/expectation.js';
 import { binding, branch, scenario } from './grammar/scenario.js';
-import { operationRules, step, steps, wordRules } from './grammar/step.js';
+import { step, steps } from './grammar/step.js';
+import { stepWord } from './steps/registry.js';
 import { localText } from './yaml/collections.js';
 import { type JsonSchema, sqlValue, text } from './yaml/rules.js';
 
@@ -16,7 +17,7 @@ const definitions: Readonly<Record<string, JsonSchema>> = {
   localText: localText.schema,
   step: step.schema,
   steps: steps.schema,
-  record: operationRules.produce.schema,
+  record: stepWord('produce').grammar.schema,
   branch: branch.schema,
   fault: faultSchema,
   faultOfOperation: ofOneOperation,
@@ -26,7 +27,7 @@ const definitions: Readonly<Record<string, JsonSchema>> = {
   row: row.schema,
   expectedRecord: record.schema,
   violates: violates.schema,
-  run: wordRules.run.schema,
+  run: stepWord('run').grammar.schema,
   binding: binding.schema,
   config: config.schema,
   tables: stateExpectation.fields.tables.rule.schema,

@@ -3,7 +3,8 @@ import type { DiagnosticArgs, Span } from '../model/diagnostic.js';
 import { FAULT_KINDS } from '../model/fault.js';
 import type { ReadStep } from './grammar/step.js';
 import { named } from './link/symbol-table.js';
-import type { PlannedFault, ProcessSpec, Step } from './scenario.js';
+import type { PlannedFault, Step } from './scenario.js';
+import type { ProcessSpec } from './setup.js';
 import { mostInUnit } from './unit-operations.js';
 import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from './yaml/reader.js';
 

@@ -1,7 +1,7 @@
 import type { Operation } from '../model/names.js';
 import { programOf } from '../programs/registry.js';
 import { setVariant } from '../programs/variant-of.js';
-import type { ProcessSpec } from './scenario.js';
+import type { ProcessSpec } from './setup.js';
 
 /**
  * How often one unit of work of a process can send an operation at most; null where nothing limits it. A member of a group

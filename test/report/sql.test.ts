@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { sqlText, summarize } from '../../src/report/story/sql.js';
+import { sqlText } from '../../src/report/story/sql.js';
+import { summarizeSql } from '../../src/scenario/sql-summary.js';
 
 test.each([
   ['START TRANSACTION', 'begin', null],
@@ -12,7 +13,7 @@ test.each([
   ['INSERT INTO t(a) SELECT a FROM u', 'insert', 't'],
   ['WITH x AS (SELECT 1) DELETE FROM t', 'other', null],
 ])('the heading of %s', (text, verb, table) => {
-  expect(summarize(text)).toEqual({ verb, table });
+  expect(summarizeSql(text)).toEqual({ verb, table });
 });
 
 test('values take the place of parameters, and not of what only looks like one', () => {

@@ -2,7 +2,7 @@ import type { Counterexample } from '../../explore/counterexample.js';
 import type { CallSite } from '../../explore/state-graph.js';
 import type { Language } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
-import { eventsOf, stepsOf } from '../steps.js';
+import { eventsOf, stepsOf } from '../../trace/steps.js';
 import { stepHeading } from '../story/heading.js';
 import type { Wording } from '../wording/wording.js';
 import { numberedOperation } from './matrix.js';

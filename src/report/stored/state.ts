@@ -2,10 +2,10 @@ import { limits } from '../../base/limits.js';
 import type { Row } from '../../model/sql.js';
 import type { StepEnded, TraceEvent } from '../../trace/event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
+import { eventsOf } from '../../trace/steps.js';
 import type { TableRows } from '../../trace/table-rows.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { removedRows, touchedPartitions, touches } from '../step-facts.js';
-import { eventsOf } from '../steps.js';
 import {
   changedFirst,
   changedRow,

@@ -1,6 +1,7 @@
 import { limits } from '../../base/limits.js';
 import { isoInstant } from '../../base/time.js';
 import type { TraceEvent } from '../../trace/event.js';
+import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { differenceLines } from '../difference.js';
 import { stopText } from '../failures.js';
@@ -13,7 +14,6 @@ import {
   unitsOf,
   unitsToShow,
 } from '../step-facts.js';
-import { eventsOf, type StepEvents } from '../steps.js';
 import { storedWords as wording } from '../stored-words/en.js';
 import { newsOf } from '../text/news.js';
 import { stepHeading } from './heading.js';

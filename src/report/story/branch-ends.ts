@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/run.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { eventsOf } from '../steps.js';
+import { eventsOf } from '../../trace/steps.js';
 import type { Look } from './look.js';
 import { databasesOf, namedTables } from './tables.js';
 

@@ -1,10 +1,10 @@
 import { variantOf } from '../../engine/variant.js';
 import { programOf } from '../../programs/registry.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { summarizeSql } from '../../scenario/sql-summary.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { packed } from '../text/layout.js';
 import type { Look } from './look.js';
-import { summarize } from './sql.js';
 
 /** The actors, databases and topics that data flows to from each of them. */
 type Flows = Map<string, Set<string>>;
@@ -63,7 +63,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
     if (step.action === 'sql' && step.operation === 'sql') {
       // An actor with several databases asks them; it does not carry data from one to another.
       const isFed = !reader && new Set(Object.values(actor?.sessions ?? {})).size === 1;
-      const { verb } = summarize(step.statement.text);
+      const { verb } = summarizeSql(step.statement.text);
       connect(step.actor, actor?.sessions[step.session] ?? '', isFed && (verb === 'select' || verb === 'lock'));
     }
   }

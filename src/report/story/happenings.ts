@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { Concluded, OperationDone, TraceEvent } from '../../trace/event.js';
+import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { differenceLines } from '../difference.js';
@@ -13,10 +14,8 @@ import {
   unitsOf,
   unitsToShow,
 } from '../step-facts.js';
-import { eventsOf, type StepEvents } from '../steps.js';
 import { differenceLine, packed } from '../text/layout.js';
 import { newsOf } from '../text/news.js';
-import { ownOperations } from './heading.js';
 import { indent, type Look } from './look.js';
 import {
   answeredRows,

@@ -2,6 +2,7 @@ import { limits } from '../../base/limits.js';
 import { isSqlOperation, KAFKA_OPERATIONS } from '../../model/names.js';
 import { type Row, rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
+import { summarizeSql } from '../../scenario/sql-summary.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -9,7 +10,7 @@ import { statementFrame } from '../statement-frame.js';
 import { wrap } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { indent, type Look } from './look.js';
-import { conditionNames, summarize } from './sql.js';
+import { conditionNames } from './sql.js';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };
 
@@ -23,7 +24,7 @@ export function wentWell({ client, error, arrived, name, result }: OperationDone
 export function operationName({ name, sql, subject }: OperationDone): string {
   if ((name === 'produce' || name === 'effect') && subject !== null) return `${name} ${subject}`;
   if (name !== 'sql' || !sql) return name;
-  const { verb, table } = summarize(sql.text);
+  const { verb, table } = summarizeSql(sql.text);
   if (verb === 'other') return 'SQL';
   const word = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
   if (table === null) return word;

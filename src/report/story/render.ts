@@ -1,9 +1,9 @@
 /** Parts of the report for runs that are over. */
 import type { Language } from '../../model/text.js';
 import type { TraceEvent } from '../../trace/event.js';
+import { eventsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
 import type { Report } from '../report.js';
-import { eventsOf } from '../steps.js';
 import { block, Look, type TextOptions } from './look.js';
 import { allStoreLines } from './stores.js';
 import { Story } from './story.js';

@@ -1,14 +1,16 @@
+import { summarizeSql } from '../../scenario/sql-summary.js';
+import { headingFetch } from '../../scenario/steps/world/run.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
+import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { eventsOf, type StepEvents } from '../steps.js';
 import { widthOf } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { happeningLines } from './happenings.js';
-import { headingFetch, ownOperations, stepHeading } from './heading.js';
+import { stepHeading } from './heading.js';
 import { indent, type Look } from './look.js';
 import { answerText, partitionNote, wentWell } from './operation.js';
-import { sqlText, summarize } from './sql.js';
+import { sqlText } from './sql.js';
 
 /** Further to the right a result would be too far from its heading. */
 const resultColumn = 80;
@@ -51,7 +53,7 @@ export function statementLines(step: StepEvents, look: Look): string[] {
   const [first, second] = ownOperations(step);
   const sql = first?.sql ?? { text: subject.text ?? '', values: [] };
   const text = sqlText(second ? { ...sql, values: [] } : sql);
-  return /^\w+;?$/.test(text) && summarize(text).verb !== 'other' ? [] : look.sql(text);
+  return /^\w+;?$/.test(text) && summarizeSql(text).verb !== 'other' ? [] : look.sql(text);
 }
 
 /** What stands to the right of a heading, and the events that the heading and it tell of. */

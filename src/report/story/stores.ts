@@ -3,9 +3,9 @@ import { isoInstant } from '../../base/time.js';
 import type { TableInfo } from '../../model/sql.js';
 import type { StepEnded, TraceEvent } from '../../trace/event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
+import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { removedRows, touchedPartitions, touches } from '../step-facts.js';
-import { eventsOf, type StepEvents } from '../steps.js';
 import {
   changedFirst,
   changedRow,

@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
 import type { JudgedInvariant, Run } from '../../engine/run.js';
+import { eventsOf } from '../../trace/steps.js';
 import { problemsOf, unmetInStepText } from '../problems.js';
 import { whyNot } from '../run-findings.js';
-import { eventsOf } from '../steps.js';
 import { differenceLine } from '../text/layout.js';
 import { indent, type Look } from './look.js';
 

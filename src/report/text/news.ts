@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../trace/event.js';
 import type { GroupChanged } from '../../trace/group-event.js';
+import { eventsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { eventsOf } from '../steps.js';
 import type { ReportWords } from '../stored-words/words.js';
 
 /** The members of a group, with their partitions once these have been given out. */

@@ -45,38 +45,9 @@ export interface Wording {
 
   /** Headings of steps. */
   readonly step: {
-    readonly produce: (event: string, count: number | undefined) => string;
-    readonly enqueue: (event: string, count: number | undefined) => string;
-    readonly ack: (name: string) => string;
-    readonly nack: (name: string) => string;
-    readonly fetch: string;
-    readonly fetchFrom: (partition: number) => string;
-    readonly commitOffset: (offsets: string) => string;
-    readonly seek: (partition: number, offset: string) => string;
-    readonly join: string;
-    readonly leave: string;
-    readonly effect: (effect: string) => string;
-    readonly freeze: string;
-    readonly thaw: string;
-    readonly recreateSlot: string;
-    readonly killSession: string;
-    readonly rebalance: (group: string, without: string | undefined) => string;
-    /** `commits` is undefined where it repeats all there are. */
-    readonly replay: (replica: string, commits: number | undefined) => string;
-    readonly addPartitions: (topic: string, partitions: number) => string;
-    readonly deleteRecords: (partition: string, offset: number) => string;
-    readonly broker: (change: string) => string;
-    readonly crash: string;
-    readonly restart: string;
-    readonly advance: (duration: string) => string;
-    readonly check: string;
-    readonly runIdle: string;
-    readonly run: string;
-    readonly runUntil: (operation: string) => string;
-    readonly nothingToRead: string;
     readonly drain: string;
     /** Where nobody runs a program. */
-    readonly nobodyToDrain: string;
+    readonly nothingToDrain: string;
     readonly arrivals: string;
     readonly skipped: Readonly<Record<StepSkipped['why'], (subject: string, holds?: StepSkipped['holds']) => string>>;
     /** Of what befalls a step within a later one. */

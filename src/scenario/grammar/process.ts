@@ -5,10 +5,10 @@ import type { PortName, Program } from '../../programs/program.js';
 import { programs } from '../../programs/registry.js';
 import { type Entry, type Field, list, mapping, optional, required } from '../yaml/collections.js';
 import { type Located, pairsOf, sourceOf } from '../yaml/reader.js';
+import type { Read } from '../yaml/rules.js';
 import { described, duration, oneOf, type Rule, whole, yesOrNo } from '../yaml/rules.js';
 import { config } from './config.js';
 import { databaseName, name, partition, topicName } from './names.js';
-import type { Read } from './step.js';
 
 /** How somebody reads a topic for a group. */
 export const reading = {

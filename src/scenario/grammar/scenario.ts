@@ -16,12 +16,13 @@ import {
   shorthand,
 } from '../yaml/collections.js';
 import type { Located } from '../yaml/reader.js';
-import { described, duration, matching, type Rule, sqlValue, text, whole } from '../yaml/rules.js';
+import { described, duration, matching, type Read, type Rule, sqlValue, text, whole } from '../yaml/rules.js';
 import { config } from './config.js';
 import { row, stateExpectation } from './expectation.js';
 import { actorName, databaseName, name, offset, partitionKey, rememberedName, topicName } from './names.js';
 import { process, reading } from './process.js';
-import { type Read, recordFields, steps } from './step.js';
+import { recordFields } from './record.js';
+import { steps } from './step.js';
 
 /** The shape of each part of a scenario. What the names in it refer to is checked afterwards, in `link.ts`. */
 

@@ -1,7 +1,7 @@
 import { RESERVED_WORDS } from '../../model/names.js';
 import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
-import type { ActorSpec, ConfigValues, ReaderSpec } from '../scenario.js';
+import type { ActorSpec, ConfigValues, ReaderSpec } from '../setup.js';
 import { eachName } from '../template.js';
 import type { Located } from '../yaml/reader.js';
 import { allowsSession, linkConfig } from './config.js';

@@ -8,7 +8,7 @@ import {
 } from '../../kafka/client-config.js';
 import { configure, problemWithSetting, type Setting, type Settings } from '../../kafka/config.js';
 import type { SettingConflict } from '../../model/kafka-setting.js';
-import type { ConfigValues } from '../scenario.js';
+import type { ConfigValues } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import type { Located, Reader } from '../yaml/reader.js';
 

@@ -4,7 +4,7 @@ import { type RoleBinding, TABLE_ROLES } from '../../model/sql.js';
 import { adaptedDefinition, namesPublic } from '../../postgres/sql/adapted-sql.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { ReadScenario } from '../grammar/scenario.js';
-import type { DatabaseSpec, SchemaSource } from '../scenario.js';
+import type { DatabaseSpec, SchemaSource } from '../setup.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import { linkRows } from './rows.js';
 import { schemaTables } from './statement.js';

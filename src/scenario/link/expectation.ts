@@ -8,8 +8,8 @@ import type {
   StepExpectation,
 } from '../expectation.js';
 import type { stateExpectation, stepExpectation } from '../grammar/expectation.js';
-import type { Read } from '../grammar/step.js';
 import type { Located, Reader } from '../yaml/reader.js';
+import type { Read } from '../yaml/rules.js';
 import type { SymbolTable } from './symbol-table.js';
 
 type ReadState = Read<typeof stateExpectation>;
@@ -44,7 +44,8 @@ export function linkState(read: Omit<ReadState, 'span'>, known: SymbolTable): St
     assignment: (read.assignment ?? []).flatMap(({ name, value }) => {
       if (!known.group(name)) return [];
       const members = value.map((member) => {
-        if (!known.isActor(member.name.value)) reader.unknownName('process-or-actor', member.name, known.actorNames());
+        if (!known.isParticipant(member.name.value))
+          reader.unknownName('process-or-actor', member.name, known.participantNames());
         return [member.name.value, member.value.map((partition) => partition.value)] as const;
       });
       return [{ line: reader.lineOf(name), group: name.value, members: Object.fromEntries(members) }];

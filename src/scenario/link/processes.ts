@@ -4,7 +4,7 @@ import { programOf, programs } from '../../programs/registry.js';
 import { makingKnobs, type SetVariant, setVariant } from '../../programs/variant-of.js';
 import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
-import type { ProcessSpec } from '../scenario.js';
+import type { ProcessSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import { checkReserved, readerOf } from './actors.js';
 import { linkConfig } from './config.js';

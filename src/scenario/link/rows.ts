@@ -2,7 +2,7 @@ import { tablesOf } from '../../postgres/sql/defined-tables.js';
 import type { Token } from '../../postgres/sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
 import type { ReadScenario } from '../grammar/scenario.js';
-import type { SeedRows } from '../scenario.js';
+import type { SeedRows } from '../setup.js';
 import { type Located, type Reader, spanFrom } from '../yaml/reader.js';
 
 type ReadRows = NonNullable<NonNullable<ReadScenario['databases']>[number]['value']['rows']>;

@@ -7,7 +7,8 @@ import { noState } from '../expectation.js';
 import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
 import { constantPayload } from '../grammar/values.js';
-import type { ActorSpec, BranchSpec, EventSpec, GroupSpec, OwnInvariant, Scenario } from '../scenario.js';
+import type { BranchSpec, Scenario } from '../scenario.js';
+import type { ActorSpec, EventSpec, GroupSpec, OwnInvariant } from '../setup.js';
 import { type Entry, plainText } from '../yaml/collections.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import { wholeNumber } from '../yaml/rules.js';
@@ -168,13 +169,13 @@ export class Linker {
     const { read, known } = this;
     const all: ReadStep[] = [...(read.steps ?? []), ...(read.branches ?? []).flatMap(({ value }) => value.steps ?? [])];
     const names = all.flatMap(({ action }) =>
-      action?.kind === 'operation' && (action.operation === 'produce' || action.operation === 'enqueue')
-        ? [action.key.value]
-        : [],
+      action?.kind === 'actor' && (action.word === 'produce' || action.word === 'enqueue') ? [action.key.value] : [],
     );
     return [...new Set(names)].filter(
       (name) =>
-        !known.isActor(name) && !this.reader.isBroken(name) && !(RESERVED_WORDS as readonly string[]).includes(name),
+        !known.isParticipant(name) &&
+        !this.reader.isBroken(name) &&
+        !(RESERVED_WORDS as readonly string[]).includes(name),
     );
   }
 

@@ -1,6 +1,6 @@
 import { programOf } from '../../programs/registry.js';
 import { setVariant } from '../../programs/variant-of.js';
-import type { ProcessSpec } from '../scenario.js';
+import type { ProcessSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
 

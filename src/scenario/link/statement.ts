@@ -6,9 +6,17 @@ import { tokensOf } from '../../postgres/sql/lexer.js';
 import type { Refusal } from '../../postgres/sql/refusal.js';
 import { describeDefinition, describeStatement } from '../../postgres/sql/statement.js';
 import { idColumnsIn, plainIdsIn } from '../../postgres/sql/transaction-ids.js';
-import type { Statement } from '../scenario.js';
 import { parseTemplate, type ValueTemplate } from '../template.js';
 import type { Located, Reader } from '../yaml/reader.js';
+
+/** A statement whose expressions have become parameters. */
+export interface Statement {
+  /** As the author wrote it. */
+  readonly source: string;
+  /** With `$1`, `$2`, ... where expressions stood. */
+  readonly text: string;
+  readonly parameters: readonly ValueTemplate[];
+}
 
 /**
  * The tables that a schema definition creates; null where only PostgreSQL can tell. Reports what it may not hold. `file` is

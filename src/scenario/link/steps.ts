@@ -1,23 +1,39 @@
 import type { Node } from 'yaml';
 import { limits } from '../../base/limits.js';
 import type { Expected } from '../../model/expected.js';
-import { ACTOR_STEPS, RESERVED_WORDS, STEP_MODIFIERS, WORLD_STEPS } from '../../model/names.js';
+import {
+  type ActorStep,
+  type Operation,
+  RESERVED_WORDS,
+  STEP_MODIFIERS,
+  WORLD_STEPS,
+  type WorldStep,
+} from '../../model/names.js';
+import { parseSessionName } from '../../model/session-name.js';
 import { type FaultPlace, readFaults } from '../faults.js';
-import { checkFitting } from '../fitting.js';
 import type { ReadStep } from '../grammar/step.js';
-import { linkOperation, linkSql } from '../link-operations.js';
-import { linkWord } from '../link-words.js';
-import { type LinkedAction, REFUSABLE } from '../linked-action.js';
+import { operationWords, type ReadAction } from '../grammar/step.js';
 import type { Conclusion, Step } from '../scenario.js';
+import { actorWord, type StepAction, stepWord, worldWord } from '../steps/registry.js';
+import { type LinkContext, RESTRICTED_MODIFIERS, RESULT_KEYS, type RestrictedModifier } from '../steps/word.js';
 import { eachName } from '../template.js';
 import { plainText } from '../yaml/collections.js';
 import { nearest } from '../yaml/nearest.js';
 import { type Located, pairsOf, type Reader, spanOf } from '../yaml/reader.js';
-import { linkStepExpectation } from './expectation.js';
+import { linkStepExpectation, type ReadStepExpectation } from './expectation.js';
 import { Remembered } from './remembered.js';
 import { named, type SymbolTable } from './symbol-table.js';
 
 const millisecondsPerDay = 86_400_000;
+
+interface LinkedAction {
+  readonly action: StepAction;
+  /** Its name in messages. */
+  readonly name: string;
+  /** The operations that a fault can hit. */
+  readonly operations: readonly Operation[];
+  readonly refuses: readonly RestrictedModifier[];
+}
 
 /** Turns the steps of one branch, from the beginning, into what the engine takes. */
 export class StepLinker {
@@ -27,9 +43,9 @@ export class StepLinker {
   readonly #labels = new Map<string, number>();
   #milliseconds = 0;
 
-  constructor(readonly known: SymbolTable) {
-    this.#reader = known.reader;
-    this.#remembered = new Remembered(known);
+  constructor(readonly symbols: SymbolTable) {
+    this.#reader = symbols.reader;
+    this.#remembered = new Remembered(symbols);
   }
 
   link(steps: readonly ReadStep[]): Step[] {
@@ -65,7 +81,7 @@ export class StepLinker {
       });
     }
     if (!first && !modifiers.say) return this.#reader.report('not-one-action', step.span, { actions: [] });
-    const linked = first ? this.#action(step) : saying;
+    const linked = first ? this.#action(step) : this.#describe('say', {});
     const rest = this.#modifiers(step, linked, index);
     if (!linked) return undefined;
     if (linked.action.action === 'advance') this.#checkClock(linked.action.milliseconds, step);
@@ -73,30 +89,73 @@ export class StepLinker {
   }
 
   #isAction(key: string): boolean {
-    return (WORLD_STEPS as readonly string[]).includes(key) || this.known.isActor(key.split('.')[0] ?? '');
+    return (WORLD_STEPS as readonly string[]).includes(key) || this.symbols.isParticipant(key.split('.')[0] ?? '');
   }
 
   #action({ action, modifiers }: ReadStep): LinkedAction | undefined {
-    const { known } = this;
     if (!action) return undefined;
-    if (action.kind === 'word') return linkWord(action, known);
+    const context = { symbols: this.symbols, reader: this.#reader, span: action.span };
+    if (action.kind === 'world') {
+      const fields = worldWord(action.word).link(action.written, context);
+      return fields && this.#describe(action.word, fields);
+    }
     if ((RESERVED_WORDS as readonly string[]).includes(action.key.value)) {
       return this.#reader.report('reserved-name', action.key.span, { name: action.key.value });
     }
-    const context = { known, remembered: this.#remembered, each: modifiers.each?.read ?? null };
-    if (action.kind === 'sql') return linkSql(action.key, action.text, modifiers.params?.read ?? [], context);
-    if (action.kind === 'operation') return linkOperation(action, context);
-    return this.#noOperation(action.key, action.operation, action.value);
+    if (action.kind === 'unknown') return this.#noOperation(action.key, action.operation, action.value);
+    return this.#actorAction(action, modifiers, context);
+  }
+
+  #actorAction(
+    { word, key, written }: ReadAction & { readonly kind: 'actor' },
+    { each, params }: ReadStep['modifiers'],
+    context: LinkContext,
+  ): LinkedAction | undefined {
+    const { symbols, reader } = context;
+    const actor = word === 'sql' ? parseSessionName(key.value).actor : key.value;
+    if (!symbols.isParticipant(actor)) return this.#unknownStepKey(key);
+    // A name defined twice has been reported; it then counts as the actor for SQL.
+    const isProcess = word === 'sql' ? !symbols.actor(actor) : named(symbols.processes, actor) !== undefined;
+    if (isProcess && !actorWord(word).acceptsProcess) {
+      return reader.report('process-acts', key.span, { process: actor, action: displayName(word) });
+    }
+    const remembered = this.#remembered;
+    const fields = actorWord(word).link(written, {
+      ...context,
+      key,
+      actor,
+      word,
+      remembered,
+      params: (params?.read ?? []).map(({ template }) => template),
+      checkReferences: (template, span) => remembered.checkAll(actor, template, span, each?.read ?? null),
+    });
+    const linked = fields && this.#describe(word, fields);
+    // A process has no named memory, and only its program decides an outcome.
+    return linked && isProcess ? { ...linked, refuses: RESTRICTED_MODIFIERS } : linked;
+  }
+
+  #describe(name: WorldStep | ActorStep, fields: object): LinkedAction {
+    const word = stepWord(name);
+    return {
+      action: { action: name, ...fields } as StepAction,
+      name: displayName(name),
+      operations: word.operations?.(fields, this.symbols) ?? [],
+      refuses: RESTRICTED_MODIFIERS.filter((modifier) => !word.modifiers?.includes(modifier)),
+    };
+  }
+
+  #unknownStepKey(key: Located<string>): undefined {
+    return this.#reader.unknownKey(key, [...WORLD_STEPS, ...this.symbols.participantNames()], true);
   }
 
   /** A key that is no word, with a value that is no operation: a slip in the one or in the other. */
   #noOperation(key: Located<string>, operation: Located<string> | undefined, value: Node) {
-    const { known } = this;
+    const { symbols } = this;
     const [name = ''] = key.value.split('.');
-    if (!known.isActor(name)) return this.#reader.unknownKey(key, [...WORLD_STEPS, ...known.actorNames()], true);
-    const operations: readonly string[] = known.processes.some((process) => process.name === name)
-      ? ['seek']
-      : [...actorOperations];
+    if (!symbols.isParticipant(name)) return this.#unknownStepKey(key);
+    const operations: readonly string[] = symbols.processes.some((process) => process.name === name)
+      ? operationWords.filter((word) => actorWord(word).acceptsProcess)
+      : operationWords;
     const [, second] = pairsOf(value);
     if (second && operation && operations.includes(operation.value)) {
       return this.#reader.wrongValue(spanOf(second.key), { is: 'one-operation', actor: name });
@@ -133,7 +192,7 @@ export class StepLinker {
     if (each && actor !== null)
       this.#remembered.check(actor, { name: each.read.value, path: [] }, each.read.span, null);
     if (as && actor !== null) this.#remembered.add(actor, as.read.value);
-    if (expect && linked) checkFitting(expect.read, linked.action, linked.name, reader);
+    if (expect && linked) checkResultKeys(expect.read, linked, reader);
     return {
       label: label?.read.value ?? null,
       ask: ask ? plainText(ask.read.question) : null,
@@ -145,20 +204,20 @@ export class StepLinker {
       ...this.#items(writes?.read, reads?.read, actor, each?.read ?? null),
       faults: linked && fault ? readFaults(fault.read, this.#faultPlace(linked, index), reader) : [],
       firstPartition: linked ? this.#firstPartition(modifiers['first-partition'], linked) : null,
-      expect: expect ? linkStepExpectation(expect.read, this.known) : null,
+      expect: expect ? linkStepExpectation(expect.read, this.symbols) : null,
     };
   }
 
   #firstPartition(given: ReadStep['modifiers']['first-partition'], { action, name, operations }: LinkedAction) {
     if (!given) return null;
-    const { known } = this;
+    const { symbols } = this;
     if (!('actor' in action) || !operations.includes('fetch')) {
       this.#reader.report('modifier-not-here', given.key.span, { modifier: 'first-partition', action: name });
       return null;
     }
-    const consumer = named(known.processes, action.actor) ?? known.actor(action.actor);
-    const group = named(known.groups, consumer?.reader?.group ?? '');
-    if (group) known.checkPartition(given.read, group.topic);
+    const consumer = named(symbols.processes, action.actor) ?? symbols.actor(action.actor);
+    const group = named(symbols.groups, consumer?.reader?.group ?? '');
+    if (group) symbols.checkPartition(given.read, group.topic);
     return given.read.value;
   }
 
@@ -168,7 +227,7 @@ export class StepLinker {
     each: Located<string> | null,
     span: ReadStep['span'],
   ): Conclusion {
-    if (!this.known.actor(actor)?.reader) {
+    if (!this.symbols.actor(actor)?.reader) {
       this.#reader.report('actor-lacks', key.span, { actor, lack: 'record', action: key.value });
     }
     if (!read.record) return { outcome: read.outcome.value, record: null };
@@ -212,11 +271,15 @@ export class StepLinker {
   }
 }
 
-const actorOperations = ACTOR_STEPS.filter((word) => word !== 'sql');
+function displayName(word: WorldStep | ActorStep): string {
+  return word === 'sql' ? 'SQL' : word;
+}
 
-const saying: LinkedAction = {
-  action: { action: 'say' },
-  name: 'say',
-  operations: [],
-  refuses: REFUSABLE,
-};
+/** Reports keys of `expect` that this word can never satisfy. */
+function checkResultKeys(expect: ReadStepExpectation, { action, name }: LinkedAction, reader: Reader): void {
+  const allowed = stepWord(action.action).expects;
+  for (const key of RESULT_KEYS) {
+    const given = expect[key];
+    if (given && !allowed.includes(key)) reader.report('expectation-not-here', given.span, { key, action: name });
+  }
+}

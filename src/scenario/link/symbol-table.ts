@@ -1,6 +1,7 @@
 import type { Named } from '../../model/expected.js';
+import { parseSessionName, sessionName } from '../../model/session-name.js';
 import { programs } from '../../programs/registry.js';
-import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicSpec } from '../scenario.js';
+import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import type { Located, Reader } from '../yaml/reader.js';
 
@@ -52,16 +53,20 @@ export class SymbolTable {
     return this.#find('process', name, this.processes);
   }
 
+  participant(name: Located<string>): ProcessSpec | ActorSpec | undefined {
+    const found = named(this.processes, name.value) ?? this.actor(name.value);
+    return found ?? this.reader.unknownName('process-or-actor', name, this.participantNames());
+  }
+
   /** Whoever can be crashed and restarted, for a message: processes and actors; nobody where it would not be told. */
-  actorNames(): string[] {
+  participantNames(): string[] {
     if (this.reader.isFull('unknown-name')) return [];
     return [...this.processes, ...this.actors].map(({ name }) => name);
   }
 
   /** Whether somebody has a session of this name, as {@link sessionNames} would list it. */
   isSession(name: string): boolean {
-    const [actor = '', ...rest] = name.split('.');
-    const session = rest.join('.');
+    const { actor, session } = parseSessionName(name);
     const found = this.actor(actor);
     return found
       ? Object.hasOwn(found.sessions, session)
@@ -72,7 +77,7 @@ export class SymbolTable {
   sessionNames(): string[] {
     if (this.reader.isFull('unknown-name')) return [];
     const ofActors = this.actors.flatMap(({ name, sessions }) =>
-      Object.keys(sessions).map((session) => (session === '' ? name : `${name}.${session}`)),
+      Object.keys(sessions).map((session) => sessionName(name, session)),
     );
     return [...this.processes.map(({ name }) => name), ...ofActors];
   }
@@ -84,7 +89,7 @@ export class SymbolTable {
     );
   }
 
-  isActor(name: string): boolean {
+  isParticipant(name: string): boolean {
     return named(this.processes, name) !== undefined || named(this.actors, name) !== undefined;
   }
 

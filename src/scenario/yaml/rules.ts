@@ -135,3 +135,15 @@ export const sqlValue: Rule<{ readonly sql: string | null }> = {
 export function described<T>(description: string, rule: Rule<T>): Rule<T> {
   return { ...rule, schema: { ...rule.schema, description } };
 }
+
+/** What `rule` reads. */
+export type Read<R> = R extends Rule<infer T> ? T : never;
+
+/** Nothing, or null: an operation that needs no further words. */
+export function orNothing<T>(rule: Rule<T>): Rule<T | null> {
+  return {
+    expects: { is: 'either', of: [rule.expects, 'nothing'] },
+    schema: { oneOf: [rule.schema, { type: 'null' }] },
+    read: (node, reader) => (isScalar(node) && node.value === null ? null : rule.read(node, reader)),
+  };
+}

@@ -11,21 +11,6 @@ export const story = {
   variant: (processes: string, name: string, isCorrect: boolean, summary: string) =>
     `${processes}: variant ${name}${isCorrect ? '' : ', wrong on purpose'}: ${summary}`,
 
-  sql: {
-    begin: () => 'begins a transaction',
-    commit: () => 'commits',
-    rollback: () => 'rolls back',
-    select: (table: string | null) => (table ? `reads ${table}` : 'runs a query'),
-    lock: (table: string | null) => `reads and locks rows${table ? ` of ${table}` : ''}`,
-    insert: (table: string | null) => `inserts into ${table ?? 'a table'}`,
-    update: (table: string | null) => `updates ${table ?? 'a table'}`,
-    delete: (table: string | null) => `deletes from ${table ?? 'a table'}`,
-    other: () => 'runs a statement',
-  },
-  reads: (offset: number, event: string | null) => `reads ${event === null ? '' : `${event} at `}offset ${offset}`,
-  continues: 'continues',
-  handles: (request: string) => `handles a request (${request})`,
-
   recordAt: (event: string | null, place: string) => (event === null ? place : `${event} at ${place}`),
   inPartition: (partition: number) => `in partition ${partition}`,
   record: (log: string, offset: string) => `record ${offset} of ${log}`,

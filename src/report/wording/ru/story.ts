@@ -19,21 +19,6 @@ export const story: StoryWording = {
   variant: (processes, name, isCorrect, summary) =>
     `${processes}: вариант ${name}${isCorrect ? '' : ', с намеренной ошибкой'}: ${summary}`,
 
-  sql: {
-    begin: () => 'открывает транзакцию',
-    commit: () => 'коммитит',
-    rollback: () => 'откатывает транзакцию',
-    select: (table) => (table ? `читает ${table}` : 'выполняет запрос'),
-    lock: (table) => `читает и блокирует строки${table ? ` ${table}` : ''}`,
-    insert: (table) => `пишет в ${table ?? 'таблицу'}`,
-    update: (table) => `обновляет ${table ?? 'таблицу'}`,
-    delete: (table) => `удаляет из ${table ?? 'таблицы'}`,
-    other: () => 'выполняет запрос',
-  },
-  reads: (offset, event) => `читает ${event === null ? '' : `${event}, `}offset ${offset}`,
-  continues: 'продолжает',
-  handles: (request) => `принимает запрос (${request})`,
-
   recordAt: (event, place) => (event === null ? place : `${event} (${place})`),
   inPartition: (partition) => `в партиции ${partition}`,
   record: (log, offset) => `offset ${offset} в ${log}`,

@@ -1,10 +1,11 @@
 import { isoInstant } from '../base/time.js';
-import { isJson, type Payload } from '../scenario/grammar/values.js';
-import type { EventSpec, RecordTemplate } from '../scenario/scenario.js';
-import { templateText, type ValueTemplate } from '../scenario/template.js';
+import { isJson, type Payload } from './grammar/values.js';
+import type { RecordTemplate } from './link/record.js';
+import type { EventSpec } from './setup.js';
+import { templateText, type ValueTemplate } from './template.js';
 
 /** A record as a step writes it: an event by its name, with what differs from it; else all of its parts. */
-export function recordParts(record: RecordTemplate, events: readonly EventSpec[]): string {
+export function recordText(record: RecordTemplate, events: readonly EventSpec[]): string {
   const { event: name, topic, partition, key, value, headers, timestamp } = record;
   const event = events.find((each) => each.name === name);
   const written = {

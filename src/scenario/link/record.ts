@@ -1,0 +1,80 @@
+import type { Instant } from '../../base/time.js';
+import type { Span } from '../../model/diagnostic.js';
+import type { sentRecord } from '../grammar/record.js';
+import { isJson, type Payload } from '../grammar/values.js';
+import type { ActorContext } from '../steps/word.js';
+import { type Template, templateText, type ValueTemplate } from '../template.js';
+import { type Read, wholeNumber } from '../yaml/rules.js';
+import type { SymbolTable } from './symbol-table.js';
+
+/** A record as a step writes it, or as an event has it. */
+export interface RecordTemplate {
+  readonly topic: string;
+  readonly partition: ValueTemplate;
+  readonly key: ValueTemplate;
+  readonly value: Payload;
+  readonly headers: readonly (readonly [name: string, value: ValueTemplate])[];
+  /** CreateTime where the scenario names it; null for the instant of the step. */
+  readonly timestamp: Instant | null;
+  /** The event that the scenario names; null for a record written out. */
+  readonly event: string | null;
+}
+
+/** A field written in the step overrides the same field of the event. */
+export function linkRecord(written: Read<typeof sentRecord>, context: ActorContext): RecordTemplate | undefined {
+  const { symbols, reader, span } = context;
+  const event = written.event ? symbols.event(written.event) : undefined;
+  if (written.event && !event) return undefined;
+  if (written.topic && !symbols.topic(written.topic)) return undefined;
+  const topic = written.topic?.value ?? event?.topic;
+  if (topic === undefined)
+    return reader.report('missing-key', { start: span.start, end: span.start + 1 }, { keys: ['event', 'topic'] });
+  for (const part of [
+    written.partition,
+    written.key,
+    ...(written.headers ?? []).flatMap((header) => header.map(({ value }) => value)),
+  ]) {
+    if (part) context.checkReferences(part.template, part.span);
+  }
+  const to = written.partition;
+  if (to?.template && !checkPartition(to.template, topic, to.span, symbols)) return undefined;
+  if (written.value) checkPayload(written.value.payload, written.value.span, context);
+  const plain = (value: string | null): ValueTemplate => (value === null ? null : [value]);
+  return {
+    event: event?.name ?? null,
+    topic,
+    partition: written.partition
+      ? written.partition.template
+      : event?.partition == null
+        ? null
+        : [String(event.partition)],
+    key: written.key ? written.key.template : plain(event?.key ?? null),
+    value: written.value ? written.value.payload : plain(event?.value ?? null),
+    headers: written.headers
+      ? written.headers.flatMap((header) => header.map((entry) => [entry.name.value, entry.value.template] as const))
+      : (event?.headers ?? []).map(([header, value]) => [header, plain(value)] as const),
+    timestamp: written.timestamp ? Date.parse(written.timestamp.value) : (event?.timestamp ?? null),
+  };
+}
+
+function checkPayload(payload: Payload, span: Span, context: ActorContext): void {
+  if (payload === null) return;
+  const parts = isJson(payload) ? payload.json : [{ template: payload }];
+  for (const part of parts) if (typeof part !== 'string') context.checkReferences(part.template, span);
+}
+
+/** False for a literal that is not a number of this form. An expression is checked at run time. */
+export function canBeNumber(template: Template, form = wholeNumber): boolean {
+  const [only, ...others] = template;
+  return others.length > 0 || typeof only !== 'string' || form.test(only);
+}
+
+/** Reports a literal that is not a partition of the topic. */
+export function checkPartition(template: Template, topic: string, span: Span, symbols: SymbolTable): boolean {
+  const [only, ...more] = template;
+  if (!canBeNumber(template)) {
+    symbols.reader.wrongValue(span, 'partition-number', templateText(template));
+    return false;
+  }
+  return typeof only !== 'string' || more.length > 0 || symbols.checkPartition({ value: Number(only), span }, topic);
+}

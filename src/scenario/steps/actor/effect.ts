@@ -1,0 +1,27 @@
+import { value } from '../../grammar/values.js';
+import { type Template, templateText } from '../../template.js';
+import { mapping, optional, required, shorthand } from '../../yaml/collections.js';
+import { described, text } from '../../yaml/rules.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+/** The event of the record that the actor fetched last. A scenario cannot write the empty name itself. */
+const lastFetched: Template = [{ name: '', path: [] }];
+
+export const effect = defineActorWord({
+  grammar: described(
+    'Calls an outside system. No rollback undoes the call.',
+    shorthand('name', mapping({ name: required(text), event: optional(value) })),
+  ),
+  link({ name, event }, context) {
+    if (event) context.checkReferences(event.template, event.span);
+    return { actor: context.actor, effect: name.value, event: event ? event.template : lastFetched };
+  },
+  modifiers: ['fault', 'each', 'concludes'],
+  expects: REQUEST_KEYS,
+  operations: () => ['effect'],
+  script: ({ actor, effect, event }) =>
+    `${actor}: effect ${effect}${event === lastFetched ? '' : ` for ${templateText(event)}`}`,
+  subject: ({ effect }) => ({ text: effect }),
+  heading: ({ text }) => ({ en: `makes an outside call: ${text}`, ru: `делает внешний вызов: ${text}` }),
+  storedHeading: ({ text }) => `effect ${text}`,
+});

@@ -1,0 +1,36 @@
+import type { ReaderSpec } from '../setup.js';
+import { type Located, listed, type Reader } from '../yaml/reader.js';
+import type { ActorContext } from './word.js';
+
+/** The consumer settings of the step's participant. Reports one that has no group. */
+export function findConsumer({ symbols, reader, key, actor, word }: ActorContext): ReaderSpec | undefined {
+  return symbols.participant(key)?.reader ?? reader.lacking(key.span, { actor, lack: 'group', action: word });
+}
+
+/** Like {@link findConsumer}, and also reports a consumer that assigns its partitions instead of subscribing. */
+export function findSubscriber(context: ActorContext): ReaderSpec | undefined {
+  const consumer = findConsumer(context);
+  if (!consumer || consumer.partitions === null) return consumer;
+  const { reader, key, actor, word } = context;
+  return reader.lacking(key.span, { actor, lack: 'subscribe', action: word });
+}
+
+/** Reports a partition that the consumer does not read. The partitions of a subscriber are known only at run time. */
+export function checkAssigned(
+  partition: Located<number> | undefined,
+  { partitions }: ReaderSpec,
+  reader: Reader,
+): boolean {
+  if (!partition || partitions === null || partitions.includes(partition.value)) return true;
+  reader.report('unknown-name', partition.span, {
+    what: 'assigned-partition',
+    name: String(partition.value),
+    nearest: [],
+    known: listed(partitions.map(String)),
+  });
+  return false;
+}
+
+export function onlyPartitionOf({ partitions }: ReaderSpec): number | undefined {
+  return partitions?.length === 1 ? partitions[0] : undefined;
+}

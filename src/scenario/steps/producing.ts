@@ -1,0 +1,45 @@
+import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
+import type { sentRecord } from '../grammar/record.js';
+import { linkRecord, type RecordTemplate } from '../link/record.js';
+import { recordText } from '../record-text.js';
+import type { EventSpec } from '../setup.js';
+import { templateText } from '../template.js';
+import type { Located } from '../yaml/reader.js';
+import type { Read } from '../yaml/rules.js';
+import type { ActorContext } from './word.js';
+
+/** The action of `produce` and `enqueue`. */
+export interface Send {
+  readonly actor: string;
+  readonly record: RecordTemplate;
+  readonly count: number;
+}
+
+export function linkSend(written: Read<typeof sentRecord>, context: ActorContext): Send | undefined {
+  const record = linkRecord(written, context);
+  return record && { actor: context.actor, record, count: written.count?.value ?? 1 };
+}
+
+/** `sent` names all records queued with `as: sent`; `sent.first`, `sent.last` and `sent.0` name one. */
+export function linkQueued(name: Located<string>, { actor, remembered }: ActorContext) {
+  const [queue = ''] = name.value.split('.', 1);
+  return remembered.has(actor, queue) ? { actor, name: name.value } : remembered.missing(actor, queue, name.span);
+}
+
+export function sendText({ record, count }: Send, events: readonly EventSpec[]): string {
+  return `${recordText(record, events)}${count > 1 ? ` x ${count}` : ''}`;
+}
+
+/** Names the record by its event, or else by its topic and key. */
+export function sendSubject({ record: { event, topic, key }, count }: Send) {
+  return { event: event ?? (key === null ? topic : `${topic} ${templateText(key)}`), ...(count > 1 ? { count } : {}) };
+}
+
+/** The ids of the events that a step really sent or queued: the scenario may have written expressions. */
+export function sentEventsText(step: StepEvents): string {
+  const { event = '', count } = step.began.subject;
+  const queued = eventsOf(step.events, 'record-queued').map((record) => record.event);
+  const ids = [...queued, ...ownOperations(step).map(({ subject }) => subject)].filter((id) => id !== null);
+  if (count !== undefined || ids.length === 0) return event;
+  return ids.length > 3 ? `${ids[0]} … ${ids.at(-1)}` : ids.join(', ');
+}

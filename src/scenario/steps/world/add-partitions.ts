@@ -1,0 +1,28 @@
+import { limits } from '../../../base/limits.js';
+import { mapping, required } from '../../yaml/collections.js';
+import { described, text, whole } from '../../yaml/rules.js';
+import { defineWorldWord } from '../word.js';
+
+export const addPartitions = defineWorldWord({
+  grammar: described(
+    'Raises the number of partitions of a topic; no record moves.',
+    mapping({ topic: required(text), partitions: required(whole(1, limits.partitions)) }),
+  ),
+  link({ topic, partitions }, { symbols, reader }) {
+    if (!symbols.topic(topic)) return undefined;
+    const count = symbols.partitionCount(topic.value);
+    if (partitions.value <= count) {
+      return reader.wrongValue(partitions.span, { is: 'more-than', count }, String(partitions.value));
+    }
+    symbols.addPartitions(topic.value, partitions.value);
+    return { topic: topic.value, partitions: partitions.value };
+  },
+  expects: ['resumed'],
+  script: ({ topic, partitions }) => `add-partitions ${topic}: ${partitions}`,
+  subject: ({ topic, partitions }) => ({ topic, count: partitions }),
+  heading: ({ topic, count }) => ({
+    en: `${topic} gets more partitions: ${count} now`,
+    ru: `у ${topic} становится больше партиций: теперь ${count}`,
+  }),
+  storedHeading: ({ topic, count }) => `${topic} gets more partitions: ${count} now`,
+});

@@ -1,0 +1,18 @@
+import { formatDuration } from '../../../base/time.js';
+import { described, duration } from '../../yaml/rules.js';
+import { defineWorldWord } from '../word.js';
+
+const russianUnits: Readonly<Record<string, string>> = { ms: 'мс', s: 'с', min: 'мин', h: 'ч', d: 'сут' };
+
+export const advance = defineWorldWord({
+  grammar: described('Lets time pass.', duration),
+  link: ({ value }) => ({ milliseconds: value }),
+  expects: ['resumed'],
+  script: ({ milliseconds }) => `advance ${formatDuration(milliseconds)}`,
+  subject: ({ milliseconds }) => ({ milliseconds, text: formatDuration(milliseconds) }),
+  heading: ({ text }) => ({
+    en: `${text} later`,
+    ru: `через ${text.replace(/[a-z]+/g, (unit) => ` ${russianUnits[unit] ?? unit} `).trim()}`,
+  }),
+  storedHeading: ({ text }) => `${text} later`,
+});

@@ -1,0 +1,122 @@
+import { present } from '../../../base/assert.js';
+import { brokerErrors } from '../../../kafka/errors.js';
+import { eventIdOf } from '../../../model/record.js';
+import type { LocalText } from '../../../model/text.js';
+import { named, type SymbolTable } from '../../link/symbol-table.js';
+import { mapping, optional, required, scalarOr } from '../../yaml/collections.js';
+import { described, oneOf, type Read, text } from '../../yaml/rules.js';
+import { defineWorldWord, type LinkContext } from '../word.js';
+
+/** The records of one event, by its id, or all records for one topic. The other field is null. */
+interface Target {
+  readonly event: string | null;
+  readonly topic: string | null;
+}
+
+export type BrokerChange =
+  | { readonly kind: 'down' | 'up' }
+  | ({ readonly kind: 'refuse'; readonly error: string } & Target)
+  | ({ readonly kind: 'accept' } & Target)
+  | { readonly kind: 'replication-paused' | 'replication-resumed' | 'fail-over'; readonly topic: string };
+
+const targetRule = mapping({ event: optional(text), topic: optional(text) });
+const changeRule = scalarOr(
+  oneOf('broker-change', ['down', 'up']),
+  mapping({
+    refuse: optional(mapping({ ...targetRule.fields, error: required(text) })),
+    accept: optional(targetRule),
+    'pause-replication': optional(text),
+    'resume-replication': optional(text),
+    'fail-over': optional(text),
+  }),
+);
+
+export const broker = defineWorldWord({
+  grammar: described('Stops or starts the broker, makes it refuse records, or changes replication.', changeRule),
+  link(written, context) {
+    const change = linkChange(written, context);
+    return change && { change };
+  },
+  expects: ['resumed'],
+  script: ({ change }) => `broker ${brokerText(change)}`,
+  subject: ({ change }) => ({ text: brokerText(change) }),
+  heading({ text }) {
+    const [word = '', target, error] = text.split(' ');
+    const headings: Readonly<Record<string, LocalText>> = {
+      down: { en: 'the broker goes down', ru: 'брокер падает' },
+      up: { en: 'the broker is back', ru: 'брокер снова работает' },
+      refuse: {
+        en: `the broker starts to refuse ${target} with ${error}`,
+        ru: `брокер начинает отклонять ${target} с ошибкой ${error}`,
+      },
+      accept: { en: `the broker accepts ${target} again`, ru: `брокер снова принимает ${target}` },
+      'pause-replication': { en: `replication of ${target} stalls`, ru: `репликация ${target} останавливается` },
+      'resume-replication': { en: `replication of ${target} catches up`, ru: `репликация ${target} догоняет лидера` },
+      'fail-over': {
+        en: `a follower becomes the leader of ${target}`,
+        ru: `лидером ${target} становится другая реплика`,
+      },
+    };
+    return present(headings[word], `heading of ${word}`);
+  },
+  storedHeading: ({ text }) => `broker ${text}`,
+});
+
+/** A change of the broker in the words of the scenario language. */
+export function brokerText(change: BrokerChange): string {
+  switch (change.kind) {
+    case 'down':
+    case 'up':
+      return change.kind;
+    case 'refuse':
+      return `refuse ${change.event ?? change.topic ?? ''} ${change.error}`;
+    case 'accept':
+      return `accept ${change.event ?? change.topic ?? ''}`;
+    case 'replication-paused':
+      return `pause-replication ${change.topic}`;
+    case 'replication-resumed':
+      return `resume-replication ${change.topic}`;
+    case 'fail-over':
+      return `fail-over ${change.topic}`;
+  }
+}
+
+function linkChange(
+  written: Read<typeof changeRule>,
+  { symbols, reader, span }: LinkContext,
+): BrokerChange | undefined {
+  if ('value' in written) return { kind: written.value };
+  const given = Object.entries(written).filter(([name, part]) => name !== 'span' && part !== undefined);
+  // The only key is misspelt, which the grammar has reported.
+  if (given.length === 0 && reader.hasReportedIn(span)) return undefined;
+  if (given.length !== 1) return reader.wrongValue(span, 'one-broker-change');
+  if (written.refuse) {
+    const { error } = written.refuse;
+    const target = linkTarget(written.refuse, symbols);
+    if (!target) return undefined;
+    const errors: readonly string[] = brokerErrors.produce;
+    if (!errors.includes(error.value)) return reader.unknownName('broker-error', error, errors);
+    return { kind: 'refuse', ...target, error: error.value };
+  }
+  if (written.accept) {
+    const target = linkTarget(written.accept, symbols);
+    return target && { kind: 'accept', ...target };
+  }
+  const topicChanges = [
+    ['replication-paused', written['pause-replication']],
+    ['replication-resumed', written['resume-replication']],
+    ['fail-over', written['fail-over']],
+  ] as const;
+  for (const [kind, topic] of topicChanges) {
+    if (topic) return symbols.topic(topic) && { kind, topic: topic.value };
+  }
+  return undefined;
+}
+
+/** `event` is the name of one of the scenario's events, or else an event id. */
+function linkTarget({ event, topic, span }: Read<typeof targetRule>, symbols: SymbolTable): Target | undefined {
+  if (topic && !event) return symbols.topic(topic) && { event: null, topic: topic.value };
+  if (topic || !event) return symbols.reader.wrongValue(span, 'event-or-topic');
+  const defined = named(symbols.events, event.value);
+  return { event: (defined && eventIdOf(defined.value)) ?? event.value, topic: null };
+}
