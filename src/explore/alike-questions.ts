@@ -1,87 +1,98 @@
 import { present } from '../base/assert.js';
 import type { RowChange } from '../model/sql.js';
 import type { Answer } from '../postgres/ports.js';
-import type { NewState, Question, Reply, ServerState } from './server-state.js';
-import { databaseIn, nameIn } from './session-key.js';
+import type { NewState, Query, Reply, ServerState } from './server-state.js';
+import { databaseOfKey, nameOfKey } from './session-key.js';
 
-/** What PostgreSQL has answered, and what else is needed to tell the state that follows. */
-export interface Answered {
+/** A reply, with the data needed to compute the next state. */
+export interface RecordedReply {
   readonly reply: Reply;
-  readonly isIdle: boolean;
-  /** What the session has written and not committed, where that belongs to the state. */
-  readonly image: readonly RowChange[];
-  /** The moment that can be brought back, where nothing is open afterwards. */
-  readonly quiet: NewState['quiet'] | null;
+  readonly holdsNothing: boolean;
+  /** The session's uncommitted changes, if the statement and reply do not determine them. */
+  readonly uncommitted: readonly RowChange[];
+  /** The new baseline, if the query left nothing open. */
+  readonly baseline: NewState['baseline'] | null;
 }
 
 /**
- * Answers that other sessions got where they were in the same position. PostgreSQL takes no notice of what a session is
- * called, so two consumers that do the same work need to ask only once.
+ * Caches replies regardless of session names (symmetry reduction). PostgreSQL ignores the names, so two consumers that
+ * do the same work need only one query.
  */
-export class AlikeQuestions {
-  readonly #states = new Map<ServerState, Nameless>();
-  readonly #answered = new Map<string, { readonly sessions: readonly string[]; readonly answered: Answered }>();
+export class SymmetricReplies {
+  readonly #states = new Map<ServerState, AnonymousKey>();
+  readonly #replies = new Map<string, { readonly sessions: readonly string[]; readonly recorded: RecordedReply }>();
 
-  /** The answer to a question that was asked by a session in the same position, with the names that belong here. */
-  find(state: ServerState, question: Question): Answered | null {
-    const { text, sessions } = asked(this.#namelessOf(state), question);
-    const known = this.#answered.get(text);
-    return known ? renamed(known.answered, known.sessions, sessions) : null;
+  /** Finds the reply to a symmetric query and translates its session names. */
+  find(state: ServerState, query: Query): RecordedReply | null {
+    const { text, sessions } = anonymizeQuery(this.#keyOf(state), query);
+    const cached = this.#replies.get(text);
+    return cached ? renameSessions(cached.recorded, cached.sessions, sessions) : null;
   }
 
-  add(state: ServerState, question: Question, answered: Answered): void {
-    const { text, sessions } = asked(this.#namelessOf(state), question);
-    // Answers tell of sessions by their names: where two share one it is not known which is meant.
-    if (new Set(sessions.map(nameIn)).size === sessions.length) this.#answered.set(text, { sessions, answered });
+  add(state: ServerState, query: Query, recorded: RecordedReply): void {
+    const { text, sessions } = anonymizeQuery(this.#keyOf(state), query);
+    // Replies refer to sessions by name, so duplicate names could not be translated.
+    if (new Set(sessions.map(nameOfKey)).size === sessions.length) this.#replies.set(text, { sessions, recorded });
   }
 
-  #namelessOf(state: ServerState): Nameless {
-    const known = this.#states.get(state) ?? nameless(state);
-    this.#states.set(state, known);
-    return known;
+  #keyOf(state: ServerState): AnonymousKey {
+    const cached = this.#states.get(state) ?? anonymizeState(state);
+    this.#states.set(state, cached);
+    return cached;
   }
 }
 
-/** A state told without the names of sessions; they are listed in the order in which the text tells of them. */
-interface Nameless {
+/** A cache key whose `text` refers to sessions only by their index in `sessions`. */
+interface AnonymousKey {
   readonly text: string;
   readonly sessions: readonly string[];
 }
 
-/** The same of a question that is asked in it. */
-function asked(state: Nameless, { session, ...question }: Question): Nameless {
+/** Extends the key of a state with a query. */
+function anonymizeQuery(state: AnonymousKey, { session, ...query }: Query): AnonymousKey {
   const isKnown = state.sessions.includes(session);
   const sessions = isKnown ? state.sessions : [...state.sessions, session];
-  const text = JSON.stringify([sessions.indexOf(session), databaseIn(session), question]);
+  const text = JSON.stringify([sessions.indexOf(session), databaseOfKey(session), query]);
   return { text: `${state.text} ${text}`, sessions };
 }
 
-function nameless({ rowsId, open, waiting, traces, drawn, quiet }: ServerState): Nameless {
-  const sessions = [...new Set([...open.map(({ session }) => session), ...waiting, ...traces.keys()])];
+function anonymizeState({
+  rowsId,
+  open,
+  waiting,
+  sessionStatements,
+  counterUses,
+  baseline,
+}: ServerState): AnonymousKey {
+  const sessions = [...new Set([...open.map(({ session }) => session), ...waiting, ...sessionStatements.keys()])];
   const state = [
     rowsId,
-    // Whom a statement has waited for follows from what the others have said.
-    open.map(({ said }) => said.map(({ text }) => text)),
+    // `blockedBy` is omitted: it follows from the other transactions' statements.
+    open.map(({ statements }) => statements.map(({ text }) => text)),
     waiting.map((session) => sessions.indexOf(session)),
-    [...traces].map(([session, said]) => [sessions.indexOf(session), said]),
-    [drawn, quiet.saved.sequences],
-    sessions.map(databaseIn),
+    [...sessionStatements].map(([session, statements]) => [sessions.indexOf(session), statements]),
+    [counterUses, baseline.saved.sequences],
+    sessions.map(databaseOfKey),
   ];
   return { text: JSON.stringify(state), sessions };
 }
 
-function renamed(answered: Answered, from: readonly string[], to: readonly string[]): Answered {
-  const { reply } = answered;
+function renameSessions(recorded: RecordedReply, from: readonly string[], to: readonly string[]): RecordedReply {
+  const { reply } = recorded;
   const keyOf = (key: string) => present(to[from.indexOf(key)], `session ${key}`);
-  const names = new Map(from.map((key) => [nameIn(key), nameIn(keyOf(key))]));
-  const answerOf = (answer: Answer): Answer =>
+  const names = new Map(from.map((key) => [nameOfKey(key), nameOfKey(keyOf(key))]));
+  const renameBlockers = (answer: Answer): Answer =>
     answer.kind === 'blocked' ? { ...answer, by: answer.by.map((name) => names.get(name) ?? name) } : answer;
   return {
-    ...answered,
+    ...recorded,
     reply: {
       ...reply,
-      answer: answerOf(reply.answer),
-      resumed: reply.resumed.map((each) => ({ ...each, answer: answerOf(each.answer), session: keyOf(each.session) })),
+      answer: renameBlockers(reply.answer),
+      resumed: reply.resumed.map((each) => ({
+        ...each,
+        answer: renameBlockers(each.answer),
+        session: keyOf(each.session),
+      })),
     },
   };
 }

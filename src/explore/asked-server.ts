@@ -2,43 +2,46 @@ import { present } from '../base/assert.js';
 import type { RowChange } from '../model/sql.js';
 import type { Database, DatabaseServer, Executed, Resumed, SavedState, Session, TableRows } from '../postgres/ports.js';
 import { type Route, routeBetween } from './route.js';
-import { done, mayHoldNothing, type Question, type Reply, type ServerState } from './server-state.js';
-import { databaseIn, nameIn } from './session-key.js';
+import { emptyReply, mayHoldNothing, type Query, type Reply, type ServerState } from './server-state.js';
+import { databaseOfKey, nameOfKey } from './session-key.js';
 
-interface Defined {
+interface DefinedDatabase {
   readonly name: string;
   readonly definition: string;
   database: Database;
 }
 
-/** What came of a question, and what its session has written and not committed where that cannot be told from the rest. */
-export interface Put {
+/** `uncommitted` has the session's uncommitted changes, but only if the statement and reply do not determine them. */
+export interface QueryResult {
   readonly reply: Reply;
-  /** Whether its transaction holds nothing yet, and has been ended: it begins anew with the next statement. */
-  readonly isIdle: boolean;
-  readonly image: readonly RowChange[];
+  /** The transaction held nothing and was rolled back. The session's next statement begins it again. */
+  readonly holdsNothing: boolean;
+  readonly uncommitted: readonly RowChange[];
 }
 
-/** Writes what others may have changed since. */
+/** A write that copies rows, so that the written values depend on when it ran. */
 const copiesRows = /\b(?:insert|update|merge)\b[\s\S]*\bselect\b/i;
 
-/** What a function does is not seen in the statement that calls it. */
+/** A function can write or lock without the calling statement showing it. */
 const definesCode = /\bcreate\s+(?:or\s+replace\s+)?(?:function|procedure)\b/i;
 
-/** What the server counts: UUIDs of its own, and transaction ids. */
-const counted = /uuid|xid|snapshot/i;
+/** Generated UUIDs and transaction ids come from counters in the server. */
+const usesCounter = /uuid|xid|snapshot/i;
 
-/** The server that is really asked. It can be brought to any state that it has been in before. */
-export class AskedServer {
-  readonly #defined: Defined[] = [];
+/**
+ * The real server behind the cache. It can return to any earlier state by restoring a baseline and replaying the
+ * queries since. It moves lazily, so cache hits leave it behind the run.
+ */
+export class BackingServer {
+  readonly #defined: DefinedDatabase[] = [];
   readonly #sessions = new Map<string, Session>();
-  /** Whether rows may hold what the server counts: numbers of a sequence, UUIDs, transaction ids. */
-  counts = false;
-  /** Whether the databases have to be made again. */
-  #isGone = false;
-  #there: ServerState | null = null;
-  /** What it has still to be asked to be where others are already; null where only a quiet moment can be brought back. */
-  #behind: Question[] | null = null;
+  /** Whether rows may contain values from counters: sequences, generated UUIDs, transaction ids. */
+  hasCounters = false;
+  /** If true, the databases must be recreated before the next query. */
+  #isReleased = false;
+  #current: ServerState | null = null;
+  /** The cache hits to replay in order to catch up with the run; null if the run did not start from `#current`. */
+  #skipped: Query[] | null = null;
 
   constructor(readonly server: DatabaseServer) {}
 
@@ -53,123 +56,128 @@ export class AskedServer {
     return database;
   }
 
-  /** The database number `index`, if it has been defined like that. */
-  known(index: number, name: string, definition: string): Database | null {
+  /** The database at `index`, if its name and definition match. */
+  findDatabase(index: number, name: string, definition: string): Database | null {
     const found = this.#defined[index];
     return found?.name === name && found.definition === definition ? found.database : null;
   }
 
-  /** Others are about to use the server: nothing of this will be left there. */
-  leave(): void {
-    this.#isGone = true;
+  /** Hands the server over to other code, which may drop its databases and sessions. */
+  release(): void {
+    this.#isReleased = true;
     this.#sessions.clear();
-    this.lose();
+    this.forgetState();
   }
 
-  async #comeBack(): Promise<void> {
+  async #recreateDatabases(): Promise<void> {
     await this.server.reset();
     for (const each of this.#defined) each.database = await this.server.createDatabase(each.name, each.definition);
-    this.#isGone = false;
+    this.#isReleased = false;
   }
 
-  /** What is there before anybody has asked anything. */
+  /** Saves a baseline. No transaction may be open. */
   async save(): Promise<SavedState> {
     const saved = await this.server.save();
-    this.counts ||= saved.sequences.length > 1 || this.#defined.some(({ definition }) => counted.test(definition));
+    this.hasCounters ||=
+      saved.sequences.length > 1 || this.#defined.some(({ definition }) => usesCounter.test(definition));
     return saved;
   }
 
-  /** Takes note that it is in `state`. */
-  arrive(state: ServerState): void {
-    this.#there = state;
-    this.#behind = [];
+  /** Records that the server is now in `state`. */
+  markAt(state: ServerState): void {
+    this.#current = state;
+    this.#skipped = [];
   }
 
-  /** What others ask from now on they ask in `state`. */
+  /** Records that the run continues from `state`. */
   startFrom(state: ServerState | null): void {
-    this.#behind = state !== null && state === this.#there ? [] : null;
+    this.#skipped = state !== null && state === this.#current ? [] : null;
   }
 
-  /** Others know the answer to `question` already, and are in `state` by now. */
-  passOver(question: Question, state: ServerState): void {
-    if (state === this.#there) this.#behind = [];
-    else this.#behind?.push(question);
+  /** Records a cache hit: `query` took the run to `state` without reaching the server. */
+  skip(query: Query, state: ServerState): void {
+    if (state === this.#current) this.#skipped = [];
+    else this.#skipped?.push(query);
   }
 
-  /** Nobody knows where it is. */
-  lose(): void {
-    this.#there = null;
-    this.#behind = null;
+  /** Forces a restore before the next query. */
+  forgetState(): void {
+    this.#current = null;
+    this.#skipped = null;
   }
 
-  /** Brings it to `state` on the shortest way. */
-  async bringTo(state: ServerState): Promise<void> {
-    if (this.#isGone) await this.#comeBack();
-    const { saved, since } = state.quiet;
+  /** Puts the server into `state` by the shortest route. */
+  async moveTo(state: ServerState): Promise<void> {
+    if (this.#isReleased) await this.#recreateDatabases();
+    const { saved, since } = state.baseline;
     const route = this.#routeTo(state);
-    // The answers are known, so that nothing has to wait for them.
-    const asked: Promise<unknown>[] = [];
-    if (!route) asked.push(this.server.restore(saved));
-    for (const key of route ? route.ended : [...this.#sessions.keys()]) {
-      asked.push(present(this.#sessions.get(key), `session ${key}`).close());
+    // The replies are already known, so send all queries without waiting for each.
+    const inFlight: Promise<unknown>[] = [];
+    if (!route) inFlight.push(this.server.restore(saved));
+    for (const key of route ? route.sessionsToClose : [...this.#sessions.keys()]) {
+      inFlight.push(present(this.#sessions.get(key), `session ${key}`).close());
       this.#sessions.delete(key);
     }
-    for (const question of route ? route.asked : since) {
-      asked.push(...(question.kind === 'close' ? [this.#close(question)] : this.#execute(question)));
+    for (const query of route ? route.queries : since) {
+      inFlight.push(...(query.kind === 'close' ? [this.#close(query)] : this.#execute(query)));
     }
-    await Promise.all(asked);
-    this.arrive(state);
+    await Promise.all(inFlight);
+    this.markAt(state);
   }
 
-  /** The way from where it is; null where the last quiet moment is nearer. */
+  /** The shortest route from the current state; null if there is none or restoring the baseline is cheaper. */
   #routeTo(state: ServerState): Route | null {
     const routes: Route[] = [];
-    if (this.#behind) routes.push({ ended: [], asked: this.#behind });
-    // What the server counts is not counted back by a transaction that ends.
-    const between = this.#there && !this.counts ? routeBetween(this.#there, state) : null;
+    if (this.#skipped) routes.push({ sessionsToClose: [], queries: this.#skipped });
+    // A rollback does not reset counters.
+    const between = this.#current && !this.hasCounters ? routeBetween(this.#current, state) : null;
     if (between) routes.push(between);
-    const lengthOf = ({ ended, asked }: Route) => ended.length + asked.length;
+    const lengthOf = ({ sessionsToClose, queries }: Route) => sessionsToClose.length + queries.length;
     const [shortest] = routes.toSorted((one, other) => lengthOf(one) - lengthOf(other));
-    return shortest && lengthOf(shortest) <= state.quiet.since.length + 2 ? shortest : null;
+    return shortest && lengthOf(shortest) <= state.baseline.since.length + 2 ? shortest : null;
   }
 
-  async put(question: Question): Promise<Put> {
-    if (question.kind === 'close') {
-      return { reply: { ...done(''), resumed: this.#keyed(await this.#close(question)) }, image: [], isIdle: false };
+  async run(query: Query): Promise<QueryResult> {
+    if (query.kind === 'close') {
+      return {
+        reply: { ...emptyReply(''), resumed: this.#withSessionKeys(await this.#close(query)) },
+        uncommitted: [],
+        holdsNothing: false,
+      };
     }
-    const executed = present((await Promise.all(this.#execute(question))).at(-1), 'answer');
-    const session = this.#sessionOf(question);
+    const executed = present((await Promise.all(this.#execute(query))).at(-1), 'reply');
+    const session = this.#sessionOf(query);
     const isOpen = executed.transaction === 'open' && executed.answer.kind !== 'blocked';
-    const image = isOpen && (this.counts || copiesRows.test(question.text)) ? await session.uncommitted() : [];
-    const reply = { ...executed, resumed: this.#keyed(executed.resumed) };
-    const isIdle =
-      question.begins !== null && mayHoldNothing(question, reply, this.counts) && (await this.#holdsNothing(session));
-    if (isIdle) await session.execute('ROLLBACK');
-    return { reply, image, isIdle };
+    const uncommitted = isOpen && (this.hasCounters || copiesRows.test(query.text)) ? await session.uncommitted() : [];
+    const reply = { ...executed, resumed: this.#withSessionKeys(executed.resumed) };
+    const holdsNothing =
+      query.beginAt !== null && mayHoldNothing(query, reply, this.hasCounters) && (await this.#holdsNothing(session));
+    if (holdsNothing) await session.execute('ROLLBACK');
+    return { reply, uncommitted, holdsNothing };
   }
 
-  /** Sends a statement, and the BEGIN before it if there is one. Their answers come in this order. */
-  #execute(question: Question): Promise<Executed>[] {
-    const { kind, text, parameters, begins, clock } = question;
-    const session = this.#sessionOf(question);
-    const answers: Promise<Executed>[] = [];
-    if (begins !== null) {
-      this.server.setClock(begins);
-      answers.push(session.execute('BEGIN'));
+  /** Sends the deferred BEGIN, if any, and then the statement. Returns the replies in that order. */
+  #execute(query: Query): Promise<Executed>[] {
+    const { kind, text, parameters, beginAt, clock } = query;
+    const session = this.#sessionOf(query);
+    const replies: Promise<Executed>[] = [];
+    if (beginAt !== null) {
+      this.server.setClock(beginAt);
+      replies.push(session.execute('BEGIN'));
     }
     this.server.setClock(clock);
-    answers.push(kind === 'raise' ? session.raise(text) : session.execute(text, parameters));
-    return answers;
+    replies.push(kind === 'raise' ? session.raise(text) : session.execute(text, parameters));
+    return replies;
   }
 
-  #close(question: Question): Promise<readonly Resumed[]> {
-    const session = this.#sessionOf(question);
-    this.#sessions.delete(question.session);
+  #close(query: Query): Promise<readonly Resumed[]> {
+    const session = this.#sessionOf(query);
+    this.#sessions.delete(query.session);
     return session.close();
   }
 
-  #sessionOf({ session: key, database }: Question): Session {
-    const session = this.#sessions.get(key) ?? this.database(database).session(nameIn(key));
+  #sessionOf({ session: key, database }: Query): Session {
+    const session = this.#sessions.get(key) ?? this.database(database).session(nameOfKey(key));
     this.#sessions.set(key, session);
     return session;
   }
@@ -190,11 +198,11 @@ export class AskedServer {
     return present(found, `database ${name}`).database;
   }
 
-  #keyed(resumed: readonly Resumed[]): Reply['resumed'] {
+  #withSessionKeys(resumed: readonly Resumed[]): Reply['resumed'] {
     const keys = new Map([...this.#sessions].map(([key, session]) => [session, key]));
     return resumed.map(({ session, ...rest }) => {
       const key = present(keys.get(session), `session ${session.name}`);
-      return { ...rest, session: key, database: databaseIn(key) };
+      return { ...rest, session: key, database: databaseOfKey(key) };
     });
   }
 }

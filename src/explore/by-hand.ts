@@ -1,3 +1,6 @@
+// Edits and plays schedules for the `step` and `play` commands. An edit never changes a running world: it produces a
+// new list of steps, which is played from the start.
+
 import { present } from '../base/assert.js';
 import { canonical } from '../base/canonical.js';
 import { StepRefused } from '../engine/player.js';
@@ -17,13 +20,13 @@ import { type Counterexample, textOf, toScenario } from './counterexample.js';
 import { branchOf } from './stage.js';
 import type { Stop } from './stops.js';
 
-/** The steps of a branch as its author has them. */
+/** The unedited schedule of a branch. */
 export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
   return steps.map((_, index) => ({ step: index }));
 }
 
-/** A turn that the author has written, in parts that can be changed; any other step as it is. */
-function inParts(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
+/** Expands a reference to an author's `run` step into its fields. Returns any other step unchanged. */
+function toEditable(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
   const written = 'step' in step ? steps[step.step] : undefined;
   if (!('step' in step) || written?.action !== 'run') return step;
   return { ...turnOf(written), ...(step.faults ? { faults: step.faults } : {}) };
@@ -40,12 +43,11 @@ function turnOf({ actor, until, request, label, firstPartition, faults }: Step &
   };
 }
 
-/** What is left of the place where the author has written it. */
 function withoutLine({ operation, occurrence, fault }: Step['faults'][number]): ScheduledFault {
   return { operation, occurrence, fault };
 }
 
-/** The steps with a fault that hits the operation which comes next at `stop`; another one that was to hit it gives way. */
+/** Injects a fault into the next operation at `stop`, replacing any fault already there. */
 export function withFault(
   steps: readonly ScheduledStep[],
   { steps: written }: BranchSpec,
@@ -55,8 +57,8 @@ export function withFault(
   const place = present(next, 'next operation');
   const step = present(steps[index], 'step');
   if (!('run' in step || 'step' in step)) return [...steps];
-  const own = 'step' in step ? (written[step.step]?.faults ?? []).map(withoutLine) : [];
-  const others = (step.faults ?? own).filter((each) => !isAt(each, place));
+  const writtenFaults = 'step' in step ? (written[step.step]?.faults ?? []).map(withoutLine) : [];
+  const others = (step.faults ?? writtenFaults).filter((each) => !isAt(each, place));
   return steps.toSpliced(index, 1, { ...step, faults: [...others, { ...place, fault }] });
 }
 
@@ -65,8 +67,8 @@ function isAt({ operation, occurrence }: Place, place: Place): boolean {
 }
 
 /**
- * The steps with `other` before what comes next at `stop`. In the middle of somebody's turn that turn ends there, and goes on
- * behind it. Null where a turn cannot be divided: it goes on until nothing is left to do.
+ * Inserts `other` at `stop`, splitting a `run` step in two if the stop is inside it. Returns null if that step cannot
+ * be split because it runs until idle.
  */
 export function withBefore(
   steps: readonly ScheduledStep[],
@@ -75,19 +77,19 @@ export function withBefore(
   other: ScheduledStep,
 ): ScheduledStep[] | null {
   const { step: index, next, done } = stop;
-  const step = inParts(present(steps[index], 'step'), branch);
+  const step = toEditable(present(steps[index], 'step'), branch);
   if (done.length === 0 || !next) return steps.toSpliced(index, 0, other);
   if (!('run' in step) || step.until === 'idle') return null;
   const count = (operation: Operation) => done.filter((name) => name === operation).length;
   const isDone = ({ operation, occurrence }: Place) => occurrence <= count(operation);
   const { run, until, faults = [] } = step;
-  // The operation that a turn has paused before is not looked at again when it goes on.
-  const seen = (operation: Operation) => count(operation) - (stop.goesOn && done[0] === operation ? 1 : 0);
+  // When a step resumes a unit of work, `until` does not count the operation that it was paused before.
+  const seen = (operation: Operation) => count(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
   const pause = { operation: next.operation, occurrence: seen(next.operation) + 1 };
-  const left = until && until.occurrence - seen(until.operation) - (until.operation === next.operation ? 1 : 0);
+  const remaining = until && until.occurrence - seen(until.operation) - (until.operation === next.operation ? 1 : 0);
   const rest: ScheduledStep = {
     run,
-    ...(until && left ? { until: { ...until, occurrence: left } } : {}),
+    ...(until && remaining ? { until: { ...until, occurrence: remaining } } : {}),
     faults: faults
       .filter((fault) => !isDone(fault))
       .map((fault) => ({ ...fault, occurrence: fault.occurrence - count(fault.operation) })),
@@ -95,7 +97,7 @@ export function withBefore(
   return steps.toSpliced(index, 1, { ...step, until: pause, faults: faults.filter(isDone) }, other, rest);
 }
 
-/** The steps up to `stop`, or all where there is none. Null where it lies in a turn that cannot be divided. */
+/** The steps before `stop`, or all steps without one. Null if the stop is inside a step that cannot be split. */
 export function stepsUpTo(
   steps: readonly ScheduledStep[],
   branch: BranchSpec,
@@ -103,12 +105,12 @@ export function stepsUpTo(
 ): readonly ScheduledStep[] | null {
   if (!stop) return steps;
   const end: ScheduledStep = { yaml: '' };
-  const divided = withBefore(steps, branch, stop, end);
-  return divided?.slice(0, divided.indexOf(end)) ?? null;
+  const split = withBefore(steps, branch, stop, end);
+  return split?.slice(0, split.indexOf(end)) ?? null;
 }
 
-/** A statement that was sent, and how many events the trace had by then. */
-export interface Said extends Statement {
+/** `at` is the length of the trace when the statement was sent. */
+export interface SentStatement extends Statement {
   readonly at: number;
 }
 
@@ -127,8 +129,8 @@ function labelOnly({ label }: Step): ScheduledStep[] {
 }
 
 /**
- * The scenario to save, without skipped steps, pauses that were never reached and faults that never fired; null if it does not
- * pass. All of the author's remarks go, because an early one may announce an end that no longer comes.
+ * Builds the scenario to save, without skipped steps, unreached pauses and unfired faults. Returns null if it does not
+ * pass. All of the author's remarks are dropped, because even an early one may describe the original ending.
  */
 export async function scenarioToSave(
   world: FreeWorld,
@@ -138,14 +140,14 @@ export async function scenarioToSave(
   for (let steps = withoutNarration(all, branchOf(world), 0); ; ) {
     const played = await playByHand(world, steps, server);
     if ('problems' in played) return null;
-    const fewer = withoutFirstMiss(steps, played.run);
-    if (!fewer || canonical(fewer) === canonical(steps))
+    const cleaned = withoutFirstMiss(steps, played.run);
+    if (!cleaned || canonical(cleaned) === canonical(steps))
       return toScenario({ ...world, asWritten: true }, { steps, without: {} }, server);
-    steps = fewer;
+    steps = cleaned;
   }
 }
 
-/** Null where every step was taken as it is. */
+/** Removes the first skipped step, unreached pause or unfired fault. Returns null if there is none. */
 function withoutFirstMiss(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[] | null {
   let number = 0;
   for (const event of trace) {
@@ -168,20 +170,20 @@ function withoutFirstMiss(steps: readonly ScheduledStep[], { branch, trace }: Ru
 export interface PlayedByHand {
   readonly scenario: Scenario;
   readonly run: Run;
-  readonly said: readonly Said[];
+  readonly said: readonly SentStatement[];
   /** The servers' error messages, by the id of the operation. */
   readonly messages: ReadonlyMap<number, string>;
 }
 
-/** What somebody has made of a branch cannot be played. */
+/** Why an edited schedule cannot be played. */
 export interface NotPlayed {
-  /** What does not go together in it. */
+  /** Errors from loading the edited scenario. */
   readonly problems: readonly Diagnostic[];
-  /** What the engine cannot give; null where that is not the reason. */
+  /** The engine's refusal; null if the scenario did not load. */
   readonly refused: StepRefused | null;
 }
 
-/** Plays what somebody has made of a branch. `visit` is shown the world once its steps have been taken. */
+/** Plays an edited schedule. `visit` receives the world after the last step. */
 export async function playByHand(
   world: FreeWorld,
   steps: readonly ScheduledStep[],
@@ -193,12 +195,12 @@ export async function playByHand(
     return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
   }
   const { scenario } = loaded;
-  const said: Said[] = [];
+  const statements: SentStatement[] = [];
   let at = 0;
   const onEvent = ({ kind }: TraceEvent) => {
     if (kind !== 'expectation') at++;
   };
-  const onStatement = (statement: Statement) => void said.push({ at, ...statement });
+  const onStatement = (statement: Statement) => void statements.push({ at, ...statement });
   const branch = present(scenario.branches[0], 'branch');
   let messages: PlayedByHand['messages'] = new Map();
   const atEnd = (played: World) => {
@@ -207,9 +209,9 @@ export async function playByHand(
   };
   try {
     const run = await runBranch(scenario, branch, server, { visit: atEnd, onEvent, onStatement });
-    // Nobody expects anything of what is played by hand, not even that it goes well.
+    // A manual run has no expectations, not even the implicit one that steps succeed.
     const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
-    return { scenario, run: { ...run, trace }, said, messages };
+    return { scenario, run: { ...run, trace }, said: statements, messages };
   } catch (error) {
     if (error instanceof StepRefused) return { problems: [], refused: error };
     throw error;

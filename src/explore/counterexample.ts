@@ -11,9 +11,9 @@ import type { Schedule, ScheduledStep } from '../scenario/schedule.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type Description, describeRun } from './description.js';
 import { RememberedServers } from './remembered-servers.js';
-import { runsWrongVariant, type Stage } from './stage.js';
+import { type RunSetup, runsWrongVariant } from './stage.js';
 
-/** A scenario that shows how a program breaks, played as any other. */
+/** A schedule as an ordinary scenario, together with its run. */
 export interface Counterexample {
   readonly schedule: Schedule;
   readonly violated: readonly string[];
@@ -23,92 +23,96 @@ export interface Counterexample {
   readonly run: Run;
 }
 
-/** What has to stay as it is while a schedule gets shorter: one invariant, violated for one reason. */
+/** The violation that shrinking must preserve. */
 export interface Violation {
   readonly invariant: string;
   readonly reason: EvidenceCode | undefined;
 }
 
-/** Gives each scenario the PostgreSQL that it is played on. */
 type ServerFor = (scenario: Scenario) => DatabaseServer;
 
 /**
- * Whether a schedule violates something because of the program: the usual variants, in the place of those that are wrong on
- * purpose, do not violate it. Without that a half of the author's story would do, or a world in which nobody works.
+ * Whether the violation disappears when correct variants replace the wrong ones. Without this test, shrinking could
+ * cause the violation itself, by cutting a script short or removing every process.
  */
-async function isOfProgram(
+async function isCausedByVariant(
   world: FreeWorld,
   schedule: Schedule,
   { invariant }: Violation,
   serverFor: ServerFor,
 ): Promise<boolean> {
-  const mended = await play(textOf({ ...world, mended: true }, schedule, {}), serverFor);
-  if (!mended || mended === 'refused') return false;
-  return !mended.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
+  const corrected = await play(textOf({ ...world, mended: true }, schedule, {}), serverFor);
+  if (!corrected || corrected === 'refused') return false;
+  return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
 
-/** Definitions that a schedule may do without, in the order in which that is tried. */
-const definitions = ['processes', 'actors', 'events'] as const;
+/** In the order that shrinking tries to remove them. */
+const removableDefinitions = ['processes', 'actors', 'events'] as const;
 
 /**
- * Takes everything out of a schedule without which `violation` still comes about, until nothing is left that could go. Each
- * try is a scenario that is played; as all are much alike, PostgreSQL answers most of them only once. What is left has been
- * played on `server` like any other scenario. Null where the schedule shows nothing of the program.
+ * Shrinks a schedule greedily until no further removal preserves `violation`. Candidates are played on cached replies,
+ * and the result is confirmed on `server`. Returns null if the engine refuses the schedule, or if a wrong variant runs
+ * but is not the cause.
  */
-export async function shortened(
-  stage: Stage,
+export async function shrink(
+  setup: RunSetup,
   steps: readonly ScheduledStep[],
   violation: Violation,
   server: DatabaseServer,
   signal?: AbortSignal,
 ): Promise<Counterexample | null> {
-  const { world } = stage;
-  const hasWrongVariant = runsWrongVariant(stage);
-  const remembered = new RememberedServers(server);
-  const serverFor: ServerFor = (scenario) => remembered.of(scenario);
+  const { world } = setup;
+  const hasWrongVariant = runsWrongVariant(setup);
+  const pool = new RememberedServers(server);
+  const serverFor: ServerFor = (scenario) => pool.of(scenario);
   let schedule: Schedule = { steps, without: {} };
   const tried = new Set<string>();
-  const shows = async (smaller: Schedule) => {
+  const isCounterexample = async (smaller: Schedule) => {
     const text = textOf(world, smaller, {});
-    // What was never defined cannot be left out.
+    // Removing a name that the YAML does not define gives the same text again.
     if (tried.has(text)) return false;
     tried.add(text);
-    if (!isStill(violation, await play(text, serverFor))) return false;
-    return !hasWrongVariant || isOfProgram(world, smaller, violation, serverFor);
+    if (!reproduces(violation, await play(text, serverFor))) return false;
+    return !hasWrongVariant || isCausedByVariant(world, smaller, violation, serverFor);
   };
   const first = await play(textOf(world, schedule, {}), serverFor);
   if (first === 'refused') return null;
-  assert(isStill(violation, first), `PostgreSQL does not bear out that ${violation.invariant} is violated`);
-  if (!(await shows(schedule))) return null;
+  assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
+  if (!(await isCounterexample(schedule))) return null;
   for (let next: Schedule | null = schedule; next; ) {
     schedule = next;
     next = null;
-    for (const smaller of smallerOnes(schedule, stage.scenario, hasWrongVariant)) {
+    for (const smaller of shrinkCandidates(schedule, setup.scenario, hasWrongVariant)) {
       if (signal?.aborted) break;
-      if (!(await shows(smaller))) continue;
+      if (!(await isCounterexample(smaller))) continue;
       next = smaller;
       break;
     }
   }
   const found = await toScenario(world, schedule, server);
-  assert(found, `a counterexample of ${world.scenario.id} does not repeat itself`);
+  assert(found, `a counterexample of ${world.scenario.id} is not reproducible`);
   return found;
 }
 
 /**
- * Everything with one thing less: some steps in a row, a chosen partition, the end of a turn, a fault, a definition. Of a story
- * without a wrong program `inPart` leaves all that the author has told.
+ * Yields the schedule with one thing removed: a range of steps, a partition choice, a fault, an `until` or a
+ * definition. The author's steps and definitions are removed only if `mayDropScript` is true.
  */
-function* smallerOnes({ steps, without }: Schedule, scenario: Scenario, inPart: boolean): Generator<Schedule> {
+function* shrinkCandidates(
+  { steps, without }: Schedule,
+  scenario: Scenario,
+  mayDropScript: boolean,
+): Generator<Schedule> {
   for (let count = steps.length - 1; count > 0; count--) {
     for (let from = 0; from + count <= steps.length; from++) {
-      const gone = steps.slice(from, from + count);
-      if (inPart || gone.every((step) => !('step' in step))) yield { steps: steps.toSpliced(from, count), without };
+      const removed = steps.slice(from, from + count);
+      if (mayDropScript || removed.every((step) => !('step' in step)))
+        yield { steps: steps.toSpliced(from, count), without };
     }
   }
   for (const [index, step] of steps.entries()) {
-    const { firstPartition, ...inTurn } = step;
-    if (firstPartition !== undefined) yield { steps: steps.with(index, inTurn), without };
+    const { firstPartition, ...withoutPartition } = step;
+    if (firstPartition !== undefined) yield { steps: steps.with(index, withoutPartition), without };
     if (!('run' in step)) continue;
     for (const fault of step.faults ?? []) {
       const faults = step.faults?.filter((each) => each !== fault) ?? [];
@@ -117,10 +121,10 @@ function* smallerOnes({ steps, without }: Schedule, scenario: Scenario, inPart: 
     const { until, ...rest } = step;
     if (until) yield { steps: steps.with(index, rest), without };
   }
-  for (const kind of inPart ? definitions : []) {
-    const gone = without[kind] ?? [];
+  for (const kind of mayDropScript ? removableDefinitions : []) {
+    const removed = without[kind] ?? [];
     for (const { name } of scenario[kind]) {
-      if (!gone.includes(name)) yield { steps, without: { ...without, [kind]: [...gone, name] } };
+      if (!removed.includes(name)) yield { steps, without: { ...without, [kind]: [...removed, name] } };
     }
   }
 }
@@ -130,10 +134,7 @@ interface Played {
   readonly run: Run;
 }
 
-/**
- * Null where there is no such scenario: something in it needs what has been left out. `refused` where the embedded PostgreSQL
- * cannot give it.
- */
+/** Returns null if the text does not load, as when it uses a removed definition, and `refused` for a refused step. */
 async function play(text: string, serverFor: ServerFor): Promise<Played | 'refused' | null> {
   const loaded = loadScenario(text);
   if (loaded.kind !== 'scenario') return null;
@@ -146,15 +147,15 @@ async function play(text: string, serverFor: ServerFor): Promise<Played | 'refus
   }
 }
 
-/** The same of what has been played before. */
+/** Plays a scenario that is already known to load and run. */
 async function playAgain(text: string, server: DatabaseServer): Promise<Played> {
   const played = await play(text, () => server);
   assert(played !== null && played !== 'refused', 'a counterexample cannot be played again');
   return played;
 }
 
-/** A run in which a step was not taken, or a fault never fired, is another one than was meant. */
-function isStill({ invariant, reason }: Violation, played: Played | 'refused' | null): boolean {
+/** A run with a skipped step or an unfired fault does not count: it did not follow the schedule. */
+function reproduces({ invariant, reason }: Violation, played: Played | 'refused' | null): boolean {
   if (!played || played === 'refused') return false;
   const { run } = played;
   if (run.trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired')) return false;
@@ -163,8 +164,8 @@ function isStill({ invariant, reason }: Violation, played: Played | 'refused' | 
 }
 
 /**
- * The scenario of a schedule with everything that comes of it filled in. Null where it does not pass as it is: a step was not
- * taken, or a fault never fired.
+ * Turns a schedule into a scenario that expects the observed outcomes, errors and final state. Returns null if that
+ * scenario does not pass, because a step is skipped or a fault does not fire.
  */
 export async function toScenario(
   world: FreeWorld,
@@ -172,16 +173,16 @@ export async function toScenario(
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
   const first = await playAgain(textOf(world, schedule, {}), server);
-  // What this schedule does not put to the test would leave it inconclusive.
-  const idle = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
-  const without = { ...schedule.without, invariants: idle.map(({ name }) => name) };
+  // An invariant that the schedule does not exercise would make the scenario inconclusive.
+  const notExercised = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
+  const without = { ...schedule.without, invariants: notExercised.map(({ name }) => name) };
   const steps = schedule.steps.map((step, index) => {
     const outcome = 'run' in step ? outcomeOf(first.run, index + 1) : null;
     const errors = 'step' in step || 'yaml' in step ? errorsOf(first.run, index + 1) : null;
     return { ...step, ...(outcome ? { outcome } : {}), ...(errors ? { errors } : {}) };
   });
   const violated = first.run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
-  const end = { ...endOf(first.run.world), violates: violated };
+  const end = { ...finalStateOf(first.run.world), violates: violated };
   const text = textOf(world, { steps, without }, end, describeRun(world, first.scenario, first.run));
   const second = await playAgain(text, server);
   if (second.run.verdict !== 'as-announced') return null;
@@ -189,7 +190,7 @@ export async function toScenario(
   return { schedule: { steps, without }, violated, faults, text, ...second };
 }
 
-/** What was concluded last within a step, by its number. */
+/** The last outcome within a step; `step` counts from 1. */
 function outcomeOf({ trace }: Run, step: number): Outcome | null {
   const from = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
   const to = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);
@@ -197,7 +198,7 @@ function outcomeOf({ trace }: Run, step: number): Outcome | null {
   return last?.kind === 'concluded' ? last.outcome : null;
 }
 
-/** What an actor got instead of what it asked for, where it did: an error for each operation, `-` for none. */
+/** The errors of a step, one per operation and `-` for none. Null if the step had no unexpected error. */
 function errorsOf({ trace }: Run, step: number): readonly string[] | null {
   let number = 0;
   for (const event of trace) {
@@ -207,8 +208,8 @@ function errorsOf({ trace }: Run, step: number): readonly string[] | null {
   return null;
 }
 
-/** What the stores hold, as a scenario writes it. */
-function endOf(world: WorldState): Readonly<Record<string, unknown>> {
+/** Tables, offsets, logs and effects, in the form of a scenario's final expectations. */
+function finalStateOf(world: WorldState): Readonly<Record<string, unknown>> {
   const tables = [...world.databases].flatMap(([database, all]) =>
     [...all].map(
       ([table, stored]) => [`${database}.${table}`, [...stored.rows()].map(({ values }) => values)] as const,
@@ -232,7 +233,7 @@ function endOf(world: WorldState): Readonly<Record<string, unknown>> {
   };
 }
 
-/** The scenario that a schedule makes; `end` is what must be so when it is over. A file to save has a `description`. */
+/** Writes a schedule as a YAML scenario. `end` holds the final expectations. Pass `description` for a file to save. */
 export function textOf(
   world: FreeWorld,
   { steps, without }: Schedule,
@@ -240,22 +241,22 @@ export function textOf(
   description?: Description,
 ): string {
   const { scenario, variant } = world;
-  const who = variant ?? scenario.id;
+  const subject = variant ?? scenario.id;
   const violated = Array.isArray(end.violates) ? end.violates.join(', ') : '';
-  const what = violated || '-';
+  const violatedText = violated || '-';
   const story = { steps, without, end, ...description, withoutComments: description !== undefined };
   if (world.asWritten) {
     return scenarioText(world, {
       id: `${scenario.id.slice(0, 56)}-by-hand`,
       title: { en: `${scenario.id}, played by hand`, ru: `${scenario.id}, сыграно вручную` },
-      teaches: { en: `Violated: ${what}.`, ru: `Нарушено: ${what}.` },
+      teaches: { en: `Violated: ${violatedText}.`, ru: `Нарушено: ${violatedText}.` },
       ...story,
     });
   }
   return scenarioText(world, {
     id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, 64),
-    title: { en: `How ${who} breaks`, ru: `Как ломается ${who}` },
-    teaches: { en: `This schedule violates ${what}.`, ru: `Это расписание нарушает ${what}.` },
+    title: { en: `How ${subject} breaks`, ru: `Как ломается ${subject}` },
+    teaches: { en: `This schedule violates ${violatedText}.`, ru: `Это расписание нарушает ${violatedText}.` },
     ...story,
   });
 }

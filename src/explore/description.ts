@@ -31,7 +31,7 @@ const ru: typeof en = {
   unchecked: 'Эти шаги не проверяют ни один инвариант.',
 };
 
-/** The title and the summary of a saved scenario. They come from its run, because the author's texts describe other steps. */
+/** Builds the title and summary of a saved scenario from its run, because the author's texts describe other steps. */
 export function describeRun(world: FreeWorld, { processes }: Scenario, { branch, invariants }: Run): Description {
   const { id } = world.scenario;
   const violated = invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
@@ -49,9 +49,9 @@ export function describeRun(world: FreeWorld, { processes }: Scenario, { branch,
       );
       return [
         words.origin(id, world.branch),
-        ...listed(words.variants, variants),
-        ...listed(words.faults, faults),
-        ...(violated.length > 0 ? listed(words.violated, violated) : [isChecked ? words.holds : words.unchecked]),
+        ...formatList(words.variants, variants),
+        ...formatList(words.faults, faults),
+        ...(violated.length > 0 ? formatList(words.violated, violated) : [isChecked ? words.holds : words.unchecked]),
       ].join(' ');
     }),
   };
@@ -66,7 +66,7 @@ function faultsOf(step: Step, words: typeof en): string[] {
   );
 }
 
-function listed(label: string, items: readonly string[]): string[] {
+function formatList(label: string, items: readonly string[]): string[] {
   return items.length === 0 ? [] : [`${label}: ${items.join(', ')}.`];
 }
 

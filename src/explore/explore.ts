@@ -1,3 +1,7 @@
+// The entry point of the model checker. `free-run` plays a scenario one move at a time, `search` builds the state graph
+// from those moves, `reply-cache` saves most queries to PostgreSQL, and `counterexample` turns a violating path into a
+// short scenario.
+
 import { limits } from '../base/limits.js';
 import type { Chooser } from '../choices/chooser.js';
 import type { FaultKind } from '../model/fault.js';
@@ -6,147 +10,157 @@ import type { DatabaseServer, EngineRefusal } from '../postgres/ports.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
 import type { Bound } from './bound.js';
-import { type Counterexample, shortened } from './counterexample.js';
+import { type Counterexample, shrink } from './counterexample.js';
 import { Explorer, violatedIn } from './explorer.js';
 import { RememberedServer } from './remembered-server.js';
 import { ScheduleRecorder } from './schedule-recorder.js';
-import { begin, beyondReach, branchOf, judge, runsWrongVariant, type Stage, stageOf } from './stage.js';
 import {
-  backwards,
+  branchOf,
+  finishAndJudge,
+  notGuaranteedBy,
+  type RunSetup,
+  runsWrongVariant,
+  stageOf,
+  startRun,
+} from './stage.js';
+import {
   type CallSiteCell,
   type Cell,
   cellsOf,
   type End,
   endsOf,
+  postOrder,
   type State,
   violatedWithoutFaults,
 } from './state-graph.js';
-import { waysTo } from './ways.js';
+import { shortestPaths } from './ways.js';
 
-/** How far an exploration has come. */
 export interface Progress {
-  /** Schedules that have really been played. */
+  /** The number of schedules actually played. */
   readonly played: number;
   readonly states: number;
-  /** Whether some end violates something. */
+  /** Whether a violation has been found. */
   readonly breaks: boolean;
 }
 
 export interface ExploreOptions {
   readonly bound: Bound;
-  /** Asked again and again whether to stop with what is known. */
+  /** Polled during the search. True ends the search with a partial result. */
   readonly enough: (progress: Progress) => boolean | Promise<boolean>;
-  /** Draws the schedules, instead of one after another that finds something out. */
+  /** If given, it picks every move, and replaces the systematic search. */
   readonly chooser?: Chooser | undefined;
-  /** Aborted where what has been found is to be told as it is. */
+  /** Aborting stops shrinking: the counterexample is reported as it is. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What is known of a world after everything, or a part of it, has been tried. */
+/** The result of a complete or partial search. */
 export interface Exploration {
   readonly world: FreeWorld;
   readonly branch: BranchSpec;
   /** The scenario that was played, with all its processes. */
   readonly scenario: Scenario;
   readonly bound: Bound;
-  /** Whether nothing within the bound is unknown. */
+  /** Whether every schedule within the bound is covered. */
   readonly complete: boolean;
-  /** Whether there are more states than can be kept. */
+  /** Whether the search stopped at the limit on states. */
   readonly isFull: boolean;
-  /** Schedules covered: merged states count for all that lead through them. */
+  /** The number of schedules covered: all paths from the root to an end, played or not. */
   readonly schedules: bigint;
   readonly states: number;
-  /** Schedules that were really played, and how often PostgreSQL was asked. */
+  /** The number of schedules actually played. */
   readonly played: number;
+  /** The number of queries that missed the reply cache. */
   readonly questions: number;
   readonly ends: readonly End[];
-  /** `cells` takes all operations of one name together; `callSites` tells them apart. */
+  /** The fault matrix. `cells` groups operations by name; `callSites` also by program and occurrence. */
   readonly cells: readonly Cell[];
   readonly callSites: readonly CallSiteCell[];
-  /** The kinds of faults that have hit something. */
+  /** The kinds of fault that hit at least one operation. */
   readonly fired: readonly FaultKind[];
-  /** What the embedded PostgreSQL refused on the way, by its reasons. */
+  /** The number of refusals by the embedded PostgreSQL, by reason. */
   readonly refused: ReadonlyMap<EngineRefusal['reason'], number>;
-  /** Schedules that went on and on, and were given up. */
+  /** The number of paths abandoned because they loop or exceed the limit on moves. */
   readonly endless: number;
-  /** Steps of the author that nobody takes when everybody runs freely. */
+  /** The scenario's steps that a free run cannot take. */
   readonly leftOut: readonly Step[];
-  /** What the variants are there for: one that is wrong on purpose breaks; null where nobody runs a program. */
+  /** The expected result: `breaks` if a variant is wrong on purpose. Null if there are no processes. */
   readonly meant: 'breaks' | 'holds' | null;
-  /** Invariants that no program can keep which does what the programs here do. */
+  /** Invariants that the running variants do not guarantee, even if they are correct. */
   readonly beyond: readonly InvariantName[];
   readonly counterexample: Counterexample | null;
 }
 
-/** Tries everything that can happen in a world within a bound, as far as there is time for it. */
+/** Explores every schedule within the bound, until the caller or the limit on states stops the search. */
 export async function explore(
   world: FreeWorld,
   server: DatabaseServer,
   { bound, enough, chooser, signal }: ExploreOptions,
 ): Promise<Exploration> {
-  const stage = stageOf(world);
-  const remembered = new RememberedServer(server);
-  const explorer = await Explorer.open(stage, remembered, bound);
+  const setup = stageOf(world);
+  const cachingServer = new RememberedServer(server);
+  const explorer = await Explorer.open(setup, cachingServer, bound);
   const { root, space, played } = explorer;
   for (let more = true; more && space.size < limits.explore.states; ) {
     if (await enough({ played: played.schedules, states: space.size, breaks: space.breaks })) break;
-    more = await (chooser ? explorer.draw(chooser) : explorer.explore());
+    more = await (chooser ? explorer.playChosen(chooser) : explorer.explore());
   }
-  const states = backwards(root);
+  const states = postOrder(root);
   const ends = endsOf(root, states);
   const breaks = ends.some(({ violated }) => violated.length > 0);
-  const counterexample = breaks ? await broken(stage, root, states, ends, remembered, server, signal) : null;
-  const programs = new Map(stage.scenario.processes.map(({ name, program }) => [name, program]));
-  const known = counterexample?.faults === 0 ? counterexample.violated : [];
-  const { byOperation: cells, byCallSite: callSites } = cellsOf(root, programs, known, states);
+  const counterexample = breaks
+    ? await findCounterexample(setup, root, states, ends, cachingServer, server, signal)
+    : null;
+  const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
+  const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];
+  const { byOperation: cells, byCallSite: callSites } = cellsOf(root, programs, faultFreeViolations, states);
   return {
-    ...{ world, branch: branchOf(world), scenario: stage.scenario, bound, ends, cells, callSites, counterexample },
+    ...{ world, branch: branchOf(world), scenario: setup.scenario, bound, ends, cells, callSites, counterexample },
     complete: root.done && space.refused.size === 0 && space.endless === 0,
     isFull: !root.done && space.size >= limits.explore.states,
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),
     states: space.size,
     played: played.schedules,
-    questions: remembered.questions,
+    questions: cachingServer.questions,
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
     refused: space.refused,
     endless: space.endless,
-    leftOut: stage.script.leftOut,
-    meant: stage.scenario.processes.length === 0 ? null : runsWrongVariant(stage) ? 'breaks' : 'holds',
-    beyond: beyondReach(stage),
+    leftOut: setup.script.omitted,
+    meant: setup.scenario.processes.length === 0 ? null : runsWrongVariant(setup) ? 'breaks' : 'holds',
+    beyond: notGuaranteedBy(setup),
   };
 }
 
 /**
- * The shortest schedule that violates something, as a scenario that has been played on `server` itself. A wrong program shows
- * itself in a part of the author's story already; where there is none the whole of it has to be told.
+ * Finds the shortest violating schedule, shrinks it and confirms it on the uncached `server`. With a wrong variant the
+ * schedule may stop before the actors finish their scripts; otherwise it must reach an end state.
  */
-async function broken(
-  stage: Stage,
+async function findCounterexample(
+  setup: RunSetup,
   root: State,
   states: State[],
   ends: readonly End[],
-  remembered: RememberedServer,
+  cachingServer: RememberedServer,
   server: DatabaseServer,
   signal: AbortSignal | undefined,
 ): Promise<Counterexample | null> {
   const violated = violatedWithoutFaults(states);
-  const atEnds = new Set(ends.flatMap((end) => end.violated));
-  const isWanted = (state: State) =>
-    (violated.get(state)?.size ?? 0) > 0 && (runsWrongVariant(stage) || state.edges?.length === 0);
+  const violatedAtEnds = new Set(ends.flatMap((end) => end.violated));
+  const isTarget = (state: State) =>
+    (violated.get(state)?.size ?? 0) > 0 && (runsWrongVariant(setup) || state.edges?.length === 0);
   let tries = 0;
-  for (const moves of waysTo(root, isWanted)) {
+  for (const moves of shortestPaths(root, isTarget)) {
     if (++tries > limits.explore.waysTried || (tries > 1 && signal?.aborted)) break;
-    const run = await begin(stage, remembered);
-    const turns = new ScheduleRecorder(run);
-    for (const move of moves) await turns.take(move);
-    const steps = turns.steps();
-    const verdicts = await judge(run);
-    // Where the story breaks off, something may be left undone that would have been done.
-    const invariant = violatedIn(verdicts).find((name) => atEnds.has(name));
+    const run = await startRun(setup, cachingServer);
+    const recorder = new ScheduleRecorder(run);
+    for (const move of moves) await recorder.take(move);
+    const steps = recorder.steps();
+    const verdicts = await finishAndJudge(run);
+    // Stopping early can itself violate an invariant, so accept only violations that a complete schedule has too.
+    const invariant = violatedIn(verdicts).find((name) => violatedAtEnds.has(name));
     if (invariant === undefined) continue;
     const reason = verdicts.find(({ name }) => name === invariant)?.evidence[0]?.code;
-    remembered.leave();
-    const found = await shortened(stage, steps, { invariant, reason }, server, signal);
+    cachingServer.release();
+    const found = await shrink(setup, steps, { invariant, reason }, server, signal);
     if (found) return found;
   }
   return null;

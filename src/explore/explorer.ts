@@ -3,154 +3,148 @@ import { limits } from '../base/limits.js';
 import type { Chooser } from '../choices/chooser.js';
 import type { NamedVerdict } from '../invariants/registry.js';
 import { type DatabaseServer, EngineRefusal } from '../postgres/ports.js';
-import { type Bound, nothingSpent } from './bound.js';
-import { type FreeRun, NotYet, type Taken } from './free-run.js';
-import { KnownMoves, type Obstacle } from './known-moves.js';
+import { type Bound, noFaultsUsed } from './bound.js';
+import { type FreeRun, type MoveResult, StepNotReady } from './free-run.js';
+import { type MoveFailure, TransitionCache } from './known-moves.js';
 import { type Move, moveText } from './move.js';
-import { concernsSessions } from './run-state.js';
-import type { TellsStates } from './server-state.js';
-import { isSameBesideServer, Situations } from './situation.js';
-import { begin, judge, type Stage } from './stage.js';
-import { type KnownEdge, type KnownState, StateSpace } from './state-space.js';
+import { isDatabaseOnly } from './run-state.js';
+import type { StateTracker } from './server-state.js';
+import { equalsIgnoringServer, StateInterner } from './situation.js';
+import { finishAndJudge, type RunSetup, startRun } from './stage.js';
+import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
 
 /**
- * Finds out everything that can happen within a bound. It plays one schedule after another from the beginning, each along
- * moves of which nothing is known yet.
+ * Drives the search: plays the moves and runs the queries that {@link StateSpace} cannot resolve from the caches. A
+ * running program cannot be copied, so every schedule is played from the start.
  */
 export class Explorer {
-  /** The schedules that have been played, and the moves made in them. */
+  /** Counts only schedules and moves that were actually played. */
   readonly played = { schedules: 0, moves: 0 };
   readonly space: StateSpace;
-  /** The state at the beginning. */
-  readonly root: KnownState;
-  readonly situations: Situations;
-  /** A run that stands at the beginning. */
-  #ready: FreeRun | null;
+  readonly root: SearchState;
+  readonly interner: StateInterner;
+  /** The run that supplied the root state. The first schedule reuses it. */
+  #unusedRun: FreeRun | null;
 
   private constructor(
-    readonly stage: Stage,
-    readonly server: DatabaseServer & TellsStates,
+    readonly setup: RunSetup,
+    readonly server: DatabaseServer & StateTracker,
     bound: Bound,
     run: FreeRun,
   ) {
-    this.situations = new Situations(server);
-    this.space = new StateSpace(new KnownMoves(run.acting, server), bound);
-    this.root = this.space.stateOf(this.situations.of(run), nothingSpent);
-    this.#ready = run;
+    this.interner = new StateInterner(server);
+    this.space = new StateSpace(new TransitionCache(run.participants, server), bound);
+    this.root = this.space.stateOf(this.interner.capture(run), noFaultsUsed);
+    this.#unusedRun = run;
   }
 
-  static async open(stage: Stage, server: DatabaseServer & TellsStates, bound: Bound): Promise<Explorer> {
-    return new Explorer(stage, server, bound, await begin(stage, server));
+  static async open(setup: RunSetup, server: DatabaseServer & StateTracker, bound: Bound): Promise<Explorer> {
+    return new Explorer(setup, server, bound, await startRun(setup, server));
   }
 
-  /**
-   * Searches on; asks PostgreSQL, or plays a schedule, where that finds something out. Returns whether anything is left to
-   * find out.
-   */
+  /** Advances the search by one schedule or one batch of queries. Returns false once the search is complete. */
   async explore(): Promise<boolean> {
     const { space, root } = this;
-    let way = space.nextUnknown(root, 0);
-    if (!way || space.unasked.size >= limits.explore.questionsAtOnce) {
-      await this.#askAll();
+    let path = space.findPathToUnknown(root, 0);
+    if (!path || space.pendingQueries.size >= limits.explore.questionsAtOnce) {
+      await this.#runPendingQueries();
       return !root.done;
     }
-    const run = await this.#begin();
+    const run = await this.#startRun();
     let state = root;
-    for (let made = 0; way; ) {
-      for (const edge of way) {
+    for (let depth = 0; path; ) {
+      for (const edge of path) {
         const to = await this.#take(run, state, edge);
         if (!to) return true;
         state = to;
-        made++;
+        depth++;
       }
       if (state.edges?.length === 0 && !state.done) {
         await this.#judge(run, state);
         break;
       }
-      way = space.nextUnknown(state, made);
-      if (way || state.done) continue;
-      await this.#askAll();
-      way = space.nextUnknown(state, made);
+      path = space.findPathToUnknown(state, depth);
+      if (path || state.done) continue;
+      await this.#runPendingQueries();
+      path = space.findPathToUnknown(state, depth);
     }
     return true;
   }
 
-  /** Asks PostgreSQL everything that decides what comes of a move. */
-  async #askAll(): Promise<void> {
-    const unasked = [...this.space.unasked.values()];
-    this.space.unasked.clear();
-    await this.server.findAnswers(unasked);
+  async #runPendingQueries(): Promise<void> {
+    const pending = [...this.space.pendingQueries.values()];
+    this.space.pendingQueries.clear();
+    await this.server.findAnswers(pending);
   }
 
-  /** Plays a schedule whose every move `chooser` draws. Returns whether anything is left to find out. */
-  async draw(chooser: Chooser): Promise<boolean> {
-    const run = await this.#begin();
-    const way = [this.root];
-    for (let state: KnownState | null = this.root; state; ) {
-      const edges: KnownEdge[] = this.space.edgesOf(state).filter(({ refused }) => !refused);
+  /** Plays one schedule in which `chooser` picks every move. Returns false once the search is complete. */
+  async playChosen(chooser: Chooser): Promise<boolean> {
+    const run = await this.#startRun();
+    const path = [this.root];
+    for (let state: SearchState | null = this.root; state; ) {
+      const edges: SearchEdge[] = this.space.edgesOf(state).filter(({ refused }) => !refused);
       const names = edges.map(({ move }) => moveText(move));
       const edge = names.length === 0 ? undefined : edges[await chooser.choose('move', names)];
-      if (edge && way.length > limits.explore.moves) this.space.giveUp(edge);
+      if (edge && path.length > limits.explore.moves) this.space.markEndless(edge);
       else if (edge) {
         state = await this.#take(run, state, edge);
-        if (state) way.push(state);
+        if (state) path.push(state);
         continue;
       } else if (edges.length === 0 && !state.done) await this.#judge(run, state);
       break;
     }
-    this.space.settle(way);
+    this.space.markDone(path);
     return !this.root.done;
   }
 
-  async #begin(): Promise<FreeRun> {
-    const run = this.#ready ?? (await begin(this.stage, this.server));
-    this.#ready = null;
+  async #startRun(): Promise<FreeRun> {
+    const run = this.#unusedRun ?? (await startRun(this.setup, this.server));
+    this.#unusedRun = null;
     this.played.schedules++;
     return run;
   }
 
-  /** Makes a move. Returns null where that is not possible after all, or where nothing is known of what comes of it. */
-  async #take(run: FreeRun, state: KnownState, edge: KnownEdge): Promise<KnownState | null> {
+  /** Plays the edge's move and returns the next state, or null if the move is impossible or PostgreSQL refuses it. */
+  async #take(run: FreeRun, state: SearchState, edge: SearchEdge): Promise<SearchState | null> {
     const { move, to } = edge;
     this.played.moves++;
     if (to) {
       await run.take(move);
       return to;
     }
-    const met = this.situations.of(run);
-    assert(isSameBesideServer(met, state.situation), `${moveText(move)} begins in another state than expected`);
+    const actual = this.interner.capture(run);
+    assert(equalsIgnoringServer(actual, state.globalState), `${moveText(move)} starts in an unexpected state`);
     this.server.takeAsked();
-    const taken = await make(run, move);
-    const asked = this.server.takeAsked();
-    const { events, isNews } = typeof taken === 'string' ? nothing : taken;
-    this.space.learn(state, edge, {
-      to: typeof taken === 'string' ? taken : this.situations.of(run),
-      isApart: concernsSessions(events),
-      isNews,
+    const result = await tryMove(run, move);
+    const queries = this.server.takeAsked();
+    const { events, wakesIdle } = typeof result === 'string' ? emptyResult : result;
+    this.space.recordMove(state, edge, {
+      to: typeof result === 'string' ? result : this.interner.capture(run),
+      isDatabaseOnly: isDatabaseOnly(events),
+      wakesIdle,
       interests: run.world.recorder.watch.interests(events),
-      asked,
+      queries,
     });
     return edge.to;
   }
 
-  async #judge(run: FreeRun, state: KnownState): Promise<void> {
+  async #judge(run: FreeRun, state: SearchState): Promise<void> {
     try {
-      this.space.judged(state, violatedIn(await judge(run)));
+      this.space.recordVerdict(state, violatedIn(await finishAndJudge(run)));
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
-      this.space.judged(state, error.reason);
+      this.space.recordVerdict(state, error.reason);
     }
   }
 }
 
-const nothing: Taken = { events: [], isNews: false };
+const emptyResult: MoveResult = { events: [], wakesIdle: false };
 
-/** Makes a move. Returns what has come of it, or what has kept it from being made. */
-async function make(run: FreeRun, move: Move): Promise<Taken | Obstacle> {
+async function tryMove(run: FreeRun, move: Move): Promise<MoveResult | MoveFailure> {
   try {
     return await run.take(move);
   } catch (error) {
-    if (error instanceof NotYet) return 'impossible';
+    if (error instanceof StepNotReady) return 'impossible';
     if (error instanceof EngineRefusal) return error.reason;
     throw error;
   }

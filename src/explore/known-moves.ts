@@ -1,190 +1,206 @@
 import { assert, present } from '../base/assert.js';
 import type { Interest } from '../invariants/check.js';
 import type { EngineRefusal } from '../postgres/ports.js';
-import { KnownReactions, type Reaction } from './known-reactions.js';
+import { type LocalTransition, LocalTransitionCache } from './known-reactions.js';
 import { type Move, moveText } from './move.js';
-import type { Acting } from './run-state.js';
-import type { Question, TellsStates, Unasked } from './server-state.js';
-import type { Part, Situation } from './situation.js';
+import type { ParticipantSessions } from './run-state.js';
+import type { PendingQuery, Query, StateTracker } from './server-state.js';
+import type { GlobalState, StatePart } from './situation.js';
 
-/** What keeps a move from being made: PostgreSQL refuses to go on, or the move does not exist after all. */
-export type Obstacle = EngineRefusal['reason'] | 'impossible';
+/** Why a move has no next state: PostgreSQL refused it, or its step cannot be taken yet. */
+export type MoveFailure = EngineRefusal['reason'] | 'impossible';
 
-/** How a move went when it was made. */
-export interface Made {
-  readonly to: Situation | Obstacle;
-  /** Whether it concerned no more than the sessions of one client, and what that made of the answers. */
-  readonly isApart: boolean;
-  /** Whether actors that have found nothing to do look again. */
-  readonly isNews: boolean;
-  /** What each invariant remembers of it. */
+/** The observed result of playing a move. */
+export interface PlayedMove {
+  readonly to: GlobalState | MoveFailure;
+  /** Whether the move involved only the mover and its database sessions. */
+  readonly isDatabaseOnly: boolean;
+  /** Whether idle processes should look for work again. */
+  readonly wakesIdle: boolean;
+  /** For each invariant, the data that it records from this move. */
   readonly interests: readonly Interest[];
-  /** What sessions have asked; null where an answer has depended on what other sessions are about to do. */
-  readonly asked: readonly Question[] | null;
+  /** The queries sent; null if a reply depended on more than the server's state id. */
+  readonly queries: readonly Query[] | null;
 }
 
-type OwnPart = Situation['own'][number];
+type LocalPart = GlobalState['locals'][number];
 
-/** What a move has come to that concerned several actors. */
-interface Encounter extends Pick<Situation, 'server' | 'shared'> {
+/** The cached result of a move that involves several participants. `locals` holds only the changed parts. */
+interface JointTransition extends Pick<GlobalState, 'server' | 'shared'> {
   readonly id: number;
-  readonly own: ReadonlyMap<number, OwnPart>;
+  readonly locals: ReadonlyMap<number, LocalPart>;
 }
 
 /**
- * What moves have come to, and so what they come to in other situations. Most concern one actor alone
- * ({@link KnownReactions}); of the others everything is compared that they may depend on.
+ * Predicts the state after a move from moves played in other states, so that most moves are never played.
+ * A local transition involves only the mover, the participant that makes the move, and is reused widely (see {@link
+ * LocalTransitionCache}). A joint transition is reused only if every part it may depend on is equal.
  */
-export class KnownMoves {
-  readonly #reactions: KnownReactions;
-  readonly #encounters = new Map<string, Encounter | Obstacle>();
-  /** What becomes of an actor that has found nothing to do, once there is news. */
-  readonly #woken = new Map<OwnPart, OwnPart>();
-  /** What an invariant has seen after a move, by what it had seen before. */
-  readonly #seen = new Map<string, Part>();
+export class TransitionCache {
+  readonly #local: LocalTransitionCache;
+  readonly #joint = new Map<string, JointTransition | MoveFailure>();
+  /** Maps the state of an idle process to its state after waking up. */
+  readonly #woken = new Map<LocalPart, LocalPart>();
+  /** An invariant's next state, keyed by the transition, the invariant's index and its previous state. */
+  readonly #invariantStates = new Map<string, StatePart>();
 
   constructor(
-    /** In the order of the parts of a situation. */
-    readonly acting: readonly Acting[],
-    readonly server: TellsStates,
+    /** In the order of {@link GlobalState.locals}. */
+    readonly participants: readonly ParticipantSessions[],
+    readonly server: StateTracker,
   ) {
-    this.#reactions = new KnownReactions(server);
+    this.#local = new LocalTransitionCache(server);
   }
 
-  /** The situation after a move; a question, where that has to be asked first; null where the move has to be made. */
-  after(from: Situation, move: Move): Situation | Obstacle | Unasked | null {
-    const actor = this.#numberOf(move);
-    let unasked: Unasked | null = null;
-    for (const key of isAlone(from, actor) ? reactionKeys(from, actor, move) : []) {
-      const found = this.#reactions.follow(key, this.#sessionsOf(actor), from.server);
+  /** Returns the next state, a cached failure, a query that must run first, or null if the move must be played. */
+  lookUp(from: GlobalState, move: Move): GlobalState | MoveFailure | PendingQuery | null {
+    const mover = this.#moverIndex(move);
+    let pending: PendingQuery | null = null;
+    for (const key of mayBeLocal(from, mover) ? localKeys(from, mover, move) : []) {
+      const found = this.#local.lookUp(key, this.#sessionsOf(mover), from.server);
       if (found.kind === 'refused') return found.reason;
-      if (found.kind === 'unasked') unasked ??= found;
-      if (found.kind === 'reaction') return this.#applied(found.reaction, found.server, from, move);
+      if (found.kind === 'pending') pending ??= found;
+      if (found.kind === 'hit') return this.#applyLocal(found.transition, found.server, from, move);
     }
-    const met = this.#encounters.get(this.#encounterKey(from, actor, move));
-    if (typeof met === 'string') return met;
-    if (!met) return unasked;
-    const checks = this.#checksAfter(from, () => `encounter ${met.id}`);
-    const own = from.own.map((part, index) => met.own.get(index) ?? part);
-    return checks && { server: met.server, shared: met.shared, own, checks };
+    const joint = this.#joint.get(this.#jointKey(from, mover, move));
+    if (typeof joint === 'string') return joint;
+    if (!joint) return pending;
+    const invariants = this.#invariantsAfter(from, () => `joint ${joint.id}`);
+    const locals = from.locals.map((part, index) => joint.locals.get(index) ?? part);
+    return invariants && { server: joint.server, shared: joint.shared, locals, invariants };
   }
 
-  learn(from: Situation, move: Move, made: Made): void {
-    // What came of it hangs on more than a situation tells.
-    if (made.asked === null) return;
-    const actor = this.#numberOf(move);
-    const reaction = this.#learnReaction(from, actor, move, made, made.asked);
-    const { to } = made;
+  record(from: GlobalState, move: Move, played: PlayedMove): void {
+    // Not cacheable: the result depends on more than the global state.
+    if (played.queries === null) return;
+    const mover = this.#moverIndex(move);
+    const transition = this.#recordLocal(from, mover, move, played, played.queries);
+    const { to } = played;
     if (typeof to === 'string') {
-      if (this.after(from, move) !== to) this.#encounters.set(this.#encounterKey(from, actor, move), to);
+      if (this.lookUp(from, move) !== to) this.#joint.set(this.#jointKey(from, mover, move), to);
       return;
     }
-    const encounter = reaction ? null : this.#learnEncounter(from, actor, move, to);
-    for (const [index, check] of from.checks.entries()) {
-      const key = reaction ? this.#reactionKey(reaction, index, from, move) : `encounter ${encounter?.id}`;
-      if (key !== null) this.#seen.set(`${key} ${index} ${check.id}`, present(to.checks[index], 'invariant'));
+    const joint = transition ? null : this.#recordJoint(from, mover, move, to);
+    for (const [index, invariant] of from.invariants.entries()) {
+      const key = transition ? this.#invariantKey(transition, index, from, move) : `joint ${joint?.id}`;
+      if (key !== null)
+        this.#invariantStates.set(`${key} ${index} ${invariant.id}`, present(to.invariants[index], 'invariant'));
     }
   }
 
-  #applied(reaction: Reaction, server: number, from: Situation, move: Move): Situation | null {
-    const actor = this.#numberOf(move);
-    const own: OwnPart[] = [];
-    for (const [index, part] of from.own.entries()) {
-      const next = index === actor ? reaction.own : reaction.isNews && rests(part) ? this.#woken.get(part) : part;
+  #applyLocal(transition: LocalTransition, server: number, from: GlobalState, move: Move): GlobalState | null {
+    const mover = this.#moverIndex(move);
+    const locals: LocalPart[] = [];
+    for (const [index, part] of from.locals.entries()) {
+      const next =
+        index === mover ? transition.local : transition.wakesIdle && isIdle(part) ? this.#woken.get(part) : part;
       if (!next) return null;
-      own.push(next);
+      locals.push(next);
     }
-    const checks = this.#checksAfter(from, (index) => this.#reactionKey(reaction, index, from, move));
-    return checks && { server, shared: reaction.shared ?? from.shared, own, checks };
+    const invariants = this.#invariantsAfter(from, (index) => this.#invariantKey(transition, index, from, move));
+    return invariants && { server, shared: transition.shared ?? from.shared, locals, invariants };
   }
 
-  #learnReaction(from: Situation, actor: number, move: Move, made: Made, asked: readonly Question[]): Reaction | null {
-    const { to, isApart, isNews, interests } = made;
-    if (!isAlone(from, actor)) return null;
-    const isFound = typeof to === 'object';
-    const others = isFound ? [...from.own.entries()].filter(([index]) => index !== actor) : [];
-    if (others.some(([index, part]) => isFound && part !== to.own[index] && !(isNews && rests(part)))) return null;
-    const own = isFound ? present(to.own[actor], move.actor) : null;
-    const isShared = !isApart || (isFound && to.shared !== from.shared);
-    const [apart, together] = reactionKeys(from, actor, move);
-    const result = own && isFound ? { own, shared: isShared ? to.shared : null, isNews, interests } : null;
-    const sessions = this.#sessionsOf(actor);
-    const reaction = this.#reactions.learn(isShared ? together : apart, sessions, from.server, asked, result);
-    if (!reaction || !isFound) return null;
+  #recordLocal(
+    from: GlobalState,
+    mover: number,
+    move: Move,
+    played: PlayedMove,
+    queries: readonly Query[],
+  ): LocalTransition | null {
+    const { to, isDatabaseOnly, wakesIdle, interests } = played;
+    if (!mayBeLocal(from, mover)) return null;
+    const succeeded = typeof to === 'object';
+    const others = succeeded ? [...from.locals.entries()].filter(([index]) => index !== mover) : [];
+    if (others.some(([index, part]) => succeeded && part !== to.locals[index] && !(wakesIdle && isIdle(part))))
+      return null;
+    const local = succeeded ? present(to.locals[mover], move.actor) : null;
+    const usesShared = !isDatabaseOnly || (succeeded && to.shared !== from.shared);
+    const [databaseKey, sharedKey] = localKeys(from, mover, move);
+    const result = local && succeeded ? { local, shared: usesShared ? to.shared : null, wakesIdle, interests } : null;
+    const sessions = this.#sessionsOf(mover);
+    const transition = this.#local.record(usesShared ? sharedKey : databaseKey, sessions, from.server, queries, result);
+    if (!transition || !succeeded) return null;
     for (const [index, part] of others) {
-      if (isNews && rests(part)) this.#woken.set(part, present(to.own[index], 'actor'));
+      if (wakesIdle && isIdle(part)) this.#woken.set(part, present(to.locals[index], 'participant'));
     }
-    return reaction;
+    return transition;
   }
 
-  #learnEncounter(from: Situation, actor: number, move: Move, to: Situation): Encounter {
-    const key = this.#encounterKey(from, actor, move);
-    const known = this.#encounters.get(key);
+  #recordJoint(from: GlobalState, mover: number, move: Move, to: GlobalState): JointTransition {
+    const key = this.#jointKey(from, mover, move);
+    const known = this.#joint.get(key);
     if (typeof known === 'object') return known;
-    const own = new Map([...to.own.entries()].filter(([index, part]) => part !== from.own[index]));
-    for (const index of own.keys()) assert(isMet(from, actor, index), `${moveText(move)} has changed another actor`);
-    const encounter = { server: to.server, shared: to.shared, own, id: this.#encounters.size };
-    this.#encounters.set(key, encounter);
-    return encounter;
+    const locals = new Map([...to.locals.entries()].filter(([index, part]) => part !== from.locals[index]));
+    for (const index of locals.keys())
+      assert(mayAffect(from, mover, index), `${moveText(move)} has changed an unrelated participant`);
+    const joint = { server: to.server, shared: to.shared, locals, id: this.#joint.size };
+    this.#joint.set(key, joint);
+    return joint;
   }
 
-  /** What the invariants have seen then; null where that is not known. `keyOf` is null for one that remembers nothing of it. */
-  #checksAfter(from: Situation, keyOf: (index: number) => string | null): Part[] | null {
-    const checks: Part[] = [];
-    for (const [index, check] of from.checks.entries()) {
+  /** The invariants' next states, or null on a miss. `keyOf` returns null if an invariant ignores the move. */
+  #invariantsAfter(from: GlobalState, keyOf: (index: number) => string | null): StatePart[] | null {
+    const invariants: StatePart[] = [];
+    for (const [index, invariant] of from.invariants.entries()) {
       const key = keyOf(index);
-      const seen = key === null ? check : this.#seen.get(`${key} ${index} ${check.id}`);
-      if (!seen) return null;
-      checks.push(seen);
+      const next = key === null ? invariant : this.#invariantStates.get(`${key} ${index} ${invariant.id}`);
+      if (!next) return null;
+      invariants.push(next);
     }
-    return checks;
+    return invariants;
   }
 
-  /** Tells a reaction from others as invariant number `index` does; null where it remembers nothing of it. */
-  #reactionKey({ id, interests }: Reaction, index: number, from: Situation, { actor }: Move): string | null {
+  /** The transition's key for invariant `index`, with the rows or logs that it reads. Null if it ignores the move. */
+  #invariantKey(
+    { id, interests }: LocalTransition,
+    index: number,
+    from: GlobalState,
+    { actor: name }: Move,
+  ): string | null {
     const interest = interests[index] ?? 'everything';
     if (interest === 'nothing') return null;
     const rows = interest === 'rows' || interest === 'everything' ? this.server.rowsIn(from.server) : '';
     const logs = interest === 'logs' || interest === 'everything' ? from.shared.id : '';
-    return `${id} ${actor} ${rows} ${logs}`;
+    return `${id} ${name} ${rows} ${logs}`;
   }
 
-  #encounterKey(from: Situation, actor: number, move: Move): string {
-    const own = from.own.map(({ id }, index) => (isMet(from, actor, index) ? id : ''));
-    return `${from.server} ${from.shared.id} ${own.join()} ${moveText(move)}`;
+  #jointKey(from: GlobalState, mover: number, move: Move): string {
+    const locals = from.locals.map(({ id }, index) => (mayAffect(from, mover, index) ? id : ''));
+    return `${from.server} ${from.shared.id} ${locals.join()} ${moveText(move)}`;
   }
 
-  #numberOf({ actor }: Move): number {
-    return this.acting.findIndex(({ name }) => name === actor);
+  #moverIndex({ actor: mover }: Move): number {
+    return this.participants.findIndex(({ name }) => name === mover);
   }
 
-  #sessionsOf(actor: number): readonly string[] {
-    return present(this.acting[actor], 'actor').sessions;
+  #sessionsOf(mover: number): readonly string[] {
+    return present(this.participants[mover], 'participant').sessions;
   }
 }
 
-function rests({ state }: OwnPart): boolean {
-  return state.changedBy === 'news';
+function isIdle({ state }: LocalPart): boolean {
+  return state.changedBy === 'wake-up';
 }
 
-/** Whether a move by actor number `actor` can concern actor number `index`. */
-function isMet({ own }: Situation, actor: number, index: number): boolean {
-  return index === actor || own[index]?.state.changedBy !== 'nothing';
+/** Whether a move by participant `mover` can change participant `index`. */
+function mayAffect({ locals }: GlobalState, mover: number, index: number): boolean {
+  return index === mover || locals[index]?.state.changedBy !== 'nothing';
 }
 
-/** Whether a move by actor number `actor` concerns others at most by news, or by answers that it lets go on. */
-function isAlone({ own }: Situation, actor: number): boolean {
-  return own.every(({ state }, index) => index === actor || state.changedBy !== 'anything');
+/** Whether the move can affect other participants only by waking or unblocking them. */
+function mayBeLocal({ locals }: GlobalState, mover: number): boolean {
+  return locals.every(({ state }, index) => index === mover || state.changedBy !== 'anything');
 }
 
-/** The names of a move for one that may depend on PostgreSQL alone, and for one that depends on all that everyone can meet. */
-function reactionKeys(
-  { own, shared }: Situation,
-  actor: number,
-  { actor: name, deed, fault, firstPartition }: Move,
+/** Two cache keys: one for a move that depends only on PostgreSQL, one for a move that also uses the shared state. */
+function localKeys(
+  { locals, shared }: GlobalState,
+  mover: number,
+  { actor: name, action, fault, firstPartition }: Move,
 ): [string, string] {
-  const move = `${own[actor]?.id} ${deed} ${fault ?? firstPartition}`;
-  // What is on its way belongs to its sender.
-  const isNamed = shared.state.isOwned || fault === 'delay' || fault === 'late-reply';
-  return [move, `${move} ${shared.id} ${isNamed ? name : ''}`];
+  const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition}`;
+  // A request in flight belongs to its sender, so other participants cannot reuse the entry.
+  const needsName = shared.state.dependsOnNames || fault === 'delay' || fault === 'late-reply';
+  return [move, `${move} ${shared.id} ${needsName ? name : ''}`];
 }

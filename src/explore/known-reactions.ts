@@ -1,112 +1,111 @@
 import { present } from '../base/assert.js';
 import type { Interest } from '../invariants/check.js';
 import type { EngineRefusal } from '../postgres/ports.js';
-import type { KnownAnswer, Question } from './server-state.js';
-import { nameIn, numberIn, sessionKey } from './session-key.js';
-import type { Situation } from './situation.js';
+import type { CachedReply, Query } from './server-state.js';
+import { nameOfKey, numberOfKey, sessionKey } from './session-key.js';
+import type { GlobalState } from './situation.js';
 
-/** What a move has come to for the actor that made it, once it had got certain answers. */
-export interface Reaction {
+/** The result of a move for the participant that made it, given one sequence of replies. */
+export interface LocalTransition {
   readonly id: number;
-  readonly own: Situation['own'][number];
-  /** What everyone can meet besides PostgreSQL; null where the move has left that alone. */
-  readonly shared: Situation['shared'] | null;
-  /** Whether actors that have found nothing to do look again. */
-  readonly isNews: boolean;
-  /** What each invariant remembers of it. */
+  readonly local: GlobalState['locals'][number];
+  /** The next shared state; null if the move does not use the shared state. */
+  readonly shared: GlobalState['shared'] | null;
+  /** Whether idle processes should look for work again. */
+  readonly wakesIdle: boolean;
+  /** For each invariant, the data that it records from this move. */
   readonly interests: readonly Interest[];
 }
 
-/** Tells what is known of the answers of PostgreSQL. */
-export interface Answers {
-  answerIn(state: number, question: Question): KnownAnswer | EngineRefusal['reason'] | null;
+export interface ReplySource {
+  answerIn(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
 }
 
-/** How far a move is known: to its end, to a question without a known answer, or not at all. */
-export type Followed =
-  | { readonly kind: 'reaction'; readonly reaction: Reaction; readonly server: number }
-  | { readonly kind: 'unasked'; readonly server: number; readonly question: Question }
+/** `pending`: the lookup needs the reply to `query` before it can continue. */
+export type LookupResult =
+  | { readonly kind: 'hit'; readonly transition: LocalTransition; readonly server: number }
+  | { readonly kind: 'pending'; readonly server: number; readonly query: Query }
   | { readonly kind: 'refused'; readonly reason: EngineRefusal['reason'] }
-  | { readonly kind: 'unknown' };
+  | { readonly kind: 'miss' };
 
-/** A question by a session that is known by the place of its name among those of the actor. */
-interface OwnQuestion {
-  readonly asked: Omit<Question, 'session'>;
-  readonly place: number;
+/** A query that names its session by index among the participant's sessions, so that others can reuse it. */
+interface RelativeQuery {
+  readonly body: Omit<Query, 'session'>;
+  readonly sessionIndex: number;
   readonly number: number;
 }
 
-/** A move up to an answer: what is asked next, and how it goes on from there by what is heard. */
-interface Course {
-  question: OwnQuestion | null;
-  /** The answers that have been looked up, by the state and the session. */
-  readonly answers: Map<string, KnownAnswer>;
-  readonly next: Map<string, Course>;
-  reaction: Reaction | null;
+/** A node in a move's decision tree. An inner node has a query and a child per reply; a leaf has the transition. */
+interface TreeNode {
+  query: RelativeQuery | null;
+  /** Memoized replies to `query`, by server state and session name. */
+  readonly replies: Map<string, CachedReply>;
+  readonly next: Map<string, TreeNode>;
+  transition: LocalTransition | null;
 }
 
 /**
- * What moves have come to that concerned no other actor. What a program does next follows from what it knows and from the
- * answers that it gets, whatever the rest of the world is like. Actors that run the same program share what is known.
+ * Caches moves that involve one participant. A program's behaviour depends only on its local state and the replies it
+ * gets, so each move is stored as a decision tree over replies. Processes with the same spec share the trees.
  */
-export class KnownReactions {
-  readonly #courses = new Map<string, Course>();
-  #reactions = 0;
+export class LocalTransitionCache {
+  readonly #roots = new Map<string, TreeNode>();
+  #lastId = 0;
 
-  constructor(readonly answers: Answers) {}
+  constructor(readonly replies: ReplySource) {}
 
-  /** Follows the move called `move` from a state of PostgreSQL, for an actor whose sessions have these names. */
-  follow(move: string, sessions: readonly string[], start: number): Followed {
+  /** Walks the move's tree with cached replies, from server state `start`. `sessions` are the mover's session names. */
+  lookUp(moveKey: string, sessions: readonly string[], start: number): LookupResult {
     let server = start;
-    for (let course = this.#courses.get(move); course; ) {
-      const { reaction, question, answers } = course;
-      if (reaction) return { kind: 'reaction', reaction, server };
-      if (!question) break;
-      const name = present(sessions[question.place], 'session');
+    for (let node = this.#roots.get(moveKey); node; ) {
+      const { transition, query, replies } = node;
+      if (transition) return { kind: 'hit', transition, server };
+      if (!query) break;
+      const name = present(sessions[query.sessionIndex], 'session');
       const key = `${server} ${name}`;
-      const answer = answers.get(key) ?? this.answers.answerIn(server, questionOf(question, name));
-      if (answer === null) return { kind: 'unasked', server, question: questionOf(question, name) };
-      if (typeof answer === 'string') return { kind: 'refused', reason: answer };
-      answers.set(key, answer);
-      if (answer.releases) break;
-      server = answer.to;
-      course = course.next.get(answer.heard);
+      const reply = replies.get(key) ?? this.replies.answerIn(server, resolveQuery(query, name));
+      if (reply === null) return { kind: 'pending', server, query: resolveQuery(query, name) };
+      if (typeof reply === 'string') return { kind: 'refused', reason: reply };
+      replies.set(key, reply);
+      if (reply.unblocksOthers) break;
+      server = reply.to;
+      node = node.next.get(reply.fingerprint);
     }
-    return { kind: 'unknown' };
+    return { kind: 'miss' };
   }
 
-  /** Takes note of a move in which `asked` was asked. Returns null where others have got answers, too. */
-  learn(
-    move: string,
+  /** Adds a played move to its tree. Returns null if the move failed or involved another participant's session. */
+  record(
+    moveKey: string,
     sessions: readonly string[],
     start: number,
-    asked: readonly Question[],
-    to: Omit<Reaction, 'id'> | null,
-  ): Reaction | null {
+    queries: readonly Query[],
+    to: Omit<LocalTransition, 'id'> | null,
+  ): LocalTransition | null {
     let server = start;
-    let course = this.#courses.get(move) ?? newCourse();
-    this.#courses.set(move, course);
-    for (const question of asked) {
-      const { session, ...rest } = question;
-      const place = sessions.indexOf(nameIn(session));
-      if (place < 0) return null;
-      course.question ??= { asked: rest, place, number: numberIn(session) };
-      const answer = this.answers.answerIn(server, question);
-      if (answer === null || typeof answer === 'string' || answer.releases) return null;
-      server = answer.to;
-      const next = course.next.get(answer.heard) ?? newCourse();
-      course.next.set(answer.heard, next);
-      course = next;
+    let node = this.#roots.get(moveKey) ?? createNode();
+    this.#roots.set(moveKey, node);
+    for (const query of queries) {
+      const { session, ...rest } = query;
+      const sessionIndex = sessions.indexOf(nameOfKey(session));
+      if (sessionIndex < 0) return null;
+      node.query ??= { body: rest, sessionIndex, number: numberOfKey(session) };
+      const reply = this.replies.answerIn(server, query);
+      if (reply === null || typeof reply === 'string' || reply.unblocksOthers) return null;
+      server = reply.to;
+      const next = node.next.get(reply.fingerprint) ?? createNode();
+      node.next.set(reply.fingerprint, next);
+      node = next;
     }
-    if (to) course.reaction ??= { ...to, id: ++this.#reactions };
-    return course.reaction;
+    if (to) node.transition ??= { ...to, id: ++this.#lastId };
+    return node.transition;
   }
 }
 
-function newCourse(): Course {
-  return { question: null, answers: new Map(), next: new Map(), reaction: null };
+function createNode(): TreeNode {
+  return { query: null, replies: new Map(), next: new Map(), transition: null };
 }
 
-function questionOf({ asked, number }: OwnQuestion, name: string): Question {
-  return { ...asked, session: sessionKey(asked.database, name, number) };
+function resolveQuery({ body, number }: RelativeQuery, name: string): Query {
+  return { ...body, session: sessionKey(body.database, name, number) };
 }

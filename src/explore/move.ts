@@ -1,23 +1,23 @@
 import type { Fault, FaultKind } from '../model/fault.js';
 import type { Operation } from '../model/names.js';
 
-/** What somebody does next: an operation of its program, the next step of its script, a new life, or what was on its way arrives. */
-export type Deed = Operation | 'step' | 'restart' | 'arrival';
+/** A process's next operation, an actor's next step, a restart after a crash, or the arrival of a delayed message. */
+export type MoveAction = Operation | 'step' | 'restart' | 'arrival';
 
-/** One thing that can happen next, as plain data. */
+/** One action of one participant, as plain data. A schedule is a sequence of moves. */
 export interface Move {
   readonly actor: string;
-  readonly deed: Deed;
-  /** What happens to the operation; null where all goes well. */
+  readonly action: MoveAction;
+  /** The fault injected into the operation, if any. */
   readonly fault: FaultKind | null;
-  /** Which operation of that name it is in its unit of work; absent for the first. */
+  /** Counts operations of this name within the unit of work; absent for the first. */
   readonly occurrence?: number;
-  /** The partition that answers a fetch first; absent unless several have a record. */
+  /** The partition that a fetch reads first; absent unless several have a record. */
   readonly firstPartition?: number;
 }
 
-/** Errors that stand for all others of their kind: a program that is told one of them knows as much as of any other. */
-const errors: Readonly<Partial<Record<Operation, string>>> = {
+/** One representative error per operation. Other codes would give the program no more information. */
+const errorCodes: Readonly<Partial<Record<Operation, string>>> = {
   rollback: '57P01',
   fetch: 'TOPIC_AUTHORIZATION_FAILED',
   'commit-offset': 'COORDINATOR_NOT_AVAILABLE',
@@ -27,17 +27,17 @@ const errors: Readonly<Partial<Record<Operation, string>>> = {
   effect: 'REFUSED',
 };
 
-/** Out of memory: what a statement can meet at any time. */
-const errorOfStatements = '53200';
+/** Out of memory, which can hit any SQL statement. */
+const statementErrorCode = '53200';
 
-/** The fault of a kind, as a free run inflicts it on an operation. What comes late comes when somebody says so. */
+/** The concrete fault that a free run injects. A delay lasts until an `arrival` move or the end of the run. */
 export function faultOf(kind: FaultKind, operation: Operation): Fault {
-  if (kind === 'error') return { kind, code: errors[operation] ?? errorOfStatements };
+  if (kind === 'error') return { kind, code: errorCodes[operation] ?? statementErrorCode };
   if (kind === 'delay' || kind === 'late-reply') return { kind, until: { at: 'end' } };
   return { kind };
 }
 
-export function moveText({ actor, deed, fault, firstPartition }: Move): string {
-  if (firstPartition !== undefined) return `${actor} ${deed} partition ${firstPartition}`;
-  return fault === null ? `${actor} ${deed}` : `${actor} ${deed} ${fault}`;
+export function moveText({ actor, action, fault, firstPartition }: Move): string {
+  if (firstPartition !== undefined) return `${actor} ${action} partition ${firstPartition}`;
+  return fault === null ? `${actor} ${action}` : `${actor} ${action} ${fault}`;
 }

@@ -13,92 +13,104 @@ import {
   type TableRows,
 } from '../postgres/ports.js';
 import { refusedBeside } from '../postgres/sessions/refused-beside.js';
-import { AskedServer } from './asked-server.js';
-import { RememberedSession, type Remembering } from './remembered-session.js';
-import { firstState, ServerAnswers } from './server-answers.js';
-import { done, type Question, type ServerState, type TellsStates, textsOf, type Unasked } from './server-state.js';
+import { BackingServer } from './asked-server.js';
+import { CachingSession, type SessionHost } from './remembered-session.js';
+import { initialStateId, ReplyCache } from './server-answers.js';
+import {
+  emptyReply,
+  initialRowsOf,
+  type PendingQuery,
+  type Query,
+  type ServerState,
+  type StateTracker,
+} from './server-state.js';
 import { sessionKey } from './session-key.js';
 
-const isBegin = /^\s*begin\s*;?\s*$/i;
-const isEnd = /^\s*(commit|rollback)\s*;?\s*$/i;
+const beginPattern = /^\s*begin\s*;?\s*$/i;
+const endPattern = /^\s*(commit|rollback)\s*;?\s*$/i;
 
 /**
- * A PostgreSQL that is never asked the same question twice: {@link ServerAnswers} has what it has answered. It serves one set
- * of databases: a reset goes back to where they were new.
+ * A database server that replies from a {@link ReplyCache} and queries PostgreSQL only on a miss. It serves one fixed
+ * set of databases; `reset` returns to their initial state and keeps the cache.
  */
-export class RememberedServer implements DatabaseServer, TellsStates, Remembering {
-  readonly #asked: AskedServer;
-  readonly #answers: ServerAnswers;
-  readonly #sessions = new Map<string, RememberedSession>();
-  /** How many databases there are since the last reset. */
-  #made = 0;
-  #start: ServerState | null = null;
-  #here: ServerState | null = null;
+export class RememberedServer implements DatabaseServer, StateTracker, SessionHost {
+  readonly #backing: BackingServer;
+  readonly #cache: ReplyCache;
+  readonly #sessions = new Map<string, CachingSession>();
+  /** The number of databases created since the last reset. */
+  #databaseCount = 0;
+  #initial: ServerState | null = null;
+  #current: ServerState | null = null;
   #clock: Instant = scenarioStart;
-  /** What has been asked since {@link takeAsked}; null once an answer has depended on what sessions are about to do. */
-  #recent: Question[] | null = [];
+  /** The queries not yet taken by the search; null once a reply depended on other sessions' deferred BEGINs. */
+  #recentQueries: Query[] | null = [];
 
   constructor(server: DatabaseServer) {
-    this.#asked = new AskedServer(server);
-    this.#answers = new ServerAnswers(this.#asked);
+    this.#backing = new BackingServer(server);
+    this.#cache = new ReplyCache(this.#backing);
   }
 
-  /** How often the server was asked for something that was not known. */
+  /** The number of cache misses. */
   get questions(): number {
-    return this.#answers.questions;
+    return this.#cache.misses;
   }
 
-  /** See {@link TellsStates}. */
   get state(): number {
-    return this.#here?.id ?? firstState;
+    return this.#current?.id ?? initialStateId;
   }
 
-  get openSessions(): TellsStates['openSessions'] {
-    const { open = [] } = this.#here ?? {};
-    return [...this.#sessions.keys()].map((key) => ({ key, holds: open.some(({ session }) => session === key) }));
+  get openSessions(): StateTracker['openSessions'] {
+    const { open = [] } = this.#current ?? {};
+    return [...this.#sessions.keys()].map((key) => ({
+      key,
+      inTransaction: open.some(({ session }) => session === key),
+    }));
   }
 
-  takeAsked(): readonly Question[] | null {
-    const asked = this.#recent;
-    this.#recent = [];
-    return asked;
+  takeAsked(): readonly Query[] | null {
+    const queries = this.#recentQueries;
+    this.#recentQueries = [];
+    return queries;
   }
 
-  answerIn(state: number, question: Question): ReturnType<TellsStates['answerIn']> {
-    return this.#answers.answerIn(state, question);
+  answerIn(state: number, query: Query): ReturnType<StateTracker['answerIn']> {
+    return this.#cache.cachedReply(state, query);
   }
 
-  async findAnswers(unasked: readonly Unasked[]): Promise<void> {
-    await this.#answers.findAnswers(unasked);
-    this.#asked.startFrom(this.#here);
+  async findAnswers(pending: readonly PendingQuery[]): Promise<void> {
+    await this.#cache.loadReplies(pending);
+    this.#backing.startFrom(this.#current);
   }
 
   rowsIn(state: number): number {
-    return this.#answers.rowsIn(state);
+    return this.#cache.rowsIdOf(state);
   }
 
   async createDatabase(name: string, definition: string): Promise<Database> {
-    const known = this.#asked.known(this.#made, name, definition);
-    assert(known || this.#made === this.#asked.databases.length, `another database ${name} than is remembered`);
-    const { initial } = known ?? (await this.#asked.define(name, definition));
-    this.#made++;
+    const cached = this.#backing.findDatabase(this.#databaseCount, name, definition);
+    assert(
+      cached || this.#databaseCount === this.#backing.databases.length,
+      `database ${name} differs from the cached one`,
+    );
+    const { initial } = cached ?? (await this.#backing.define(name, definition));
+    this.#databaseCount++;
     return {
       name,
       initial,
-      session: (session) => new RememberedSession(session, name, this),
-      tables: () => this.#read(name),
+      session: (session) => new CachingSession(session, name, this),
+      tables: () => this.#readTables(name),
     };
   }
 
-  async #read(database: string): Promise<readonly TableRows[]> {
-    const here = await this.#known();
-    const known = here.tables.get(database);
-    if (known) return known;
-    await this.#asked.bringTo(here);
-    // Reading parks what is open, and that may cost it something.
-    this.#asked.lose();
-    const tables = await this.#asked.database(database).tables();
-    here.tables.set(database, tables);
+  async #readTables(database: string): Promise<readonly TableRows[]> {
+    const current = await this.#currentState();
+    const cached = current.tables.get(database);
+    if (cached) return cached;
+    await this.#backing.moveTo(current);
+    // Reading tables parks the open transactions, which may alter them.
+    this.#backing.forgetState();
+    const tables = await this.#backing.database(database).tables();
+    current.tables.set(database, tables);
     return tables;
   }
 
@@ -119,22 +131,22 @@ export class RememberedServer implements DatabaseServer, TellsStates, Rememberin
   }
 
   async reset(): Promise<void> {
-    this.#made = 0;
+    this.#databaseCount = 0;
     this.#clock = scenarioStart;
     this.#sessions.clear();
-    this.#here = this.#start;
-    this.#asked.startFrom(this.#start);
+    this.#current = this.#initial;
+    this.#backing.startFrom(this.#initial);
   }
 
-  /** Others are about to use the server. What it has answered stays known. */
-  leave(): void {
-    this.#asked.leave();
+  /** Call this before other code uses the underlying server. The cache stays valid. */
+  release(): void {
+    this.#backing.release();
   }
 
-  /** The server itself stays as it is: it belongs to whoever has opened it. */
+  /** Leaves the underlying server open: its owner closes it. */
   async close(): Promise<void> {}
 
-  open(session: RememberedSession): string {
+  open(session: CachingSession): string {
     for (let number = 0; ; number++) {
       const key = sessionKey(session.database, session.name, number);
       if (this.#sessions.has(key)) continue;
@@ -143,94 +155,102 @@ export class RememberedServer implements DatabaseServer, TellsStates, Rememberin
     }
   }
 
-  async ask(session: RememberedSession, asked: Pick<Question, 'kind' | 'text' | 'parameters'>): Promise<Executed> {
-    this.#checkBeside(session, asked);
-    const here = await this.#known();
-    const idle = this.#idly(session, asked, here);
-    if (idle) return idle;
-    const { key, database, begun } = session;
-    const question = { ...asked, session: key, database, begins: begun, clock: this.#clock };
-    this.#recent?.push(question);
-    const known = this.#answers.find(here, question);
-    const found = known ?? (await this.#answers.ask(here, question));
+  async send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<Executed> {
+    this.#refuseIfConcurrent(session, request);
+    const current = await this.#currentState();
+    const handled = this.#handleEmptyTransaction(session, request, current);
+    if (handled) return handled;
+    const { key, database, deferredBegin } = session;
+    const query = { ...request, session: key, database, beginAt: deferredBegin, clock: this.#clock };
+    this.#recentQueries?.push(query);
+    const cached = this.#cache.find(current, query);
+    const found = cached ?? (await this.#cache.load(current, query));
     if ('refusal' in found) throw found.refusal;
-    this.#here = found.to;
-    if (known && !found.isIdle) this.#asked.passOver(question, found.to);
-    if (!found.isIdle) session.begun = null;
+    this.#current = found.to;
+    if (cached && !found.holdsNothing) this.#backing.skip(query, found.to);
+    if (!found.holdsNothing) session.deferredBegin = null;
     const resumed = found.reply.resumed.map(({ session: other, database: _, ...rest }) => ({
       ...(rest as Omit<Resumed, 'session'>),
       session: present(this.#sessions.get(other), `session ${other}`),
     }));
-    return { ...found.reply, answer: this.#inOrder(found.reply.answer), resumed };
+    return { ...found.reply, answer: this.#sortBlockers(found.reply.answer), resumed };
   }
 
-  /** The server itself does not know of transactions that hold nothing, and would let pass what it refuses beside them. */
-  #checkBeside(session: RememberedSession, { kind, text }: Pick<Question, 'kind' | 'text'>): void {
+  /**
+   * Some statements are refused while another transaction is open. PostgreSQL cannot see a transaction whose BEGIN is
+   * deferred, so the refusal has to come from here.
+   */
+  #refuseIfConcurrent(session: CachingSession, { kind, text }: Pick<Query, 'kind' | 'text'>): void {
     const reason = kind === 'execute' ? refusedBeside(text) : null;
     if (!reason) return;
-    this.#recent = null;
-    const other = [...this.#sessions.values()].find((each) => each !== session && each.begun !== null);
+    this.#recentQueries = null;
+    const other = [...this.#sessions.values()].find((each) => each !== session && each.deferredBegin !== null);
     if (other) throw new EngineRefusal(reason, [session.name, other.name]);
   }
 
-  /** Names those whom a statement waits for in the order in which they were opened; the server may have met them in another. */
-  #inOrder(answer: Answer): Answer {
+  /** Lists blocking sessions in the order this run opened them. The backing server may have used another order. */
+  #sortBlockers(answer: Answer): Answer {
     if (answer.kind !== 'blocked' || answer.by.length < 2) return answer;
     const opened = [...this.#sessions.values()].map(({ name }) => name);
     return { ...answer, by: answer.by.toSorted((one, other) => opened.indexOf(one) - opened.indexOf(other)) };
   }
 
-  /** Ends a session. One that has nothing open and has left nothing behind ends unnoticed. */
-  async end(session: RememberedSession): Promise<readonly Resumed[]> {
+  /** Closes a session. This takes a query only if the server has a transaction or session state for it. */
+  async end(session: CachingSession): Promise<readonly Resumed[]> {
     const { key } = session;
-    const { open = [], traces } = this.#here ?? {};
-    const isKnown = open.some((each) => each.session === key) || traces?.has(key) === true;
-    const { resumed } = isKnown ? await this.ask(session, { kind: 'close', text: '', parameters: [] }) : done('');
+    const { open = [], sessionStatements } = this.#current ?? {};
+    const hasServerState = open.some((each) => each.session === key) || sessionStatements?.has(key) === true;
+    const { resumed } = hasServerState
+      ? await this.send(session, { kind: 'close', text: '', parameters: [] })
+      : emptyReply('');
     this.#sessions.delete(key);
     return resumed;
   }
 
-  /** It is a question like others to the server, and is not remembered. */
-  async uncommitted({ key }: RememberedSession): Promise<readonly RowChange[]> {
-    const here = await this.#known();
-    if (!here.open.some(({ session }) => session === key)) return [];
-    await this.#asked.bringTo(here);
-    return this.#asked.uncommitted(key);
+  /** Never cached. */
+  async uncommitted({ key }: CachingSession): Promise<readonly RowChange[]> {
+    const current = await this.#currentState();
+    if (!current.open.some(({ session }) => session === key)) return [];
+    await this.#backing.moveTo(current);
+    return this.#backing.uncommitted(key);
   }
 
-  /** A transaction that begins or ends without holding anything is nobody's business but its own. */
-  #idly(
-    session: RememberedSession,
-    { kind, text }: Pick<Question, 'kind' | 'text'>,
+  /**
+   * Defers a BEGIN, and replies locally to the COMMIT or ROLLBACK of a transaction that holds nothing. Neither affects
+   * other sessions. Returns null for any other statement.
+   */
+  #handleEmptyTransaction(
+    session: CachingSession,
+    { kind, text }: Pick<Query, 'kind' | 'text'>,
     { open }: ServerState,
   ): Executed | null {
     if (kind !== 'execute' || open.some((each) => each.session === session.key)) return null;
-    if (session.begun === null) {
-      if (!isBegin.test(text)) return null;
-      session.begun = this.#clock;
-      return { ...done('BEGIN'), transaction: 'open' };
+    if (session.deferredBegin === null) {
+      if (!beginPattern.test(text)) return null;
+      session.deferredBegin = this.#clock;
+      return { ...emptyReply('BEGIN'), transaction: 'open' };
     }
-    const [, end] = isEnd.exec(text) ?? [];
+    const [, end] = endPattern.exec(text) ?? [];
     if (end === undefined) return null;
-    session.begun = null;
-    return done(end.toUpperCase());
+    session.deferredBegin = null;
+    return emptyReply(end.toUpperCase());
   }
 
-  async #known(): Promise<ServerState> {
-    if (this.#here) return this.#here;
-    const saved = await this.#asked.save();
-    const rows = textsOf(this.#asked.databases);
-    const start = this.#answers.merged({
-      quiet: { saved, since: [] },
+  async #currentState(): Promise<ServerState> {
+    if (this.#current) return this.#current;
+    const saved = await this.#backing.save();
+    const rows = initialRowsOf(this.#backing.databases);
+    const start = this.#cache.intern({
+      baseline: { saved, since: [] },
       rows,
       open: [],
       waiting: [],
-      traces: new Map(),
-      drawn: [],
+      sessionStatements: new Map(),
+      counterUses: [],
     });
-    this.#asked.arrive(start);
-    this.#start = start;
-    this.#here = start;
+    this.#backing.markAt(start);
+    this.#initial = start;
+    this.#current = start;
     return start;
   }
 }

@@ -4,8 +4,8 @@ import type { Scenario } from '../scenario/scenario.js';
 import { RememberedServer } from './remembered-server.js';
 
 /**
- * One PostgreSQL for scenarios that are much alike, such as those that a counterexample is looked for in: what it has answered
- * in a scenario it is not asked again in the next one that has the same databases.
+ * Keeps one caching server per set of database definitions, all over the same PostgreSQL. Similar scenarios, such as
+ * the candidates for a counterexample, then share their cached replies.
  */
 export class RememberedServers {
   readonly #byDefinitions = new Map<string, RememberedServer>();
@@ -13,14 +13,14 @@ export class RememberedServers {
 
   constructor(readonly server: DatabaseServer) {}
 
-  /** The server to play `scenario` on, until another one is asked for. */
+  /** The server to play `scenario` on. It is valid until the next call. */
   of(scenario: Scenario, variant?: string): DatabaseServer {
     const definitions = definitionsOf(scenario, variant);
     const key = JSON.stringify(definitions);
-    // A replica cannot be brought back to what it was.
+    // A replica cannot be restored, so a scenario with one runs uncached.
     const found = definitions && (this.#byDefinitions.get(key) ?? new RememberedServer(this.server));
     if (found) this.#byDefinitions.set(key, found);
-    if (found !== this.#last) this.#last?.leave();
+    if (found !== this.#last) this.#last?.release();
     this.#last = found;
     return found ?? this.server;
   }

@@ -2,27 +2,26 @@ import { Bug } from '../base/assert.js';
 import type { Instant } from '../base/time.js';
 import type { RowChange, SqlValue } from '../model/sql.js';
 import type { Executed, Resumed, Session } from '../postgres/ports.js';
-import type { Question } from './server-state.js';
+import type { Query } from './server-state.js';
 
-/** Who answers a {@link RememberedSession}. */
-export interface Remembering {
-  /** A key for a new session, which no other one that is open has. */
-  open(session: RememberedSession): string;
-  ask(session: RememberedSession, asked: Pick<Question, 'kind' | 'text' | 'parameters'>): Promise<Executed>;
-  end(session: RememberedSession): Promise<readonly Resumed[]>;
-  uncommitted(session: RememberedSession): Promise<readonly RowChange[]>;
+/** The part of the caching server that its sessions call. */
+export interface SessionHost {
+  /** Registers a session and returns a key that is unique among the open sessions. */
+  open(session: CachingSession): string;
+  send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<Executed>;
+  end(session: CachingSession): Promise<readonly Resumed[]>;
+  uncommitted(session: CachingSession): Promise<readonly RowChange[]>;
 }
 
-/** A session whose every question is answered from memory where the answer is known. */
-export class RememberedSession implements Session {
+export class CachingSession implements Session {
   readonly key: string;
-  /** When it said BEGIN, as long as its transaction holds nothing; null outside of one, and once it does. */
-  begun: Instant | null = null;
+  /** The time of a BEGIN that is held back while the transaction holds no locks or writes; otherwise null. */
+  deferredBegin: Instant | null = null;
 
   constructor(
     readonly name: string,
     readonly database: string,
-    readonly server: Remembering,
+    readonly server: SessionHost,
   ) {
     this.key = server.open(this);
   }
@@ -32,7 +31,7 @@ export class RememberedSession implements Session {
   }
 
   execute(text: string, parameters: readonly SqlValue[] = []): Promise<Executed> {
-    return this.server.ask(this, { kind: 'execute', text, parameters });
+    return this.server.send(this, { kind: 'execute', text, parameters });
   }
 
   commit(): Promise<Executed> {
@@ -44,11 +43,11 @@ export class RememberedSession implements Session {
   }
 
   raise(code: string): Promise<Executed> {
-    return this.server.ask(this, { kind: 'raise', text: code, parameters: [] });
+    return this.server.send(this, { kind: 'raise', text: code, parameters: [] });
   }
 
   cancel(): Promise<readonly Resumed[]> {
-    throw new Bug('time stands still in an exploration');
+    throw new Bug('cannot cancel a statement: time does not pass in an exploration');
   }
 
   uncommitted(): Promise<readonly RowChange[]> {

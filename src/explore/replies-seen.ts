@@ -1,59 +1,58 @@
 import type { ClientView, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 
-interface Answer {
+interface SeenReply {
   readonly name: string;
   readonly client: ClientView;
-  /** What the server has told, or will tell once its answer arrives. */
-  readonly told: unknown;
+  /** The server's result, even if it has not reached the client yet. */
+  readonly content: unknown;
 }
 
-/** What a process or an actor knows beyond its memory. */
-interface Hearer {
+interface ReplyHistory {
   unit: number;
-  answers: Answer[];
-  /** Its consumer has polled, and so has taken up its positions. */
+  replies: SeenReply[];
+  /** Whether the consumer has polled, which fixes its start offsets. */
   hasPolled: boolean;
-  /** The partition that it read from last: the next fetch begins behind it. */
+  /** The partition read last. The next fetch starts with the one after it. */
   partition: number | null;
 }
 
 /**
- * What everybody has heard since their memory was plain data: a process within its unit of work, an actor in its whole life.
- * A program is where its memory and these answers have brought it.
+ * The replies that each process has received in its current unit of work, and each actor since it started. A paused
+ * async function cannot be inspected, but its memory at the start and these replies determine its state.
  */
 export class RepliesSeen {
-  readonly #hearers = new Map<string, Hearer>();
+  readonly #histories = new Map<string, ReplyHistory>();
 
-  see(event: TraceEvent): void {
-    if (event.kind === 'process') this.#hearers.delete(event.name);
+  record(event: TraceEvent): void {
+    if (event.kind === 'process') this.#histories.delete(event.name);
     if (event.kind !== 'operation') return;
     const { actor, unit, name, client, server, result, error } = event;
-    const hearer = this.#hearers.get(actor) ?? { unit, answers: [], hasPolled: false, partition: null };
-    this.#hearers.set(actor, hearer);
-    if (hearer.unit !== unit) hearer.answers = [];
-    hearer.unit = unit;
-    // That an answer was long in coming makes no difference once it is there.
-    if (event.arrived && hearer.answers.at(-1)?.client === 'waiting') hearer.answers.pop();
-    // Whoever waits cannot tell where its request is, but what comes of it hangs on that.
-    hearer.answers.push({ name, client, told: [result, error?.code, client === 'waiting' && server] });
-    hearer.hasPolled ||= name === 'fetch' && server === 'done';
-    hearer.partition = fetchedRecords(event).at(-1)?.partition ?? hearer.partition;
+    const history = this.#histories.get(actor) ?? { unit, replies: [], hasPolled: false, partition: null };
+    this.#histories.set(actor, history);
+    if (history.unit !== unit) history.replies = [];
+    history.unit = unit;
+    // Once a late reply arrives, the wait no longer matters.
+    if (event.arrived && history.replies.at(-1)?.client === 'waiting') history.replies.pop();
+    // A waiting client cannot see whether the server got its request, but the future depends on it.
+    history.replies.push({ name, client, content: [result, error?.code, client === 'waiting' && server] });
+    history.hasPolled ||= name === 'fetch' && server === 'done';
+    history.partition = fetchedRecords(event).at(-1)?.partition ?? history.partition;
   }
 
   hasPolled(name: string): boolean {
-    return this.#hearers.get(name)?.hasPolled ?? false;
+    return this.#histories.get(name)?.hasPolled ?? false;
   }
 
-  /** How often a process has sent an operation in its unit of work `unit`. */
+  /** How many times the process has sent `operation` in the given unit of work. */
   count(name: string, unit: number, operation: string | null): number {
-    const hearer = this.#hearers.get(name);
-    return hearer?.unit === unit ? hearer.answers.filter((answer) => answer.name === operation).length : 0;
+    const history = this.#histories.get(name);
+    return history?.unit === unit ? history.replies.filter((reply) => reply.name === operation).length : 0;
   }
 
-  /** As plain data; `unit` is the unit of work that somebody is in, 0 for an actor. */
-  of(name: string, unit: number): unknown {
-    const hearer = this.#hearers.get(name);
-    return hearer && [hearer.unit === unit ? hearer.answers : [], hearer.partition];
+  /** The history as plain data. `unit` is the current unit of work, 0 for an actor. */
+  fingerprint(name: string, unit: number): unknown {
+    const history = this.#histories.get(name);
+    return history && [history.unit === unit ? history.replies : [], history.partition];
   }
 }

@@ -1,62 +1,64 @@
 import { compareStrings } from '../base/compare.js';
 import type { SavedState } from '../postgres/ports.js';
-import type { Question, ServerState } from './server-state.js';
+import type { Query, ServerState } from './server-state.js';
 
-/** How a server comes from one state to another: sessions that end first, and what is asked then. */
+/** Takes the server from one state to another without a restore: close some sessions, then run some queries. */
 export interface Route {
-  /** Keys of sessions, in the order in which they end. */
-  readonly ended: readonly string[];
-  readonly asked: readonly Question[];
+  /** Session keys, in closing order. */
+  readonly sessionsToClose: readonly string[];
+  readonly queries: readonly Query[];
 }
 
 /**
- * The way from one state to another that has the same beginning: back by ending the transactions that have begun since, and on
- * from there. Null where that does not lead back, because a transaction has ended or had begun before.
+ * Finds a route between two states with the same baseline: roll back to their last common query, then run the target's
+ * remaining queries. Returns null if closing sessions cannot undo the difference, because a transaction has already
+ * ended or began before that common point.
  */
 export function routeBetween(from: ServerState, to: ServerState): Route | null {
-  if (from.quiet.saved !== to.quiet.saved) return null;
-  const [there, here] = [from.quiet.since, to.quiet.since];
+  if (from.baseline.saved !== to.baseline.saved) return null;
+  const [current, target] = [from.baseline.since, to.baseline.since];
   let common = 0;
-  while (common < there.length && there[common] === here[common]) common++;
-  const since = there.slice(common);
-  const ended = [...new Set(since.map(({ session }) => session))];
-  const before = new Set(there.slice(0, common).map(({ session }) => session));
-  const leadsBack = ended.every((session) => {
-    const own = since.filter((question) => question.session === session);
-    const hasBegun = own[0]?.begins != null && own.every(({ begins }, index) => index === 0 || begins === null);
-    return hasBegun && !before.has(session) && isOpen(from, session);
+  while (common < current.length && current[common] === target[common]) common++;
+  const toUndo = current.slice(common);
+  const sessions = [...new Set(toUndo.map(({ session }) => session))];
+  const earlierSessions = new Set(current.slice(0, common).map(({ session }) => session));
+  const canUndo = sessions.every((session) => {
+    const sent = toUndo.filter((query) => query.session === session);
+    const isOneTransaction =
+      sent[0]?.beginAt != null && sent.every(({ beginAt }, index) => index === 0 || beginAt === null);
+    return isOneTransaction && !earlierSessions.has(session) && isOpen(from, session);
   });
-  // The latest end first, so that none has waited for another one that ends before.
-  return leadsBack ? { ended: ended.reverse(), asked: here.slice(common) } : null;
+  // Close the newest session first, so that closing an older one does not unblock it.
+  return canUndo ? { sessionsToClose: sessions.reverse(), queries: target.slice(common) } : null;
 }
 
-/** Whether the transaction of a session is still open, and has never given back what it held. */
+/** Whether the session's transaction is open and has not released its locks by aborting. */
 function isOpen({ open }: ServerState, session: string): boolean {
-  const said = open.find((each) => each.session === session)?.said;
-  return said !== undefined && said[0]?.text !== 'aborted';
+  const statements = open.find((each) => each.session === session)?.statements;
+  return statements !== undefined && statements[0]?.text !== 'aborted';
 }
 
-interface Asked {
+interface QueryInState {
   readonly state: ServerState;
-  readonly question: Question;
+  readonly query: Query;
 }
 
 /**
- * Brings questions into an order in which little has to be asked again between two: states with the same beginning stand
- * together, the nearer ones first, and of one state those first from which a transaction that ends leads back.
+ * Orders queries so that the routes between them are short: by baseline, then by the queries since, a prefix first.
+ * Within one state, queries that begin a transaction come first, because a rollback undoes them.
  */
-export function inOrderOfWays(one: Asked, other: Asked): number {
-  const [here, there] = [one.state.quiet, other.state.quiet];
-  if (here.saved !== there.saved) return compareStrings(momentOf(here.saved), momentOf(there.saved));
+export function compareByRoute(one: QueryInState, other: QueryInState): number {
+  const [left, right] = [one.state.baseline, other.state.baseline];
+  if (left.saved !== right.saved) return compareStrings(baselineKey(left.saved), baselineKey(right.saved));
   for (let index = 0; ; index++) {
-    const [mine, theirs] = [here.since[index], there.since[index]];
-    if (!mine && !theirs) return Number(one.question.begins === null) - Number(other.question.begins === null);
-    if (!mine || !theirs) return mine ? 1 : -1;
-    const order = mine === theirs ? 0 : compareStrings(JSON.stringify(mine), JSON.stringify(theirs));
+    const [leftQuery, rightQuery] = [left.since[index], right.since[index]];
+    if (!leftQuery && !rightQuery) return Number(one.query.beginAt === null) - Number(other.query.beginAt === null);
+    if (!leftQuery || !rightQuery) return leftQuery ? 1 : -1;
+    const order = leftQuery === rightQuery ? 0 : compareStrings(JSON.stringify(leftQuery), JSON.stringify(rightQuery));
     if (order !== 0) return order;
   }
 }
 
-function momentOf({ versions }: SavedState): string {
+function baselineKey({ versions }: SavedState): string {
   return JSON.stringify(versions);
 }

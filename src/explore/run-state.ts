@@ -2,53 +2,55 @@ import type { Process } from '../engine/process.js';
 import { isSqlOperation } from '../model/names.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
-import type { Deed } from './move.js';
+import type { MoveAction } from './move.js';
 
-/** What everyone can meet besides PostgreSQL. */
+/** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
 export interface SharedState {
   readonly memory: unknown;
-  /** Where the log of each partition ends. */
+  /** The end offset of each partition. */
   readonly ends: Readonly<Record<string, number>>;
-  /** The senders of requests that have not arrived yet, in the order in which they were sent. */
+  /** The senders of requests in flight, in sending order. */
   readonly senders: readonly string[];
-  /** Whether some of it belongs to actors, so that the same means something else to another one. */
-  readonly isOwned: boolean;
+  /** Whether a request in flight or a replication slot belongs to one participant, so that names matter. */
+  readonly dependsOnNames: boolean;
 }
 
-/** A process, or an actor with a script. */
-export interface Acting {
+export interface ParticipantSessions {
   readonly name: string;
-  /** The names of its sessions. */
+  /** Session names, not keys. */
   readonly sessions: readonly string[];
 }
 
-/** Where a consumer stands in a partition. */
+/** A consumer's position in a partition. */
 export interface Position {
   /** The key of the partition in {@link SharedState.ends}. */
   readonly log: string;
   readonly partition: number;
-  /** Null where it has no position. */
+  /** Null if the consumer has no position yet. */
   readonly offset: number | null;
 }
 
-/** What concerns one process or actor alone. */
-export interface OwnState {
-  /** What it knows. */
+/** The state of one participant. */
+export interface LocalState {
+  /** Plain data, used only to tell states apart. */
   readonly memory: unknown;
-  /** What it would do next; null where it can do nothing. */
-  readonly next: Deed | null;
-  /** Which operation of that name `next` is in its unit of work, from 1. `memory` implies it, so it adds no states. */
+  /** Null if the participant cannot move. */
+  readonly next: MoveAction | null;
+  /** Counts operations named `next` within the unit of work, from 1. `memory` implies it, so it adds no states. */
   readonly occurrence: number;
-  /** Its positions where it would fetch: it does so once a log goes further. Null where it would not. */
-  readonly reads: readonly Position[] | null;
-  /** Whether its fetch takes records of any partition, so that it matters which one answers first. */
-  readonly readsAny: boolean;
-  /** What can change this besides its own moves: answers that others let go on, news where it rests, or all that others do. */
-  readonly changedBy: 'nothing' | 'answers' | 'news' | 'anything';
+  /** Null unless the next action is a fetch. The fetch is enabled once a position differs from the end offset. */
+  readonly fetchPositions: readonly Position[] | null;
+  /** If true, the search tries each partition with unread records as the first one. */
+  readonly fetchesAnyPartition: boolean;
+  /**
+   * How other participants' moves can change this state: by unblocking a waiting participant, by waking an idle one, or
+   * in any way if its consumer group assigns its partitions.
+   */
+  readonly changedBy: 'nothing' | 'unblocking' | 'wake-up' | 'anything';
 }
 
-/** What a process would do next; null for one that waits, stands still or has nothing to do. */
-export function nextDeed({ state, next }: Process): Deed | null {
+/** Null if the process is waiting, frozen or idle. */
+export function nextActionOf({ state, next }: Process): MoveAction | null {
   if (state === 'dead') return 'restart';
   return state === 'ready' ? (next?.name ?? null) : null;
 }
@@ -62,23 +64,23 @@ export function positionsOf(state: WorldState, name: string): readonly Position[
 }
 
 /**
- * Whether the first poll of a reader may find other positions than those that it was started with: another reader of its
- * group can commit before, or a record can come before it looks for the end.
+ * Whether a consumer's start offsets depend on when it first polls. Before that poll another consumer of the group may
+ * commit, or a new record may move the end offset that it resets to.
  */
-export function mayBeginElsewhere(state: WorldState, name: string): boolean {
+export function mayStartAtOtherOffset(state: WorldState, name: string): boolean {
   const group = state.groups.get(state.processes.get(name)?.group ?? '');
   if (!group) return false;
-  const isOpen = state.partitionsOf(name).some((each) => state.committed(group.name, group.topic, each) === null);
-  return state.readers(group.name).length > 1 || (isOpen && group.reset !== 'earliest');
+  const lacksOffset = state.partitionsOf(name).some((each) => state.committed(group.name, group.topic, each) === null);
+  return state.readers(group.name).length > 1 || (lacksOffset && group.reset !== 'earliest');
 }
 
-/** Whether the program of a process may read what has been committed from a replication slot. */
+/** Whether the process's program may read from a replication slot. */
 export function readsChanges({ program }: Process): boolean {
   return program.variant.sends?.['read-changes'] !== 0;
 }
 
-/** Whether everything that has happened concerns the sessions of one client, and what it makes of the answers. */
-export function concernsSessions(events: readonly TraceEvent[]): boolean {
+/** Whether the events are limited to database sessions, crashes and outcomes, which do not read the shared state. */
+export function isDatabaseOnly(events: readonly TraceEvent[]): boolean {
   return events.every((event) => {
     if (event.kind === 'operation') return isSqlOperation(event.name);
     if (event.kind === 'process') return event.state === 'crashed';

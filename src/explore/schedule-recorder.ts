@@ -6,51 +6,51 @@ import type { ScheduledFault, ScheduledStep } from '../scenario/schedule.js';
 import type { FreeRun } from './free-run.js';
 import { faultOf, type Move } from './move.js';
 
-/** Somebody's turn while it is being written down. */
+/** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
 interface Turn {
   readonly process: string;
   readonly unit: number;
-  /** Whether the unit of work had begun in an earlier turn: its first operation is the one it paused before. */
-  readonly goesOn: boolean;
+  /** Whether the turn resumes a unit of work that an earlier turn paused. */
+  readonly resumesUnit: boolean;
   readonly request: Request | null;
   readonly operations: Operation[];
   readonly faults: ScheduledFault[];
-  /** The operation that it is held before since its turn ended; null where its unit of work ended, undefined while it waits. */
+  /** The operation that the process is paused before. Null if its unit of work ended, undefined while it waits. */
   next: Operation | null | undefined;
-  /** Whether it had to wait for an answer: it goes on by itself then, and its turn is over. */
+  /** Whether the process had to wait for a reply. That ends the turn, because the process resumes by itself. */
   waited: boolean;
   readonly firstPartition?: number;
 }
 
-interface Delayed {
+interface DelayedOperation {
   readonly turn: Turn;
   readonly fault: ScheduledFault;
   readonly kind: 'delay' | 'late-reply';
 }
 
-/** Writes down the moves of a free run as the steps of a scenario that come to the same. */
+/** Records the moves of a free run as equivalent scenario steps. */
 export class ScheduleRecorder {
   readonly #steps: (ScheduledStep | Turn)[] = [];
-  /** What has been delayed and is on its way, by its sender. */
-  readonly #underWay = new Map<string, Delayed>();
-  /** What has arrived since the last step: just before the next one. */
-  #arrived: Delayed[] = [];
-  readonly #begun = new Set<string>();
+  /** Delayed operations, by sender. */
+  readonly #inFlight = new Map<string, DelayedOperation>();
+  /** Arrivals since the last step. Their delays will end at a label on the next step. */
+  #arrived: DelayedOperation[] = [];
+  readonly #startedUnits = new Set<string>();
 
   constructor(readonly run: FreeRun) {}
 
-  /** Lets somebody make a move, and takes note of it. */
+  /** Plays a move and records it. */
   async take(move: Move): Promise<void> {
     const { run } = this;
-    const { actor, deed } = move;
-    const operation = allOperations.find((name) => name === deed);
-    if (deed === 'step') this.#add({ step: present(run.nextStep(actor), 'next step') });
-    else if (deed === 'restart') this.#add({ restart: actor });
-    else if (deed === 'arrival') {
-      const fault = this.#underWay.get(actor);
-      this.#underWay.delete(actor);
+    const { actor, action } = move;
+    const operation = allOperations.find((name) => name === action);
+    if (action === 'step') this.#add({ step: present(run.nextStep(actor), 'next step') });
+    else if (action === 'restart') this.#add({ restart: actor });
+    else if (action === 'arrival') {
+      const fault = this.#inFlight.get(actor);
+      this.#inFlight.delete(actor);
       if (fault) this.#arrived.push(fault);
-    } else if (operation) this.#operate(actor, operation, move.fault);
+    } else if (operation) this.#addOperation(actor, operation, move.fault);
     const { firstPartition } = move;
     if (firstPartition !== undefined) Object.assign(present(this.#steps.at(-1), 'step'), { firstPartition });
     await run.take(move);
@@ -62,14 +62,14 @@ export class ScheduleRecorder {
   }
 
   steps(): ScheduledStep[] {
-    return [...this.#steps.map((step) => ('operations' in step ? written(step) : step)), ...this.#taken()];
+    return [...this.#steps.map((step) => ('operations' in step ? toStep(step) : step)), ...this.#unstartedRequests()];
   }
 
-  /** What services have been asked for and not begun to do: they will, also when nobody says who acts next any more. */
-  #taken(): ScheduledStep[] {
+  /** Steps that hand over requests which a process has received but not started, so that the drain handles them. */
+  #unstartedRequests(): ScheduledStep[] {
     return this.run.processes.flatMap((process) => {
-      const { unit, request, next } = this.run.standingOf(process);
-      if (!request || !next || this.#begun.has(JSON.stringify([process, unit]))) return [];
+      const { unit, request, next } = this.run.statusOf(process);
+      if (!request || !next || this.#startedUnits.has(JSON.stringify([process, unit]))) return [];
       return [{ run: process, until: { operation: next, occurrence: 1 }, request }];
     });
   }
@@ -86,22 +86,22 @@ export class ScheduleRecorder {
     this.#steps.push(step);
   }
 
-  #operate(process: string, operation: Operation, kind: Move['fault']): void {
-    const { unit, request } = this.run.standingOf(process);
+  #addOperation(process: string, operation: Operation, kind: Move['fault']): void {
+    const { unit, request } = this.run.statusOf(process);
     const last = this.#steps.at(-1);
     const name = JSON.stringify([process, unit]);
-    const goesOn = this.#begun.has(name);
-    this.#begun.add(name);
-    const isSame = last && 'operations' in last && last.process === process && last.unit === unit;
-    // What arrives does so before a step; and whoever had to wait has had its turn.
+    const resumesUnit = this.#startedUnits.has(name);
+    this.#startedUnits.add(name);
+    const isSameUnit = last && 'operations' in last && last.process === process && last.unit === unit;
+    // An arrival needs a new step to carry its label, and a wait ends the turn.
     const turn: Turn =
-      isSame && this.#arrived.length === 0 && !last.waited
+      isSameUnit && this.#arrived.length === 0 && !last.waited
         ? last
         : {
             process,
             unit,
-            goesOn,
-            request: goesOn ? null : request,
+            resumesUnit,
+            request: resumesUnit ? null : request,
             operations: [],
             faults: [],
             next: null,
@@ -114,22 +114,31 @@ export class ScheduleRecorder {
     const occurrence = turn.operations.filter((name) => name === operation).length;
     const fault = { operation, occurrence, fault: faultOf(kind, operation) };
     turn.faults.push(fault);
-    if (kind === 'delay' || kind === 'late-reply') this.#underWay.set(process, { turn, fault, kind });
+    if (kind === 'delay' || kind === 'late-reply') this.#inFlight.set(process, { turn, fault, kind });
   }
 
   #nextOf({ process, unit }: Turn): Operation | null | undefined {
-    const standing = this.run.standingOf(process);
-    if (standing.waits) return undefined;
-    return standing.unit === unit ? standing.next : null;
+    const status = this.run.statusOf(process);
+    if (status.waits) return undefined;
+    return status.unit === unit ? status.next : null;
   }
 }
 
-function written({ process, goesOn, request, operations, faults, next, firstPartition, ...rest }: Turn): ScheduledStep {
+function toStep({
+  process,
+  resumesUnit,
+  request,
+  operations,
+  faults,
+  next,
+  firstPartition,
+  ...rest
+}: Turn): ScheduledStep {
   const label = 'label' in rest ? { label: String(rest.label) } : {};
-  const met = (goesOn ? operations.slice(1) : operations).filter((name) => name === next).length;
+  const earlier = (resumesUnit ? operations.slice(1) : operations).filter((name) => name === next).length;
   return {
     run: process,
-    ...(next ? { until: { operation: next, occurrence: met + 1 } } : {}),
+    ...(next ? { until: { operation: next, occurrence: earlier + 1 } } : {}),
     ...(request ? { request } : {}),
     ...(faults.length > 0 ? { faults } : {}),
     ...(firstPartition === undefined ? {} : { firstPartition }),

@@ -1,40 +1,39 @@
 import type { Request } from '../programs/ports.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 
-/** A step of the scenario that somebody still takes when nobody says in which order all of them come. */
+/** An actor's step in a free run. */
 export interface ScriptedStep {
-  /** Its place among the steps of the branch, from 0. */
+  /** The index of the step in its branch. */
   readonly index: number;
-  /** Without the failure that its author thought of, and without what he expects of it. */
+  /** The step without its faults, expectations and narration. */
   readonly step: Step;
 }
 
-/** What is left of a branch's steps when every process runs freely. */
+/** A branch's steps, without any order between participants. */
 export interface Script {
-  /** What each actor does, in its own order. */
+  /** The steps of each actor, in order. */
   readonly steps: ReadonlyMap<string, readonly ScriptedStep[]>;
-  /** What clients ask of each service, in their order. */
+  /** The client requests to each process, in order. */
   readonly requests: ReadonlyMap<string, readonly Request[]>;
-  /** Steps about the world as a whole, such as time that passes: nobody takes them. */
-  readonly leftOut: readonly Step[];
+  /** Steps that belong to no participant, such as advancing time. A free run does not take them. */
+  readonly omitted: readonly Step[];
 }
 
-/** What somebody goes through whose every operation the scenario writes out. */
-const ofActors = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'] as const;
-/** They only say something, or are what a free run does by itself. */
-const idle = ['check', 'say', 'run', ...ofActors] as const;
+const lifeCycleSteps = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'] as const;
+/** Not reported as omitted: they change nothing, or they control a process, which the search does itself. */
+const redundantSteps = ['check', 'say', 'run', ...lifeCycleSteps] as const;
 
-/** Sorts the steps of a branch by who takes them. */
+/** Groups a branch's steps by participant. */
 export function scriptOf({ actors }: Scenario, { steps }: BranchSpec): Script {
   const scripts = new Map<string, ScriptedStep[]>(actors.map(({ name }) => [name, []]));
   const requests = new Map<string, Request[]>();
-  const leftOut: Step[] = [];
+  const omitted: Step[] = [];
   for (const [index, step] of steps.entries()) {
     const script = 'actor' in step ? scripts.get(step.actor) : undefined;
     if (script) script.push({ index, step: { ...step, faults: [], expect: null, ask: null, say: null } });
     else if (step.action === 'run' && step.request) {
       requests.set(step.actor, [...(requests.get(step.actor) ?? []), step.request]);
-    } else if (!idle.some((action) => action === step.action)) leftOut.push(step);
+    } else if (!redundantSteps.some((action) => action === step.action)) omitted.push(step);
   }
-  return { steps: scripts, requests, leftOut };
+  return { steps: scripts, requests, omitted };
 }

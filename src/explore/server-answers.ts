@@ -1,131 +1,130 @@
 import { present } from '../base/assert.js';
 import { EngineRefusal } from '../postgres/ports.js';
-import { AlikeQuestions, type Answered } from './alike-questions.js';
-import type { AskedServer, Put } from './asked-server.js';
-import { inOrderOfWays } from './route.js';
+import { type RecordedReply, SymmetricReplies } from './alike-questions.js';
+import type { BackingServer, QueryResult } from './asked-server.js';
+import { compareByRoute } from './route.js';
 import {
-  heardOf,
-  type KnownAnswer,
+  type CachedReply,
+  type CacheEntry,
+  fingerprintOf,
   keyOf,
   type NewState,
-  type Question,
-  type Remembered,
+  type PendingQuery,
+  type Query,
   type ServerState,
   stateAfter,
-  type Unasked,
 } from './server-state.js';
 
-/** The state in which nothing has been asked yet, also before it is known. */
-export const firstState = 1;
+/** The id of the state before the first query. It is valid even before that state is interned. */
+export const initialStateId = 1;
 
-/**
- * What a PostgreSQL has answered, as a graph: its states, and from each the questions that were asked there, with the answer
- * and the state that follows. What is not known yet is asked of the server, which is brought to the state before.
- */
-export class ServerAnswers {
-  /** How often the server was asked for something that was not known. */
-  questions = 0;
-  readonly #alike = new AlikeQuestions();
+/** PostgreSQL's replies as a graph: each server state maps a query to its reply and the next state. */
+export class ReplyCache {
+  misses = 0;
+  readonly #symmetric = new SymmetricReplies();
   readonly #states = new Map<string, ServerState>();
   readonly #byId: ServerState[] = [];
-  /** Numbers for the committed rows of states, by their texts. */
+  /** An id for each distinct set of committed rows, keyed by its JSON. */
   readonly #rowsIds = new Map<string, number>();
 
-  constructor(readonly asked: AskedServer) {}
+  constructor(readonly backing: BackingServer) {}
 
-  /** The answer in a state, also to a session that was in the same position; null where it is not known. */
-  find(state: ServerState, question: Question): Remembered | null {
-    const text = textOf(question);
-    const known = state.answers.get(text);
-    const alike = known ? null : this.#alike.find(state, question);
-    if (!alike) return known ?? null;
-    const found = this.#remembered(state, question, alike);
-    state.answers.set(text, found);
+  /** Finds the entry for this query, or for the same query under other session names. Null on a miss. */
+  find(state: ServerState, query: Query): CacheEntry | null {
+    const text = queryKey(query);
+    const cached = state.replies.get(text);
+    const symmetric = cached ? null : this.#symmetric.find(state, query);
+    if (!symmetric) return cached ?? null;
+    const found = this.#createEntry(state, query, symmetric);
+    state.replies.set(text, found);
     return found;
   }
 
-  /** Asks the server something that is not known. */
-  async ask(state: ServerState, question: Question): Promise<Remembered> {
-    this.questions++;
-    let found: Remembered;
+  /** Runs the query on the backing server and caches the reply or the refusal. */
+  async load(state: ServerState, query: Query): Promise<CacheEntry> {
+    this.misses++;
+    let found: CacheEntry;
     try {
-      await this.asked.bringTo(state);
-      const put = await this.asked.put(question);
-      const answered = { ...put, quiet: await this.#quietAfter(state, question, put) };
-      const remembered = this.#remembered(state, question, answered);
-      this.asked.arrive(remembered.to);
-      this.#alike.add(state, question, answered);
-      found = remembered;
+      await this.backing.moveTo(state);
+      const result = await this.backing.run(query);
+      const recorded = { ...result, baseline: await this.#saveBaseline(state, query, result) };
+      const entry = this.#createEntry(state, query, recorded);
+      this.backing.markAt(entry.to);
+      this.#symmetric.add(state, query, recorded);
+      found = entry;
     } catch (error) {
-      this.asked.lose();
+      this.backing.forgetState();
       if (!(error instanceof EngineRefusal)) throw error;
       found = { refusal: error };
     }
-    state.answers.set(textOf(question), found);
+    state.replies.set(queryKey(query), found);
     return found;
   }
 
-  /** The answer in the state of this number, as far as a program and the invariants can hear it. */
-  answerIn(state: number, question: Question): KnownAnswer | EngineRefusal['reason'] | null {
-    const found = this.find(this.#stateCalled(state), question);
+  /** Like `find`, but by state id and reduced to the data that the search needs. */
+  cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null {
+    const found = this.find(this.#stateById(state), query);
     if (!found || 'refusal' in found) return found?.refusal.reason ?? null;
     const { reply, to } = found;
-    return { heard: heardOf(reply), to: to.id, releases: reply.resumed.length > 0 };
+    return { fingerprint: fingerprintOf(reply), to: to.id, unblocksOthers: reply.resumed.length > 0 };
   }
 
-  /** Finds out the answers to questions, each in its state, in an order that costs little. */
-  async findAnswers(unasked: readonly Unasked[]): Promise<void> {
-    const all = unasked.map(({ server, question }) => ({ state: this.#stateCalled(server), question }));
-    for (const { state, question } of all.toSorted(inOrderOfWays)) {
-      // The answer to one may have told that to another.
-      if (this.find(state, question)) continue;
-      this.asked.startFrom(state);
-      await this.ask(state, question);
+  /** Loads the missing replies, in an order that keeps the routes between their states short. */
+  async loadReplies(pending: readonly PendingQuery[]): Promise<void> {
+    const all = pending.map(({ server, query }) => ({ state: this.#stateById(server), query }));
+    for (const { state, query } of all.toSorted(compareByRoute)) {
+      // An earlier query of this batch may have been symmetric to this one.
+      if (this.find(state, query)) continue;
+      this.backing.startFrom(state);
+      await this.load(state, query);
     }
   }
 
-  /** Tells states by the rows that are committed in them. */
-  rowsIn(state: number): number {
-    return this.#stateCalled(state).rowsId;
+  rowsIdOf(state: number): number {
+    return this.#stateById(state).rowsId;
   }
 
-  /** The one state that is equal to `state`. */
-  merged(state: NewState): ServerState {
-    const key = keyOf(state, this.asked.counts);
-    const known = this.#states.get(key);
-    if (known) return known;
+  /** Returns the stored state equal to `state`, adding it if it is new. */
+  intern(state: NewState): ServerState {
+    const key = keyOf(state, this.backing.hasCounters);
+    const cached = this.#states.get(key);
+    if (cached) return cached;
     const rows = JSON.stringify([...state.rows]);
     const rowsId = this.#rowsIds.get(rows) ?? this.#rowsIds.size;
     this.#rowsIds.set(rows, rowsId);
-    const added = { ...state, id: this.#byId.length + firstState, rowsId, answers: new Map(), tables: new Map() };
+    const added = { ...state, id: this.#byId.length + initialStateId, rowsId, replies: new Map(), tables: new Map() };
     this.#states.set(key, added);
     this.#byId.push(added);
     return added;
   }
 
-  #stateCalled(id: number): ServerState {
-    return present(this.#byId[id - firstState], `state ${id}`);
+  #stateById(id: number): ServerState {
+    return present(this.#byId[id - initialStateId], `state ${id}`);
   }
 
-  #remembered(
+  #createEntry(
     state: ServerState,
-    question: Question,
-    { reply, image, isIdle, quiet }: Answered,
-  ): Exclude<Remembered, { refusal: unknown }> {
-    const next = isIdle ? null : stateAfter(state, question, reply, image);
-    const to = next ? this.merged(quiet ? { ...next, quiet, drawn: [] } : next) : state;
-    return { reply, to, isIdle };
+    query: Query,
+    { reply, uncommitted, holdsNothing, baseline }: RecordedReply,
+  ): Exclude<CacheEntry, { refusal: unknown }> {
+    const next = holdsNothing ? null : stateAfter(state, query, reply, uncommitted);
+    const to = next ? this.intern(baseline ? { ...next, baseline, counterUses: [] } : next) : state;
+    return { reply, to, holdsNothing };
   }
 
-  /** Where nothing is open afterwards there is a new moment that can be brought back. */
-  async #quietAfter(state: ServerState, question: Question, { reply, image, isIdle }: Put): Promise<Answered['quiet']> {
-    if (isIdle) return null;
-    const { open, traces } = stateAfter(state, question, reply, image);
-    return open.length === 0 && traces.size === 0 ? { saved: await this.asked.save(), since: [] } : null;
+  /** Saves a new baseline if the query leaves no open transaction and no session state. */
+  async #saveBaseline(
+    state: ServerState,
+    query: Query,
+    { reply, uncommitted, holdsNothing }: QueryResult,
+  ): Promise<RecordedReply['baseline']> {
+    if (holdsNothing) return null;
+    const { open, sessionStatements } = stateAfter(state, query, reply, uncommitted);
+    return open.length === 0 && sessionStatements.size === 0 ? { saved: await this.backing.save(), since: [] } : null;
   }
 }
 
-/** Tells questions by what they ask; the database follows from the session. */
-function textOf({ session, kind, text, parameters, begins, clock }: Question): string {
-  return JSON.stringify([session, kind, text, parameters, begins, clock]);
+/** Omits the database, because the session key contains it. */
+function queryKey({ session, kind, text, parameters, beginAt, clock }: Query): string {
+  return JSON.stringify([session, kind, text, parameters, beginAt, clock]);
 }

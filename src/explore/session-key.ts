@@ -1,16 +1,16 @@
-/** A session by its database, its name, and which it is of those that are open under that name. */
+/** `number` distinguishes sessions that are open under the same name at the same time. */
 export function sessionKey(database: string, name: string, number: number): string {
   return JSON.stringify([database, name, number]);
 }
 
-export function databaseIn(key: string): string {
+export function databaseOfKey(key: string): string {
   return (JSON.parse(key) as [string, string, number])[0];
 }
 
-export function nameIn(key: string): string {
+export function nameOfKey(key: string): string {
   return (JSON.parse(key) as [string, string, number])[1];
 }
 
-export function numberIn(key: string): number {
+export function numberOfKey(key: string): number {
   return (JSON.parse(key) as [string, string, number])[2];
 }

@@ -1,68 +1,68 @@
 import { canonical } from '../base/canonical.js';
 import type { FreeRun } from './free-run.js';
-import type { OwnState, SharedState } from './run-state.js';
-import type { TellsStates } from './server-state.js';
-import { databaseIn, nameIn, numberIn } from './session-key.js';
+import type { LocalState, SharedState } from './run-state.js';
+import type { StateTracker } from './server-state.js';
+import { databaseOfKey, nameOfKey, numberOfKey } from './session-key.js';
 
-/** A part of a situation. Equal parts are one object. */
-export interface Part<State = unknown> {
+/** An interned part of a global state: equal parts are the same object. */
+export interface StatePart<State = unknown> {
   readonly id: number;
   readonly state: State;
 }
 
 /**
- * The state of a world in its parts, so that a move can be remembered by the parts that it meets. Together they decide
- * everything that can come.
+ * Everything that determines the future of a run. It is split into parts so that a transition can be cached by only the
+ * parts it depends on. If something is missing here, the search merges different states and misses schedules.
  */
-export interface Situation {
-  /** The state that PostgreSQL is in. */
+export interface GlobalState {
+  /** The id of PostgreSQL's state in the reply cache. */
   readonly server: number;
-  readonly shared: Part<SharedState>;
-  /** Of each process and actor, in the order of {@link FreeRun.acting}. */
-  readonly own: readonly Part<OwnState>[];
-  /** Of each invariant: what it has seen. */
-  readonly checks: readonly Part[];
+  readonly shared: StatePart<SharedState>;
+  /** One per participant, in the order of {@link FreeRun.participants}. */
+  readonly locals: readonly StatePart<LocalState>[];
+  /** One per invariant, identified by its fingerprint. */
+  readonly invariants: readonly StatePart[];
 }
 
-/** Whether two situations are one, whatever number PostgreSQL gives its state. */
-export function isSameBesideServer(one: Situation, other: Situation): boolean {
-  const parts = ({ shared, own, checks }: Situation) => [shared, ...own, ...checks];
+export function equalsIgnoringServer(one: GlobalState, other: GlobalState): boolean {
+  const parts = ({ shared, locals, invariants }: GlobalState) => [shared, ...locals, ...invariants];
   const others = parts(other);
   return parts(one).every((part, index) => part === others[index]);
 }
 
-/** Describes runs. Equal situations have equal parts. */
-export class Situations {
-  readonly #shared = new Parts<SharedState>();
-  readonly #own = new Parts<OwnState>();
-  readonly #checks = new Parts<null>();
-  /** What each actor is, whatever its name. */
+/** Captures the global state of a run and interns its parts. */
+export class StateInterner {
+  readonly #shared = new PartInterner<SharedState>();
+  readonly #locals = new PartInterner<LocalState>();
+  readonly #invariants = new PartInterner<null>();
   readonly #kinds = new Map<string, unknown>();
 
-  constructor(readonly server: TellsStates) {}
+  constructor(readonly server: StateTracker) {}
 
-  of(run: FreeRun): Situation {
-    const { acting, shared } = run;
+  capture(run: FreeRun): GlobalState {
+    const { participants, shared } = run;
     const { openSessions } = this.server;
     return {
       server: this.server.state,
-      shared: this.#shared.of(canonical(shared), shared),
-      own: acting.map(({ name, sessions }) => {
-        const own = run.own(name);
-        // A session that holds nothing is as good as a new one.
-        const open = openSessions.flatMap(({ key, holds }) => {
-          const place = sessions.indexOf(nameIn(key));
-          return place >= 0 && (holds || numberIn(key) > 0) ? [[databaseIn(key), place, numberIn(key), holds]] : [];
+      shared: this.#shared.intern(canonical(shared), shared),
+      locals: participants.map(({ name, sessions }) => {
+        const local = run.localStateOf(name);
+        // A first session outside a transaction is equivalent to one not yet opened.
+        const open = openSessions.flatMap(({ key, inTransaction }) => {
+          const index = sessions.indexOf(nameOfKey(key));
+          return index >= 0 && (inTransaction || numberOfKey(key) > 0)
+            ? [[databaseOfKey(key), index, numberOfKey(key), inTransaction]]
+            : [];
         });
-        return this.#own.of(canonical([this.#kindOf(run, name), own, open]), own);
+        return this.#locals.intern(canonical([this.#kindOf(run, name), local, open]), local);
       }),
-      checks: run.world.recorder.watch
+      invariants: run.world.recorder.watch
         .fingerprints()
-        .map((memory) => this.#checks.of(canonical(memory, withoutDetails), null)),
+        .map((fingerprint) => this.#invariants.intern(canonical(fingerprint, withoutDetails), null)),
     };
   }
 
-  /** A process is what its specification makes it; the script of an actor is its own. */
+  /** Processes whose specs differ only in name are of one kind and share local states. Each actor is its own kind. */
   #kindOf({ world }: FreeRun, actor: string): unknown {
     const { name, ...kind } = world.processes.get(actor)?.spec ?? { name: null, actor };
     const known = this.#kinds.get(actor) ?? kind;
@@ -71,18 +71,17 @@ export class Situations {
   }
 }
 
-/** The one object for each part, by what it holds as a text. */
-class Parts<State> {
-  readonly #known = new Map<string, Part<State>>();
+class PartInterner<State> {
+  readonly #parts = new Map<string, StatePart<State>>();
 
-  of(text: string, state: State): Part<State> {
-    const known = this.#known.get(text) ?? { id: this.#known.size, state };
-    this.#known.set(text, known);
+  intern(text: string, state: State): StatePart<State> {
+    const known = this.#parts.get(text) ?? { id: this.#parts.size, state };
+    this.#parts.set(text, known);
     return known;
   }
 }
 
-/** What shows a violation makes no difference, and neither does what it says. */
+/** Keeps only the codes of evidence, so that states that differ in the details of a violation are merged. */
 function withoutDetails(key: string, value: unknown): unknown {
   if (key === 'furtherEvidence') return undefined;
   if (key !== 'evidence' || !Array.isArray(value)) return value;

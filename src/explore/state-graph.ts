@@ -1,34 +1,35 @@
+// The state graph, and the results computed from it: schedule counts and the fault matrix.
+
 import { present } from '../base/assert.js';
 import type { FaultKind } from '../model/fault.js';
 import type { Operation } from '../model/names.js';
 import type { Move } from './move.js';
 
-/** A move from one state to another one. */
 export interface Edge {
   readonly move: Move;
-  /** Null until somebody has made the move, and for ever where the embedded PostgreSQL refuses to go on. */
+  /** Null until the edge is resolved. Stays null if the embedded PostgreSQL refuses the move. */
   to: State | null;
   refused: boolean;
 }
 
-/** A state of the world that a free run has come to. Whoever comes to an equal one comes here. */
+/** A node of the graph. Schedules that reach equal states share one node. A state without edges is an end state. */
 export interface State {
-  /** What can happen next, in a fixed order; null until somebody has looked. */
+  /** In a fixed order; null until the state is expanded. */
   edges: Edge[] | null;
-  /** Of an end: which invariants are violated once everything has restarted; null elsewhere, and where nobody can tell. */
+  /** The invariants violated after the drain. Null unless this is a judged end state. */
   violated: readonly string[] | null;
-  /** Nothing that can come from here is unknown. */
+  /** Whether everything reachable from this state is explored. */
   done: boolean;
 }
 
-/** How many schedules end in what. */
+/** The number of schedules that violate exactly these invariants. */
 export interface End {
   readonly violated: readonly string[];
   readonly count: bigint;
 }
 
-/** Every state that `root` leads to, each behind all that it leads to itself. */
-export function backwards(root: State): State[] {
+/** All states reachable from `root`, each after its successors. */
+export function postOrder(root: State): State[] {
   const ordered: State[] = [];
   const seen = new Set([root]);
   const stack: { readonly state: State; next: number }[] = [{ state: root, next: 0 }];
@@ -46,51 +47,51 @@ export function backwards(root: State): State[] {
 }
 
 /**
- * Counts the schedules by what they violate: every way through the graph is one. There may be 250,000 states with many edges
- * each, and an interrupted exploration has a moment for them: `states` are those of {@link backwards}, which takes the longest.
+ * Counts the schedules (paths to an end state) by the invariants they violate. Pass `states` if you have them: {@link
+ * postOrder} is the slowest part on 250,000 states, and an interrupted exploration must report quickly.
  */
-export function endsOf(root: State, states = backwards(root)): End[] {
+export function endsOf(root: State, states = postOrder(root)): End[] {
   const ends = new Map<State, ReadonlyMap<string, End>>();
   for (const state of states) {
-    const own = new Map<string, { readonly violated: readonly string[]; count: bigint }>();
-    if (state.violated) own.set(state.violated.join(' '), { violated: state.violated, count: 1n });
+    const counts = new Map<string, { readonly violated: readonly string[]; count: bigint }>();
+    if (state.violated) counts.set(state.violated.join(' '), { violated: state.violated, count: 1n });
     for (const { to } of state.edges ?? []) {
       for (const [name, { violated, count }] of (to && ends.get(to)) ?? []) {
-        const known = own.get(name);
+        const known = counts.get(name);
         if (known) known.count += count;
-        else own.set(name, { violated, count });
+        else counts.set(name, { violated, count });
       }
     }
-    ends.set(state, own);
+    ends.set(state, counts);
   }
   return [...present(ends.get(root), 'ends').values()].toSorted(
     (one, other) => one.violated.length - other.violated.length,
   );
 }
 
-/** What one fault of an operation can do, in any schedule without another one. */
+/** A cell of the fault matrix: the verdict over all schedules in which this is the only fault. */
 export interface Cell {
   readonly operation: Operation;
   readonly fault: FaultKind;
-  /** `masked`: what it could violate is violated without any fault, too. `unknown`: not all has been tried. */
+  /** `masked`: the same invariants are also violated without a fault. `unknown`: not fully explored. */
   readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
   readonly violated: readonly string[];
 }
 
-/** What can be violated from each state on if all goes well from there. */
+/** For each state, the invariants that can be violated without a further fault. `states` must be in post-order. */
 export function violatedWithoutFaults(states: readonly State[]): Map<State, ReadonlySet<string>> {
   const found = new Map<State, ReadonlySet<string>>();
-  const nothing: ReadonlySet<string> = new Set();
+  const empty: ReadonlySet<string> = new Set();
   for (const state of states) {
-    let own = state.violated && state.violated.length > 0 ? new Set(state.violated) : null;
+    let reachable = state.violated && state.violated.length > 0 ? new Set(state.violated) : null;
     for (const { move, to } of state.edges ?? []) {
       if (!to || move.fault !== null) continue;
-      for (const invariant of found.get(to) ?? nothing) {
-        own ??= new Set();
-        own.add(invariant);
+      for (const invariant of found.get(to) ?? empty) {
+        reachable ??= new Set();
+        reachable.add(invariant);
       }
     }
-    found.set(state, own ?? nothing);
+    found.set(state, reachable ?? empty);
   }
   return found;
 }
@@ -105,22 +106,22 @@ export interface CallSite {
 export type CallSiteCell = Cell & CallSite;
 
 /**
- * Every call site with every fault that has hit it, in the order in which they first came up. `known` is violated without any
- * fault, even if the schedules that show it have not been played. `programs` gives the program of each process.
+ * Builds the fault matrix, in order of first appearance. `programs` maps each process to its program. `known` lists
+ * invariants that are violated without a fault, even if the graph does not show it yet.
  */
 export function cellsOf(
   root: State,
   programs: ReadonlyMap<string, string>,
   known: readonly string[] = [],
-  states = backwards(root),
+  states = postOrder(root),
 ): { readonly byOperation: Cell[]; readonly byCallSite: CallSiteCell[] } {
   const violated = violatedWithoutFaults(states);
-  const anyway = new Set([...present(violated.get(root), 'root'), ...known]);
+  const faultFreeViolations = new Set([...present(violated.get(root), 'root'), ...known]);
   const [byOperation, byCallSite] = [new Map<string, FaultResults>(), new Map<string, FaultResults>()];
   const add = (all: Map<string, FaultResults>, key: string, move: Move, to: State) => {
-    const results = all.get(key) ?? { move, violated: new Set(), isOpen: false };
+    const results = all.get(key) ?? { move, violated: new Set(), isIncomplete: false };
     for (const invariant of violated.get(to) ?? []) results.violated.add(invariant);
-    results.isOpen ||= !to.done;
+    results.isIncomplete ||= !to.done;
     all.set(key, results);
   };
   const reached = new Set([root]);
@@ -130,35 +131,35 @@ export function cellsOf(
       if (!to) continue;
       if (move.fault === null) reached.add(to);
       else {
-        const key = `${move.deed} ${move.fault}`;
+        const key = `${move.action} ${move.fault}`;
         add(byOperation, key, move, to);
         add(byCallSite, `${key} ${programs.get(move.actor)} ${move.occurrence}`, move, to);
       }
     }
   }
   return {
-    byOperation: [...byOperation.values()].map((results) => cellOf(results, anyway)),
+    byOperation: [...byOperation.values()].map((results) => cellOf(results, faultFreeViolations)),
     byCallSite: [...byCallSite.values()].map((results) => {
       const { actor, occurrence = 1 } = results.move;
-      const { operation, ...cell } = cellOf(results, anyway);
+      const { operation, ...cell } = cellOf(results, faultFreeViolations);
       return { program: present(programs.get(actor), 'program'), operation, occurrence, ...cell };
     }),
   };
 }
 
-/** What the moves of one cell lead to; `move` is the first of them. */
+/** Accumulates the results of one cell's moves; `move` is the first of them. */
 interface FaultResults {
   readonly move: Move;
   readonly violated: Set<string>;
-  isOpen: boolean;
+  isIncomplete: boolean;
 }
 
-function cellOf({ move, violated, isOpen }: FaultResults, anyway: ReadonlySet<string>): Cell {
-  const own = [...violated].filter((invariant) => !anyway.has(invariant));
+function cellOf({ move, violated, isIncomplete }: FaultResults, faultFreeViolations: ReadonlySet<string>): Cell {
+  const causedByFault = [...violated].filter((invariant) => !faultFreeViolations.has(invariant));
   return {
-    operation: move.deed as Operation,
+    operation: move.action as Operation,
     fault: present(move.fault, 'fault'),
-    verdict: own.length > 0 ? 'violated' : violated.size > 0 ? 'masked' : isOpen ? 'unknown' : 'held',
-    violated: own.length > 0 ? own : [...violated],
+    verdict: causedByFault.length > 0 ? 'violated' : violated.size > 0 ? 'masked' : isIncomplete ? 'unknown' : 'held',
+    violated: causedByFault.length > 0 ? causedByFault : [...violated],
   };
 }

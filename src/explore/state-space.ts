@@ -1,48 +1,45 @@
 import { limits } from '../base/limits.js';
 import type { EngineRefusal } from '../postgres/ports.js';
-import { type Bound, type Spent, spend, withFaults } from './bound.js';
-import type { KnownMoves, Made, Obstacle } from './known-moves.js';
-import type { Deed, Move } from './move.js';
-import type { Unasked } from './server-state.js';
-import type { Situation } from './situation.js';
+import { type Bound, countFault, type FaultsUsed, withFaults } from './bound.js';
+import type { MoveFailure, PlayedMove, TransitionCache } from './known-moves.js';
+import type { Move, MoveAction } from './move.js';
+import type { PendingQuery } from './server-state.js';
+import type { GlobalState } from './situation.js';
 import type { Edge, State } from './state-graph.js';
 
-/** A state with all that decides what can come from it. */
-export interface KnownState extends State {
-  edges: KnownEdge[] | null;
-  readonly situation: Situation;
-  readonly spent: Spent;
-  /** The latest search that has come here. */
-  search: number;
+/** A node of the graph, identified by its global state and the faults used to reach it. */
+export interface SearchState extends State {
+  edges: SearchEdge[] | null;
+  readonly globalState: GlobalState;
+  readonly faultsUsed: FaultsUsed;
+  /** The number of the last search pass that visited this state. */
+  lastSearch: number;
 }
 
-export interface KnownEdge extends Edge {
-  to: KnownState | null;
+export interface SearchEdge extends Edge {
+  to: SearchState | null;
 }
 
-/** What an end comes to once everything has restarted: which invariants are violated, or why nothing is known of it. */
-export type EndFound = readonly string[] | EngineRefusal['reason'];
+/** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
+export type EndVerdict = readonly string[] | EngineRefusal['reason'];
 
-/**
- * The states that have been found within a bound. What follows from moves that were made in other states is added without
- * playing anything.
- */
+/** The state graph found so far. It plays nothing itself: it grows from cached transitions and reported moves. */
 export class StateSpace {
-  readonly #states = new Map<string, KnownState>();
-  readonly #ends = new Map<string, EndFound>();
-  readonly #known = new Map<string, readonly Move[]>();
+  readonly #states = new Map<string, SearchState>();
+  readonly #endVerdicts = new Map<string, EndVerdict>();
+  readonly #moveLists = new Map<string, readonly Move[]>();
   #searches = 0;
-  /** Questions to PostgreSQL that decide what comes of moves, by their texts. */
-  readonly unasked = new Map<string, Unasked>();
-  /** Whether some end violates something. */
+  /** Queries whose replies are needed to resolve edges, keyed by their JSON. */
+  readonly pendingQueries = new Map<string, PendingQuery>();
+  /** Whether a violation has been found. */
   breaks = false;
-  /** Schedules that went on and on, so that their ends are unknown. */
+  /** The number of paths abandoned because they loop or exceed the limit on moves. */
   endless = 0;
-  /** What PostgreSQL refused, by the reasons: nothing is known of what would have come then. */
+  /** The number of refusals by PostgreSQL, by reason. Everything after a refusal stays unexplored. */
   readonly refused = new Map<EngineRefusal['reason'], number>();
 
   constructor(
-    readonly moves: KnownMoves,
+    readonly transitions: TransitionCache,
     readonly bound: Bound,
   ) {}
 
@@ -50,145 +47,160 @@ export class StateSpace {
     return this.#states.size;
   }
 
-  stateOf(situation: Situation, spent: Spent): KnownState {
-    const name = `${nameOf(situation)} ${spent.faults} ${spent.crashes}`;
-    const known = this.#states.get(name) ?? { edges: null, violated: null, done: false, situation, spent, search: 0 };
-    this.#states.set(name, known);
+  stateOf(globalState: GlobalState, faultsUsed: FaultsUsed): SearchState {
+    const key = `${keyOf(globalState)} ${faultsUsed.faults} ${faultsUsed.crashes}`;
+    const known = this.#states.get(key) ?? {
+      edges: null,
+      violated: null,
+      done: false,
+      globalState,
+      faultsUsed,
+      lastSearch: 0,
+    };
+    this.#states.set(key, known);
     return known;
   }
 
   /**
-   * The moves from `start`, which is `made` moves from the beginning, up to one that has to be made because nothing is known
-   * of it, or to an end that has to be judged. Null where there is none, or after a long search. Takes note of the questions
-   * that decide what comes of other moves, and marks the states from which everything is known that can come.
+   * Searches depth-first for a path from `start` to an uncached move or an unjudged end state. `depth` is the distance
+   * of `start` from the root. Returns null if there is no such path or this pass reaches its limit.
+   * On the way it collects pending queries and marks fully explored states as done.
    */
-  nextUnknown(start: KnownState, made: number): KnownEdge[] | null {
+  findPathToUnknown(start: SearchState, depth: number): SearchEdge[] | null {
     const search = ++this.#searches;
     const states = [start];
-    const way: KnownEdge[] = [];
-    for (let looks = 0; looks < limits.explore.statesPerSearch; looks++) {
+    const path: SearchEdge[] = [];
+    for (let visits = 0; visits < limits.explore.statesPerSearch; visits++) {
       const state = states.at(-1);
       if (!state) return null;
-      if (state.search !== search) {
-        state.search = search;
-        const unknown = this.#unknownEdge(state);
-        if (unknown) return [...way, unknown];
-        // A way that comes back to one of its states has no end.
-        for (const edge of this.edgesOf(state)) if (edge.to && states.includes(edge.to)) this.giveUp(edge);
+      if (state.lastSearch !== search) {
+        state.lastSearch = search;
+        const unknown = this.#resolveEdges(state);
+        if (unknown) return [...path, unknown];
+        // An edge back into the current path is a cycle.
+        for (const edge of this.edgesOf(state)) if (edge.to && states.includes(edge.to)) this.markEndless(edge);
       }
-      // A move may turn out not to exist.
-      if (state.edges?.length === 0 && !state.done && !this.#isJudged(state)) return way;
-      const next = state.edges?.find(({ to, refused }) => to && !refused && !to.done && to.search !== search);
+      // A state also becomes an end if all its moves turn out to be impossible.
+      if (state.edges?.length === 0 && !state.done && !this.#reuseVerdict(state)) return path;
+      const next = state.edges?.find(({ to, refused }) => to && !refused && !to.done && to.lastSearch !== search);
       if (!next?.to) {
         state.done ||= state.edges?.every(({ to, refused }) => refused || to?.done) ?? false;
         states.pop();
-        way.pop();
-      } else if (made + states.length > limits.explore.moves) this.giveUp(next);
+        path.pop();
+      } else if (depth + states.length > limits.explore.moves) this.markEndless(next);
       else {
-        way.push(next);
+        path.push(next);
         states.push(next.to);
       }
     }
     return null;
   }
 
-  edgesOf(state: KnownState): KnownEdge[] {
-    state.edges ??= this.#movesFrom(state.situation, state.spent).map((move) => ({ move, to: null, refused: false }));
+  edgesOf(state: SearchState): SearchEdge[] {
+    state.edges ??= this.#movesFrom(state.globalState, state.faultsUsed).map((move) => ({
+      move,
+      to: null,
+      refused: false,
+    }));
     return state.edges;
   }
 
-  /** A schedule that goes on and on. */
-  giveUp(edge: KnownEdge): void {
+  markEndless(edge: SearchEdge): void {
     edge.refused = true;
     this.endless++;
   }
 
-  /** Marks the states of a schedule, from its end on, as far as nothing that can come from them is unknown. */
-  settle(way: readonly KnownState[]): void {
-    for (const state of way.toReversed()) {
+  /** Walks back along a path and marks each state as done if all its successors are. */
+  markDone(path: readonly SearchState[]): void {
+    for (const state of path.toReversed()) {
       state.done ||=
         this.edgesOf(state).length > 0 && this.edgesOf(state).every(({ to, refused }) => refused || to?.done);
       if (!state.done) return;
     }
   }
 
-  /** Takes note of a move that has been made. */
-  learn(state: KnownState, edge: KnownEdge, made: Made): void {
-    this.moves.learn(state.situation, edge.move, made);
-    this.#lead(state, edge, made.to);
+  recordMove(state: SearchState, edge: SearchEdge, played: PlayedMove): void {
+    this.transitions.record(state.globalState, edge.move, played);
+    this.#connect(state, edge, played.to);
   }
 
-  /** Takes note of what an end has come to. */
-  judged(state: KnownState, found: EndFound): void {
-    this.#ends.set(nameOf(state.situation), found);
+  recordVerdict(state: SearchState, found: EndVerdict): void {
+    this.#endVerdicts.set(keyOf(state.globalState), found);
     state.done = true;
-    if (typeof found === 'string') this.#refuse(found);
+    if (typeof found === 'string') this.#countRefusal(found);
     else {
       state.violated = found;
       this.breaks ||= found.length > 0;
     }
   }
 
-  /** An end is the same whatever has gone wrong on the way to it. */
-  #isJudged(state: KnownState): boolean {
-    const found = this.#ends.get(nameOf(state.situation));
-    if (found !== undefined) this.judged(state, found);
+  /** Applies a cached verdict, if there is one. A verdict does not depend on the number of faults used. */
+  #reuseVerdict(state: SearchState): boolean {
+    const found = this.#endVerdicts.get(keyOf(state.globalState));
+    if (found !== undefined) this.recordVerdict(state, found);
     return found !== undefined;
   }
 
-  /** An edge of which nothing is known, also not from other states. Adds what follows from the others. */
-  #unknownEdge(state: KnownState): KnownEdge | undefined {
+  /**
+   * Resolves the state's edges from the transition cache. Stops at the first edge that must be played and returns it.
+   */
+  #resolveEdges(state: SearchState): SearchEdge | undefined {
     for (const edge of [...this.edgesOf(state)]) {
       if (edge.to || edge.refused) continue;
-      const found = this.moves.after(state.situation, edge.move);
+      const found = this.transitions.lookUp(state.globalState, edge.move);
       if (found === null) return edge;
-      if (typeof found === 'object' && 'question' in found) this.unasked.set(JSON.stringify(found), found);
-      else this.#lead(state, edge, found);
+      if (typeof found === 'object' && 'query' in found) this.pendingQueries.set(JSON.stringify(found), found);
+      else this.#connect(state, edge, found);
     }
     return undefined;
   }
 
-  #lead(state: KnownState, edge: KnownEdge, found: Situation | Obstacle): void {
+  #connect(state: SearchState, edge: SearchEdge, found: GlobalState | MoveFailure): void {
     if (found === 'impossible') {
       edge.refused = true;
       state.edges = this.edgesOf(state).filter((each) => each !== edge);
     } else if (typeof found === 'string') {
       edge.refused = true;
-      this.#refuse(found);
-    } else edge.to = this.stateOf(found, spend(state.spent, edge.move));
+      this.#countRefusal(found);
+    } else edge.to = this.stateOf(found, countFault(state.faultsUsed, edge.move));
   }
 
-  #refuse(reason: EngineRefusal['reason']): void {
+  #countRefusal(reason: EngineRefusal['reason']): void {
     this.refused.set(reason, (this.refused.get(reason) ?? 0) + 1);
   }
 
-  /** What can happen next, in a fixed order, also with the faults that are left. */
-  #movesFrom({ own, shared }: Situation, spent: Spent): Move[] {
+  /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */
+  #movesFrom({ locals, shared }: GlobalState, faultsUsed: FaultsUsed): Move[] {
     const { ends, senders } = shared.state;
-    const moves = own.flatMap(({ state: { next, occurrence, reads, readsAny } }, index) => {
-      const ready = reads?.filter(({ log, offset }) => offset !== ends[log]);
+    const moves = locals.flatMap(({ state: { next, occurrence, fetchPositions, fetchesAnyPartition } }, index) => {
+      const ready = fetchPositions?.filter(({ log, offset }) => offset !== ends[log]);
       if (next === null || ready?.length === 0) return [];
-      const ways = this.#ways(this.moves.acting[index]?.name ?? '', next, spent, occurrence);
-      if (!readsAny || !ready || ready.length === 1) return ways;
-      // After a fault the consumer sees no record, whichever partition has answered.
-      return ways.flatMap((move) =>
+      const options = this.#movesWithFaults(
+        this.transitions.participants[index]?.name ?? '',
+        next,
+        faultsUsed,
+        occurrence,
+      );
+      if (!fetchesAnyPartition || !ready || ready.length === 1) return options;
+      // After a fault the consumer sees no record, so the order of partitions does not matter.
+      return options.flatMap((move) =>
         move.fault ? move : ready.map(({ partition }) => ({ ...move, firstPartition: partition })),
       );
     });
-    return [...moves, ...[...new Set(senders)].flatMap((actor) => this.#ways(actor, 'arrival', spent))];
+    return [...moves, ...[...new Set(senders)].flatMap((actor) => this.#movesWithFaults(actor, 'arrival', faultsUsed))];
   }
 
-  /** A move as it is, and with every fault that is left. There are many states, and each of these moves is one object. */
-  #ways(actor: string, deed: Deed, spent: Spent, occurrence = 1): readonly Move[] {
-    const key = `${actor} ${deed} ${occurrence} ${spent.faults} ${spent.crashes}`;
+  /** Memoizes {@link withFaults}, so that the many states share their move objects. */
+  #movesWithFaults(actor: string, action: MoveAction, faultsUsed: FaultsUsed, occurrence = 1): readonly Move[] {
+    const key = `${actor} ${action} ${occurrence} ${faultsUsed.faults} ${faultsUsed.crashes}`;
     const known =
-      this.#known.get(key) ??
-      withFaults({ actor, deed, fault: null, ...(occurrence > 1 ? { occurrence } : {}) }, spent, this.bound);
-    this.#known.set(key, known);
+      this.#moveLists.get(key) ??
+      withFaults({ actor, action, fault: null, ...(occurrence > 1 ? { occurrence } : {}) }, faultsUsed, this.bound);
+    this.#moveLists.set(key, known);
     return known;
   }
 }
 
-function nameOf({ server, shared, own, checks }: Situation): string {
-  return [server, shared.id, ...own.map(({ id }) => id), ...checks.map(({ id }) => id)].join(' ');
+function keyOf({ server, shared, locals, invariants }: GlobalState): string {
+  return [server, shared.id, ...locals.map(({ id }) => id), ...invariants.map(({ id }) => id)].join(' ');
 }

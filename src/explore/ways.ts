@@ -1,52 +1,52 @@
 import type { Move } from './move.js';
-import { backwards, type Edge, type State } from './state-graph.js';
+import { type Edge, postOrder, type State } from './state-graph.js';
 
-/** A way from the beginning to a state. */
-interface Way {
+/** A path from the root, as a linked list. */
+interface Path {
   readonly state: State;
-  /** Null at the beginning. */
-  readonly before: { readonly way: Way; readonly edge: Edge } | null;
+  /** Null at the root. */
+  readonly previous: { readonly path: Path; readonly edge: Edge } | null;
 }
 
-const costOfFault = 1_000_000;
-const costOfTurn = 1000;
+const faultCost = 1_000_000;
+const switchCost = 1000;
 
 /**
- * Ways to every state from which something can be violated though all goes well from there, the shortest first: with few
- * faults, then with few turns, then with few moves. Each state comes once.
+ * Yields the cheapest path to each target state, cheapest first (Dijkstra). Paths are ranked by faults, then by
+ * switches between participants, then by moves.
  */
-export function* waysTo(root: State, isWanted: (state: State) => boolean): Generator<readonly Move[]> {
-  const waiting = new Map<number, Way[]>([[0, [{ state: root, before: null }]]]);
+export function* shortestPaths(root: State, isTarget: (state: State) => boolean): Generator<readonly Move[]> {
+  const pathsByCost = new Map<number, Path[]>([[0, [{ state: root, previous: null }]]]);
   const seen = new Set<string>();
-  const numbers = new Map(backwards(root).map((state, index) => [state, index]));
-  const told = new Set<State>();
-  while (waiting.size > 0) {
-    const cost = Math.min(...waiting.keys());
-    const ways = waiting.get(cost) ?? [];
-    waiting.delete(cost);
-    for (const way of ways) {
-      const { state, before } = way;
-      const last = before?.edge.move.actor;
-      const name = `${numbers.get(state)} ${last}`;
-      if (seen.has(name)) continue;
-      seen.add(name);
-      if (!told.has(state) && isWanted(state)) yield movesOf(way);
-      told.add(state);
+  const stateIds = new Map(postOrder(root).map((state, index) => [state, index]));
+  const visited = new Set<State>();
+  while (pathsByCost.size > 0) {
+    const cost = Math.min(...pathsByCost.keys());
+    const paths = pathsByCost.get(cost) ?? [];
+    pathsByCost.delete(cost);
+    for (const path of paths) {
+      const { state, previous } = path;
+      const lastMover = previous?.edge.move.actor;
+      const key = `${stateIds.get(state)} ${lastMover}`;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      if (!visited.has(state) && isTarget(state)) yield movesOf(path);
+      visited.add(state);
       for (const edge of state.edges ?? []) {
         const { move, to } = edge;
         if (!to) continue;
-        const next = cost + 1 + (move.actor === last ? 0 : costOfTurn) + (move.fault === null ? 0 : costOfFault);
-        const others = waiting.get(next);
-        const further = { state: to, before: { way, edge } };
-        if (others) others.push(further);
-        else waiting.set(next, [further]);
+        const next = cost + 1 + (move.actor === lastMover ? 0 : switchCost) + (move.fault === null ? 0 : faultCost);
+        const others = pathsByCost.get(next);
+        const extended = { state: to, previous: { path, edge } };
+        if (others) others.push(extended);
+        else pathsByCost.set(next, [extended]);
       }
     }
   }
 }
 
-function movesOf(way: Way): Move[] {
+function movesOf(path: Path): Move[] {
   const moves: Move[] = [];
-  for (let { before } = way; before; before = before.way.before) moves.push(before.edge.move);
+  for (let { previous } = path; previous; previous = previous.path.previous) moves.push(previous.edge.move);
   return moves.reverse();
 }

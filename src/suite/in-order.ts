@@ -1,7 +1,7 @@
 /**
- * Does `work` for every item, as many at a time as there are workers, and hands the results on in the order of the items,
- * however many workers there are. It ends early when `deliver` answers false or `signal` is aborted; what is under way
- * then is left to itself. Returns how many results were handed on.
+ * Runs `work` on the items concurrently, one per worker, and delivers the results in item order. Starts no more work
+ * once `deliver` returns false or `signal` is aborted. Work in flight is not cancelled, and after an abort it is not
+ * awaited. Returns the number of results delivered.
  */
 export async function inOrder<Item, Worker, Result>(
   items: readonly Item[],
@@ -13,23 +13,23 @@ export async function inOrder<Item, Worker, Result>(
   const ready = new Map<number, Result>();
   let next = 0;
   let delivered = 0;
-  let goesOn = !signal.aborted;
+  let isRunning = !signal.aborted;
   const aborted = new Promise<void>((resolve) => {
     signal.addEventListener('abort', () => {
-      goesOn = false;
+      isRunning = false;
       resolve();
     });
   });
-  const workThrough = async (worker: Worker) => {
-    while (goesOn && next < items.length) {
+  const runWorker = async (worker: Worker) => {
+    while (isRunning && next < items.length) {
       const index = next++;
       ready.set(index, await work(items[index] as Item, worker));
-      for (; goesOn && ready.has(delivered); delivered++) {
-        goesOn = deliver(ready.get(delivered) as Result);
+      for (; isRunning && ready.has(delivered); delivered++) {
+        isRunning = deliver(ready.get(delivered) as Result);
         ready.delete(delivered);
       }
     }
   };
-  if (goesOn) await Promise.race([Promise.all(workers.map(workThrough)), aborted]);
+  if (isRunning) await Promise.race([Promise.all(workers.map(runWorker)), aborted]);
   return delivered;
 }

@@ -3,12 +3,11 @@ import type { DatabaseServer } from '../postgres/ports.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 
 export interface PlayOptions extends RunOptions {
-  /** Told before each branch, and after it. */
   readonly began?: (branch: BranchSpec) => void;
   readonly ended?: (run: Run) => void;
 }
 
-/** Plays every branch of a scenario, each in a world of its own. @throws whatever {@link runBranch} throws. */
+/** Plays every branch of a scenario, each in a fresh world. Errors of {@link runBranch} propagate. */
 export async function playScenario(
   scenario: Scenario,
   server: DatabaseServer,
@@ -24,7 +23,7 @@ export async function playScenario(
   return runs;
 }
 
-/** The whole's verdict: what went wrong in any branch went wrong. */
+/** The worst verdict of any branch. */
 export function wholeVerdict(runs: readonly Run[]): RunVerdict {
   const verdicts = runs.map(({ verdict }) => verdict);
   if (verdicts.includes('not-as-announced')) return 'not-as-announced';

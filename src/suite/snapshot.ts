@@ -1,56 +1,56 @@
-/** What is stored of a case, and where to. Neither function throws: `reason` says in words why it is not possible. */
+/** A case's snapshot file. Failures are returned as messages, never thrown. `read` returns null for a missing file. */
 export interface SnapshotPlace {
   /** The name of the file, for messages. */
   readonly name: string;
   read(): { readonly text: string } | { readonly reason: string } | null;
-  /** Returns why it cannot be written; null where it has been. */
+  /** Returns the error message, or null on success. */
   write(text: string): Promise<string | null>;
 }
 
-/** What is done about a snapshot that is missing, or is not what the run gives. */
+/** How to handle a missing or different snapshot. */
 export type SnapshotPolicy =
-  /** Both are failures: nobody is there to look at what would be written. */
+  /** Never write. For CI, where new snapshots would go unreviewed. */
   | 'compare'
-  /** A missing one is written. */
+  /** Write missing snapshots. */
   | 'add'
-  /** Both are written. */
+  /** Write missing snapshots and overwrite different ones. */
   | 'update';
 
-export type SnapshotFate =
+export type SnapshotResult =
   | { readonly kind: 'matched' | 'written' | 'updated' | 'missing' }
   | { readonly kind: 'differs'; readonly stored: string }
-  /** A merge has left its marks in it, the first in this line. */
+  /** The file has merge conflict markers, starting at `line`. */
   | { readonly kind: 'conflict'; readonly line: number }
   | { readonly kind: 'unreadable' | 'unwritable'; readonly reason: string }
-  /** There is none, and of a run that is not as announced none is written. */
+  /** The snapshot is missing and was not written, because the run did not go as expected. */
   | { readonly kind: 'none' };
 
-/** Compares what a run gives with what is stored. Only a run that is as announced is ever stored. */
+/** Compares `text` with the stored snapshot. Writes only if the policy allows it and the run went as expected. */
 export async function compareSnapshot(
   text: string,
-  place: SnapshotPlace,
+  file: SnapshotPlace,
   policy: SnapshotPolicy,
-  isAsAnnounced: boolean,
-): Promise<SnapshotFate> {
-  const mayUpdate = policy === 'update' && isAsAnnounced;
-  const found = place.read();
+  isAsExpected: boolean,
+): Promise<SnapshotResult> {
+  const mayUpdate = policy === 'update' && isAsExpected;
+  const found = file.read();
   if (found === null) {
-    if (!isAsAnnounced) return { kind: 'none' };
-    return policy === 'compare' ? { kind: 'missing' } : stored(text, place, 'written');
+    if (!isAsExpected) return { kind: 'none' };
+    return policy === 'compare' ? { kind: 'missing' } : writeSnapshot(text, file, 'written');
   }
   if ('reason' in found) return { kind: 'unreadable', reason: found.reason };
   if (found.text === text) return { kind: 'matched' };
-  if (mayUpdate) return stored(text, place, 'updated');
+  if (mayUpdate) return writeSnapshot(text, file, 'updated');
   const line = conflictLine(found.text);
   return line === null ? { kind: 'differs', stored: found.text } : { kind: 'conflict', line };
 }
 
-async function stored(text: string, place: SnapshotPlace, kind: 'written' | 'updated'): Promise<SnapshotFate> {
-  const reason = await place.write(text);
+async function writeSnapshot(text: string, file: SnapshotPlace, kind: 'written' | 'updated'): Promise<SnapshotResult> {
+  const reason = await file.write(text);
   return reason === null ? { kind } : { kind: 'unwritable', reason };
 }
 
-/** The line, from 1, in which Git begins to show both sides of a merge; null where it does not. */
+/** The line of the first Git conflict marker, from 1; null if there is no conflict. */
 function conflictLine(text: string): number | null {
   const lines = text.split('\n');
   const begin = lines.findIndex((line) => /^<{7}( |$)/.test(line));

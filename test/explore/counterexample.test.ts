@@ -25,7 +25,7 @@ describe('what breaks', () => {
     const world = smallWorld('  - publisher: {produce: e1}', 'invariants: [no-lost-event]');
     const liar = lyingOnce(server, /^COMMIT/i, silent);
     await expect(explored(liar, world, { bound: noFaults })).rejects.toThrow(
-      'PostgreSQL does not bear out that no-lost-event is violated',
+      'PostgreSQL does not confirm that no-lost-event is violated',
     );
     expect(liar.hasLied).toBe(true);
     expect((await explored(server, world, { bound: noFaults })).ends).toEqual([{ violated: [], count: 1n }]);

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Bound } from '../../src/explore/bound.js';
 import { Explorer } from '../../src/explore/explorer.js';
 import { RememberedServer } from '../../src/explore/remembered-server.js';
-import type { TellsStates } from '../../src/explore/server-state.js';
+import type { StateTracker } from '../../src/explore/server-state.js';
 import { stageOf } from '../../src/explore/stage.js';
 import { endsOf } from '../../src/explore/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
@@ -19,9 +19,9 @@ afterAll(() => server.close());
 const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
 
 /** A server that never says that it has been somewhere before: every schedule is played by itself, to its end. */
-function naively(plain: DatabaseServer): DatabaseServer & TellsStates {
+function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
   let states = 0;
-  const told: TellsStates = {
+  const told: StateTracker = {
     get state() {
       return ++states;
     },
@@ -36,10 +36,10 @@ function naively(plain: DatabaseServer): DatabaseServer & TellsStates {
       const value: unknown = Reflect.get(name in told ? told : target, name);
       return typeof value === 'function' ? value.bind(target) : value;
     },
-  }) as DatabaseServer & TellsStates;
+  }) as DatabaseServer & StateTracker;
 }
 
-async function explored(source: string, bound: Bound, on: DatabaseServer & TellsStates, processes = 1) {
+async function explored(source: string, bound: Bound, on: DatabaseServer & StateTracker, processes = 1) {
   const scenario = scenarioOf(source);
   const [branch] = scenario.branches;
   const world = { source, scenario, branch: branch?.name ?? null, variant: null, processes };

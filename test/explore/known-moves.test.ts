@@ -3,9 +3,9 @@ import { present } from '../../src/base/assert.js';
 import { Explorer, violatedIn } from '../../src/explore/explorer.js';
 import { type Move, moveText } from '../../src/explore/move.js';
 import { RememberedServer } from '../../src/explore/remembered-server.js';
-import type { Situation } from '../../src/explore/situation.js';
-import { begin, judge, stageOf } from '../../src/explore/stage.js';
-import type { KnownState } from '../../src/explore/state-space.js';
+import type { GlobalState } from '../../src/explore/situation.js';
+import { finishAndJudge, stageOf, startRun } from '../../src/explore/stage.js';
+import type { SearchState } from '../../src/explore/state-space.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { bundledText } from '../support/bundled.js';
@@ -27,7 +27,7 @@ function numbers(): (count: number) => number {
   };
 }
 
-function numbersOf({ server: state, shared, own, checks }: Situation) {
+function numbersOf({ server: state, shared, locals: own, invariants: checks }: GlobalState) {
   return { state, shared: shared.id, own: own.map(({ id }) => id), checks: checks.map(({ id }) => id) };
 }
 
@@ -48,9 +48,9 @@ describe('what an exploration knows of a move is what comes of it', () => {
 
     const choose = numbers();
     for (let way = 0; way < 25; way++) {
-      const run = await begin(stage, remembered);
+      const run = await startRun(stage, remembered);
       const moves: Move[] = [];
-      let state: KnownState = explorer.root;
+      let state: SearchState = explorer.root;
       for (;;) {
         const edges = (state.edges ?? []).filter(({ to }) => to);
         const edge = edges[choose(edges.length)];
@@ -58,11 +58,11 @@ describe('what an exploration knows of a move is what comes of it', () => {
         await run.take(edge.move);
         moves.push(edge.move);
         state = edge.to;
-        const now = numbersOf(explorer.situations.of(run));
-        expect(now, moves.map(moveText).join('; ')).toEqual(numbersOf(state.situation));
+        const now = numbersOf(explorer.interner.capture(run));
+        expect(now, moves.map(moveText).join('; ')).toEqual(numbersOf(state.globalState));
       }
       if (state.edges?.length !== 0 || !state.violated) continue;
-      expect(violatedIn(await judge(run)), moves.map(moveText).join('; ')).toEqual(state.violated);
+      expect(violatedIn(await finishAndJudge(run)), moves.map(moveText).join('; ')).toEqual(state.violated);
     }
   });
 });

@@ -89,7 +89,7 @@ describe('a PostgreSQL that is never asked twice', () => {
       { session: 0, text: "INSERT INTO inbox VALUES ('new')" },
     ];
     const wanted = await heard(plain, schedule);
-    remembered.leave();
+    remembered.release();
     await asked.reset();
     expect(await heard(remembered, schedule)).toEqual(wanted);
   });

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Move } from '../../src/explore/move.js';
 import { cellsOf, endsOf, type State } from '../../src/explore/state-graph.js';
-import { waysTo } from '../../src/explore/ways.js';
+import { shortestPaths } from '../../src/explore/ways.js';
 import type { FaultKind } from '../../src/model/fault.js';
 
 type Next = readonly [actor: string, to: State, fault?: FaultKind];
 
 function state(...next: Next[]): State {
   const edges = next.map(([actor, to, fault = null]) => ({
-    move: { actor, deed: 'commit', fault } as Move,
+    move: { actor, action: 'commit', fault } as Move,
     to,
     refused: false,
   }));
@@ -70,8 +70,8 @@ describe('a graph of states', () => {
     const byTurns = state(['b', state(['a', goal])]);
     const byMoves = state(['a', state(['a', state(['a', goal])])]);
     const root = state(['a', goal, 'crash-before'], ['a', byTurns], ['a', byMoves]);
-    const [way] = waysTo(root, (each) => each === goal);
+    const [way] = shortestPaths(root, (each) => each === goal);
     expect(way?.map(({ actor }) => actor).join('')).toBe('aaaa');
-    expect([...waysTo(root, () => true)]).toHaveLength(7);
+    expect([...shortestPaths(root, () => true)]).toHaveLength(7);
   });
 });

@@ -7,16 +7,16 @@ import { stepText } from '../step-text.js';
 import { type StepEvents, stepsOf } from '../steps.js';
 import { stepHeading } from '../story/heading.js';
 import { wordings } from '../wording/wordings.js';
-import { align, type Likeness, type Pair } from './alignment.js';
+import { align, type Pair, type Similarity } from './alignment.js';
 import { endFacts, type Fact, stepFacts } from './facts.js';
 
-/** One script, played on two variants of a program. */
+/** One scenario, played with two variants of a program. */
 export interface Comparison {
   readonly scenario: Scenario;
   readonly variants: Both<Pick<ProgramVariant, 'name' | 'correct' | 'summary'>>;
   readonly branches: readonly ComparedBranch[];
   readonly lang: Language;
-  /** What a server says it is; null for the embedded one. */
+  /** The version that an external PostgreSQL reports; null for the embedded one. */
   readonly server: string | null;
 }
 
@@ -29,9 +29,9 @@ export interface ComparedBranch {
   readonly branch: BranchSpec;
   readonly runs: Both<Run>;
   readonly steps: readonly ComparedStep[];
-  /** The first step in which something differs; null where nothing does. */
+  /** The number of the first step that differs, if any. */
   readonly firstDifference: number | null;
-  /** What is left when all is over. */
+  /** The final state. */
   readonly end: readonly Pair<Fact>[];
   readonly invariants: readonly ComparedInvariant[];
 }
@@ -41,7 +41,7 @@ export interface ComparedStep {
   readonly heading: string;
   readonly facts: readonly Pair<Fact>[];
   readonly differs: boolean;
-  /** What either run has of it; null where it did not come so far. */
+  /** The step's events in each run; null if that run did not reach the step. */
   readonly steps: Both<StepEvents | null>;
 }
 
@@ -50,7 +50,7 @@ export interface ComparedInvariant extends Both<JudgedInvariant | null> {
   readonly differs: boolean;
 }
 
-/** Compares what two variants made of a scenario; the runs are those of its branches, in order. */
+/** Each side of `runs` has one run per branch, in the scenario's order. */
 export function compare(
   scenario: Scenario,
   variants: Comparison['variants'],
@@ -60,29 +60,29 @@ export function compare(
 ): Comparison {
   const branches = runs.left.flatMap((left, index) => {
     const right = runs.right[index];
-    return right ? [comparedBranch(scenario, { left, right }, lang)] : [];
+    return right ? [compareBranch(scenario, { left, right }, lang)] : [];
   });
   return { scenario, variants, branches, lang, server };
 }
 
-function comparedBranch(scenario: Scenario, runs: Both<Run>, lang: Language): ComparedBranch {
+function compareBranch(scenario: Scenario, runs: Both<Run>, lang: Language): ComparedBranch {
   const { branch } = runs.left;
-  // What follows the steps, the drain or late arrivals, may be there in one run only.
+  // The drain and late arrivals may occur in one run only, so they are matched by action, not by number.
   const key = ({ began }: StepEvents) => `${began.line === null ? '' : began.step} ${began.action}`;
   const steps = align(stepsOf(runs.left.trace), stepsOf(runs.right.trace), (one, other) =>
     key(one) === key(other) ? 'same' : 'other',
-  ).map((pair, index) => comparedStep(pair, index + 1, scenario, branch, lang));
+  ).map((pair, index) => compareStep(pair, index + 1, scenario, branch, lang));
   return {
     branch,
     runs,
     steps,
     firstDifference: steps.find(({ differs }) => differs)?.number ?? null,
-    end: align(endFacts(runs.left.world), endFacts(runs.right.world), likeness),
-    invariants: comparedInvariants(runs),
+    end: align(endFacts(runs.left.world), endFacts(runs.right.world), similarityOf),
+    invariants: compareInvariants(runs),
   };
 }
 
-function comparedStep(
+function compareStep(
   { left, right }: Pair<StepEvents>,
   number: number,
   { events }: Scenario,
@@ -94,9 +94,9 @@ function comparedStep(
   const heading = (step: StepEvents | null) => step && stepHeading(step, wording, lang);
   const headings = { left: heading(left), right: heading(right) };
   const written = branch.steps[number - 1];
-  // A heading may tell what came of the step, such as the record that was read; where that differs the script has the word.
+  // A heading may include a result, such as the record read. If the headings differ, show the step as written.
   const isSame = headings.left === headings.right || !written;
-  const pairs = align(facts(left), facts(right), likeness);
+  const pairs = align(facts(left), facts(right), similarityOf);
   return {
     number,
     heading: isSame ? (headings.left ?? headings.right ?? '') : stepText(written, events),
@@ -106,26 +106,25 @@ function comparedStep(
   };
 }
 
-/** Whether the two sides of a row differ. */
 export function isDifferent({ left, right }: Pair<Fact>): boolean {
-  return !left || !right || likeness(left, right) !== 'same';
+  return !left || !right || similarityOf(left, right) !== 'same';
 }
 
-function likeness(one: Fact, other: Fact): Likeness {
+function similarityOf(one: Fact, other: Fact): Similarity {
   if (one.label !== other.label) return 'other';
   return one.text === other.text ? 'same' : one.label === '' ? 'other' : 'alike';
 }
 
-/** What a verdict says: that a variant does not claim an invariant is another thing than that nothing exercised it. */
-function judged(invariant: JudgedInvariant | null): string | null {
+/** Distinguishes an invariant that the variant does not claim from one that the run did not exercise. */
+function verdictOf(invariant: JudgedInvariant | null): string | null {
   return invariant && (invariant.applies ? invariant.verdict : 'not-claimed');
 }
 
-function comparedInvariants({ left, right }: Both<Run>): ComparedInvariant[] {
+function compareInvariants({ left, right }: Both<Run>): ComparedInvariant[] {
   const names = new Set([...left.invariants, ...right.invariants].map(({ name }) => name));
-  const of = (run: Run, name: string) => run.invariants.find((invariant) => invariant.name === name) ?? null;
+  const findIn = (run: Run, name: string) => run.invariants.find((invariant) => invariant.name === name) ?? null;
   return [...names].map((name) => {
-    const both = { left: of(left, name), right: of(right, name) };
-    return { name, ...both, differs: judged(both.left) !== judged(both.right) };
+    const both = { left: findIn(left, name), right: findIn(right, name) };
+    return { name, ...both, differs: verdictOf(both.left) !== verdictOf(both.right) };
   });
 }

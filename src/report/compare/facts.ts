@@ -9,33 +9,36 @@ import type { StepEvents } from '../steps.js';
 import { newsOf } from '../text/news.js';
 import type { Wording } from '../wording/wording.js';
 
-/** One thing that happened in a step, or that is left at the end, short enough to stand in half a line. */
+/** An event of a step or an item of the final state, short enough for one column of the comparison. */
 export interface Fact {
-  /** What it is about: an operation, a table, a partition. Empty for a sentence. */
+  /** The subject: an operation, a table or a partition. Empty if `text` is a whole sentence. */
   readonly label: string;
   readonly text: string;
 }
 
-/** What happened in a step, in order. What a scenario expects of it is no part: it speaks of one variant only. */
-export function stepFacts({ began, events }: StepEvents, wording: Wording, mostRecords: number): Fact[] {
-  return events.flatMap((event) => factsOf(event, began.actor, wording, mostRecords));
+/** The step's events, in order. Expectations are omitted, because they are written for one variant only. */
+export function stepFacts({ began, events }: StepEvents, wording: Wording, maxRecords: number): Fact[] {
+  return events.flatMap((event) => factsOf(event, began.actor, wording, maxRecords));
 }
 
-function factsOf(event: TraceEvent, actor: string | null, wording: Wording, mostRecords: number): Fact[] {
-  /** Whoever acts in somebody else's step has to be named. */
-  const by = (who: string, label: string) => (actor === null || who === actor ? label : `${who}: ${label}`);
+function factsOf(event: TraceEvent, actor: string | null, wording: Wording, maxRecords: number): Fact[] {
+  /** Adds the participant's name if the step belongs to another participant. */
+  const labelFor = (participant: string, label: string) =>
+    actor === null || participant === actor ? label : `${participant}: ${label}`;
   switch (event.kind) {
     case 'operation': {
-      const { reply, note } = replyOf(event, wording, mostRecords);
+      const { reply, note } = replyOf(event, wording, maxRecords);
       const notes = [
         event.arrived ? wording.reply.late : '',
         note,
         event.fault && !event.arrived ? wording.note.fault(faultText(event.fault).replace(': ', ' ')) : '',
       ];
-      return [{ label: by(event.actor, event.name), text: [reply, ...notes].filter((part) => part !== '').join('; ') }];
+      return [
+        { label: labelFor(event.actor, event.name), text: [reply, ...notes].filter((part) => part !== '').join('; ') },
+      ];
     }
     case 'concluded':
-      return [{ label: by(event.process, wording.outcome), text: event.outcome }];
+      return [{ label: labelFor(event.process, wording.outcome), text: event.outcome }];
     case 'rows-committed':
       return event.changes.map((change) => ({ label: `${event.database}.${change.table}`, text: changeText(change) }));
     case 'record-appended':
@@ -55,7 +58,7 @@ function factsOf(event: TraceEvent, actor: string | null, wording: Wording, most
   }
 }
 
-/** What the stores hold when all is over: rows, committed offsets, the log, effects. */
+/** The final state: rows, Kafka records, committed offsets and effects. */
 export function endFacts(world: WorldState): Fact[] {
   const rows = [...world.databases].flatMap(([database, tables]) =>
     [...tables.values()].flatMap((table) =>
@@ -84,20 +87,20 @@ function changeText({ kind, before, after }: RowChange): string {
 }
 
 /**
- * What an update has changed, among the values by which the row is known. Long values that stay are left out: where two
- * runs differ in one, they have differed since it was written.
+ * Shows the changed values, plus the short unchanged ones that identify the row. Long unchanged values are elided: any
+ * difference in them was already shown when they were written.
  */
 function updateText(before: Row, after: Row): string {
   const parts = after.map((value, index) => {
     const [old, now] = [before[index] ?? 'NULL', value ?? 'NULL'];
     if (old !== now) return `${old} → ${now}`;
-    return now.length > longestKept ? '…' : now;
+    return now.length > maxUnchangedLength ? '…' : now;
   });
   return parts.join(', ');
 }
 
-/** As long as a UUID, by which rows are known. */
-const longestKept = 36;
+/** The length of a UUID, the usual row id. */
+const maxUnchangedLength = 36;
 
 function rowText(row: Row): string {
   return row.map((value) => value ?? 'NULL').join(', ');

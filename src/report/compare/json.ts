@@ -7,7 +7,7 @@ import type { Pair } from './alignment.js';
 import type { Both, ComparedBranch, Comparison } from './comparison.js';
 import type { Fact } from './facts.js';
 
-/** The JSON of a comparison. As with that of a run, `version` grows when something that was there changes or goes. */
+/** The JSON output of `compare`. Increase `version` when an existing key changes or is removed. */
 export interface ComparisonDocument {
   readonly format: 'inbox-sim/comparison';
   readonly version: 1;
@@ -17,11 +17,11 @@ export interface ComparisonDocument {
   readonly branches: readonly {
     /** Null in a scenario without branches. */
     readonly branch: string | null;
-    /** The index of the first step in which something differs; null where nothing does. */
+    /** The `index` of the first step that differs, if any. */
     readonly firstDifference: number | null;
-    /** Each side is a step as the JSON of a run has it, null where that run did not come so far. */
+    /** Each side has the format of a step in a run's JSON; null if that run did not reach the step. */
     readonly steps: readonly ({ readonly index: number; readonly differs: boolean } & Both<StepDocument | null>)[];
-    /** What is left when all is over, side by side. */
+    /** The final states, side by side. */
     readonly end: readonly Pair<Fact>[];
     readonly invariants: readonly ({
       readonly name: string;

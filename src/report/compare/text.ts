@@ -24,15 +24,14 @@ interface Context {
   readonly names: { readonly left: string; readonly right: string };
 }
 
-/** Signs at the left edge: whether the two do the same. */
 const signs = { same: '=', different: '≠' } as const;
 const gutter = 5;
-const between = ' │ ';
+const separator = ' │ ';
 const labelWidth = 15;
-/** Where less is left for each, the two stand one below the other. */
-const narrowestSide = 28;
+/** Below this column width the two sides are stacked. */
+const minSideWidth = 28;
 
-/** Two variants side by side, step by step: what is the same in a line, what differs in full. */
+/** Renders two variants side by side. Equal steps show only their heading; different steps are shown in full. */
 export function renderComparison(comparison: Comparison, { columns, color }: ComparisonTextOptions): string {
   const { scenario, variants, branches, lang, server } = comparison;
   const wording = wordings[lang];
@@ -69,7 +68,7 @@ function branchLines(
     ...(heading === '' ? [] : ['', ...paragraph(heading, 0, columns).map(paint.heading)]),
     '',
     ...steps.flatMap((step, at) => [
-      // What differs stands apart from what comes after it.
+      // Leave a blank line after a step that differs.
       ...(!step.differs && steps[at - 1]?.differs ? [''] : []),
       ...stepLines(step, step.number === firstDifference, context),
     ]),
@@ -96,23 +95,23 @@ function stepLines(step: ComparedStep, isFirst: boolean, context: Context): stri
   ];
 }
 
-/** Rows side by side where there is room, below the names of the two. */
+/** Two columns headed by the variants' names, or stacked rows on a narrow terminal. */
 function rowLines(pairs: readonly Pair<Fact>[], context: Context): string[] {
   const { names, paint, wording, columns } = context;
   const shown = pairs.length > limits.report.differences ? pairs.filter(isDifferent) : pairs;
   const rows = shown.slice(0, limits.report.differences);
-  const left = shown.length - rows.length;
-  const width = Math.floor((columns - gutter - between.length) / 2);
-  const further = left > 0 ? [' '.repeat(gutter) + paint.quiet(wording.comparison.furtherRows(left))] : [];
-  if (width < narrowestSide) return [...rows.flatMap((pair) => stackedLines(pair, context)), ...further];
-  const head = besideEachOther(wrap(names.left, width), wrap(names.right, width), width, '', paint.quiet);
+  const omitted = shown.length - rows.length;
+  const width = Math.floor((columns - gutter - separator.length) / 2);
+  const further = omitted > 0 ? [' '.repeat(gutter) + paint.quiet(wording.comparison.furtherRows(omitted))] : [];
+  if (width < minSideWidth) return [...rows.flatMap((pair) => stackedLines(pair, context)), ...further];
+  const head = joinColumns(wrap(names.left, width), wrap(names.right, width), width, '', paint.quiet);
   return [
     ...head,
     ...rows.flatMap((pair) => {
       const differs = isDifferent(pair);
       const [sign, colour] = differs ? [signs.different, paint.changed] : ['', plain];
       const [one, other] = [cell(pair.left, width, wording), cell(pair.right, width, wording)];
-      return besideEachOther(one, other, width, sign, colour);
+      return joinColumns(one, other, width, sign, colour);
     }),
     ...further,
   ];
@@ -120,7 +119,7 @@ function rowLines(pairs: readonly Pair<Fact>[], context: Context): string[] {
 
 const plain = (text: string): string => text;
 
-function besideEachOther(
+function joinColumns(
   left: readonly string[],
   right: readonly string[],
   width: number,
@@ -130,12 +129,12 @@ function besideEachOther(
   return Array.from({ length: Math.max(left.length, right.length) }, (_, line) => {
     const [one = '', other = ''] = [left[line], right[line]];
     const edge = padEnd(line === 0 && sign !== '' ? `   ${sign}` : '', gutter);
-    const text = `${edge}${paint(one)}${' '.repeat(Math.max(0, width - widthOf(one)))}${between}`;
+    const text = `${edge}${paint(one)}${' '.repeat(Math.max(0, width - widthOf(one)))}${separator}`;
     return other === '' ? text.trimEnd() : text + paint(other);
   });
 }
 
-/** A fact within `width` columns; a label that leaves no room for the text stands above it. */
+/** Wraps a fact to `width` columns. A long label goes above the text. */
 function cell(fact: Fact | null, width: number, wording: Wording): string[] {
   if (fact === null) return ['-'];
   const [label, text] = [visible(fact.label), visible(excerpt(fact.text, limits.report.valueChars, wording))];
@@ -156,11 +155,11 @@ function stackedLines({ left, right }: Pair<Fact>, { names, columns, paint, word
     .map(paint.changed);
 }
 
-/** What is left, the verdicts beside each other, why, and the whole in a sentence for each variant. */
+/** The differences in the final state, the table of verdicts, and each variant's conclusion with its evidence. */
 function endLines({ runs, end, invariants }: ComparedBranch, context: Context): string[] {
   const { wording, paint, columns, names } = context;
   const touched = new Set(end.filter(isDifferent).map(({ left, right }) => (left ?? right)?.label));
-  const left = end.filter((pair) => touched.has((pair.left ?? pair.right)?.label));
+  const changed = end.filter((pair) => touched.has((pair.left ?? pair.right)?.label));
   const verdict = (invariant: JudgedInvariant | null) => {
     if (!invariant) return '-';
     const sign = { holds: '✓', violated: '✗', 'not-exercised': '○' }[invariant.verdict];
@@ -172,8 +171,8 @@ function endLines({ runs, end, invariants }: ComparedBranch, context: Context): 
     paint: differs ? paint.changed : plain,
   }));
   return [
-    ...(left.length > 0
-      ? [paint.heading(wording.comparison.left), ...rowLines(left, context)]
+    ...(changed.length > 0
+      ? [paint.heading(wording.comparison.left), ...rowLines(changed, context)]
       : [paint.heading(wording.comparison.sameLeft)]),
     ...(rows.length === 0
       ? []
@@ -199,24 +198,24 @@ function verdictLines(run: Run, name: string, { wording, paint, columns }: Conte
   ]);
   const { violates, violatesNothing, inconclusive } = wording.comparison;
   const names = violated.map((invariant) => invariant.name).join(', ');
-  const whole =
+  const conclusion =
     names === ''
       ? paragraph(violatesNothing(name), 0, columns).map(paint.good)
       : paragraph(violates(name, names), 0, columns).map(paint.bad);
   return [
-    ...(run.invariants.length === 0 ? [] : whole),
+    ...(run.invariants.length === 0 ? [] : conclusion),
     ...[...new Set(sentences)].flatMap((sentence) => paragraph(sentence, 3, columns)),
     ...(isInconclusive(run) ? paragraph(inconclusive(name), 3, columns).map(paint.doubtful) : []),
   ];
 }
 
 /**
- * A run that is not as announced, which a variant's may well be, can be inconclusive besides. That a branch judges nothing
- * is told in a sentence of its own.
+ * Also reads the trace, because the verdict `not-as-announced`, common for another variant, hides `inconclusive`. A
+ * branch without invariants is reported separately.
  */
 function isInconclusive({ verdict, invariants, trace }: Run): boolean {
-  const broken = trace.some(
+  const isIncomplete = trace.some(
     ({ kind }) => kind === 'fault-unfired' || kind === 'step-skipped' || kind === 'run-stopped',
   );
-  return broken || (verdict === 'inconclusive' && invariants.length > 0);
+  return isIncomplete || (verdict === 'inconclusive' && invariants.length > 0);
 }

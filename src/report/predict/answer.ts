@@ -1,10 +1,10 @@
 import type { Language, Quiz } from '../../model/text.js';
 
-/** The right answer as a sentence, and its reason. */
+/** The correct answer and its explanation. */
 export function answerText({ answers, right, because }: Quiz, language: Language): string {
-  return `${sentence(answers[right - 1]?.[language] ?? '')} ${sentence(because[language])}`;
+  return `${toSentence(answers[right - 1]?.[language] ?? '')} ${toSentence(because[language])}`;
 }
 
-export function sentence(text: string): string {
+export function toSentence(text: string): string {
   return /[.!?…]$/.test(text.trim()) ? text.trim() : `${text.trim()}.`;
 }

@@ -9,7 +9,7 @@ import type { PartitionState } from '../../trace/partition-state.js';
 import { WorldState } from '../../trace/world-state.js';
 import { eventsOf, type StepEvents, stepsOf } from '../steps.js';
 
-/** What a reader can be asked about a step before it is shown, in the order in which one kind goes before another. */
+/** The kinds of generated quiz question, in order of priority. */
 export const QUESTION_KINDS = [
   'client',
   'server',
@@ -28,61 +28,61 @@ export interface Question {
   /** The number of the step. */
   readonly step: number;
   readonly kind: QuestionKind;
-  /** Who acts. */
   readonly actor: string;
-  /** What it is about: an operation, an event, a table, a partition of a group. */
+  /** An operation, an event, a table, or a group's partition. */
   readonly subject: string;
-  /** What can be answered: codes that the wording knows, or numbers. */
+  /** The possible answers: keys of the wording, or numbers. */
   readonly options: readonly string[];
   readonly right: string;
-  /** Whether it is what the author asks before the step, in other words. */
-  readonly isAuthors: boolean;
+  /** Whether this question rephrases the step's `ask`. */
+  readonly matchesAuthor: boolean;
 }
 
-/** What the stores held before a step. */
-interface Before {
+/** Row counts, the record count and the committed offset before a step. */
+interface StateBefore {
   readonly rows: ReadonlyMap<string, number>;
   /** In all topics. */
   readonly records: number;
   readonly committed: number | null;
-  /** Whether some session had written something and not committed it. */
-  readonly isOpen: boolean;
+  /** Whether any session had uncommitted writes. */
+  readonly hasUncommitted: boolean;
 }
 
 /**
- * A question for each decisive step of each run: one that the author asks something before, or in which something goes wrong
- * or waits. Where a run has none it is each turn of a process. The author's own question goes first, then what has been asked
- * least so far.
+ * Picks one question per decisive step: a step with an `ask`, a fault or a blocked statement. A run without such steps
+ * uses its `run` steps. Prefers a question that matches the `ask`, then the kind used least so far.
  */
 export function questionsOf(runs: readonly Run[]): Question[][] {
-  const asked = new Map<QuestionKind, number>();
+  const timesAsked = new Map<QuestionKind, number>();
   return runs.map(({ trace }) =>
-    possibleIn(trace).flatMap((possible) => {
-      const [rarest] = possible.toSorted((one, other) => (asked.get(one.kind) ?? 0) - (asked.get(other.kind) ?? 0));
-      const question = possible.find(({ isAuthors }) => isAuthors) ?? rarest;
-      if (question) asked.set(question.kind, (asked.get(question.kind) ?? 0) + 1);
+    candidatesByStep(trace).flatMap((possible) => {
+      const [rarest] = possible.toSorted(
+        (one, other) => (timesAsked.get(one.kind) ?? 0) - (timesAsked.get(other.kind) ?? 0),
+      );
+      const question = possible.find(({ matchesAuthor }) => matchesAuthor) ?? rarest;
+      if (question) timesAsked.set(question.kind, (timesAsked.get(question.kind) ?? 0) + 1);
       return question ?? [];
     }),
   );
 }
 
-/** For each decisive step everything that can be asked about it, in the order of the kinds. */
-function possibleIn(trace: readonly TraceEvent[]): Question[][] {
+/** All possible questions for each decisive step, in order of priority. */
+function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
   const steps = stepsOf(trace).filter(({ began }) => began.line !== null);
   const decisive = steps.filter(isDecisive);
   const chosen = decisive.length > 0 ? decisive : steps.filter(({ began }) => began.action === 'run');
   const world = new WorldState();
-  let before: Before = { rows: new Map(), records: 0, committed: null, isOpen: false };
-  let isOpen = false;
+  let before: StateBefore = { rows: new Map(), records: 0, committed: null, hasUncommitted: false };
+  let hasUncommitted = false;
   return trace.flatMap((event) => {
     const step =
       event.kind === 'step-began' || event.kind === 'step-ended'
         ? chosen.find(({ began }) => began.step === event.step)
         : undefined;
-    if (step && event.kind === 'step-began') before = { ...standing(world, step), isOpen };
+    if (step && event.kind === 'step-began') before = { ...captureCounts(world, step), hasUncommitted };
     world.apply(event);
-    if (event.kind === 'step-ended') isOpen = event.uncommitted.length > 0;
-    return step && event.kind === 'step-ended' ? [candidates(step, before, world)] : [];
+    if (event.kind === 'step-ended') hasUncommitted = event.uncommitted.length > 0;
+    return step && event.kind === 'step-ended' ? [candidatesFor(step, before, world)] : [];
   });
 }
 
@@ -90,7 +90,7 @@ function isDecisive({ began, events }: StepEvents): boolean {
   return began.ask !== null || eventsOf(events, 'operation').some(({ fault, server }) => fault || server === 'blocked');
 }
 
-function candidates(step: StepEvents, before: Before, world: WorldState): Question[] {
+function candidatesFor(step: StepEvents, before: StateBefore, world: WorldState): Question[] {
   const { began, events } = step;
   const { actor } = began;
   if (actor === null) return [];
@@ -107,16 +107,16 @@ function candidates(step: StepEvents, before: Before, world: WorldState): Questi
     ...recordsQuestion(operations, before, world),
     ...offsetQuestion(step, before, world),
   ];
-  const isAuthors = ({ kind }: Asked) => authorsWords[kind]?.test(began.ask?.en ?? '') === true;
+  const matchesAuthor = ({ kind }: QuestionBody) => authorPatterns[kind]?.test(began.ask?.en ?? '') === true;
   return QUESTION_KINDS.flatMap((kind) => all.filter((question) => question.kind === kind)).map((question) => ({
-    ...{ ...about, ...question, isAuthors: isAuthors(question) },
+    ...{ ...about, ...question, matchesAuthor: matchesAuthor(question) },
   }));
 }
 
-type Asked = Omit<Question, 'step' | 'actor' | 'isAuthors'>;
+type QuestionBody = Omit<Question, 'step' | 'actor' | 'matchesAuthor'>;
 
-/** By what an author's question, in English, is known to be one of a kind. */
-const authorsWords: Readonly<Partial<Record<QuestionKind, RegExp>>> = {
+/** Recognizes the kind of an author's question from its English text. */
+const authorPatterns: Readonly<Partial<Record<QuestionKind, RegExp>>> = {
   'try-inbox': /tryInbox/,
   client: /client know/i,
   rows: /how many rows/i,
@@ -125,7 +125,7 @@ const authorsWords: Readonly<Partial<Record<QuestionKind, RegExp>>> = {
   waits: /\bwait/i,
 };
 
-function inboxQuestion({ events }: StepEvents, operations: readonly OperationDone[]): Asked[] {
+function inboxQuestion({ events }: StepEvents, operations: readonly OperationDone[]): QuestionBody[] {
   const found = operations.find(
     ({ name, client, result }) => statementKindOf(name) === 'marker' && client === 'ok' && result?.kind === 'sql',
   );
@@ -135,28 +135,32 @@ function inboxQuestion({ events }: StepEvents, operations: readonly OperationDon
   return [{ kind: 'try-inbox', subject: record.event ?? recordName(record), options: ['true', 'false'], right }];
 }
 
-/** Where another session has something open a statement may have to wait for it; else what counts is what it finds. */
-function sqlQuestions({ action }: StepBegan, [operation]: readonly OperationDone[], { isOpen }: Before): Asked[] {
+/** Asks for a statement's row count. With uncommitted writes or an error, also asks whether it waits or fails. */
+function sqlQuestions(
+  { action }: StepBegan,
+  [operation]: readonly OperationDone[],
+  { hasUncommitted }: StateBefore,
+): QuestionBody[] {
   if (action !== 'sql' || !operation || operation.fault) return [];
   const { server, client, result } = operation;
   const right = server === 'blocked' ? 'waits' : client === 'error' ? 'error' : 'at-once';
   const count = result?.kind === 'sql' && client === 'ok' ? rowCountOf(result.tag) : null;
   const subject = '';
   return [
-    ...(isOpen || right === 'error'
+    ...(hasUncommitted || right === 'error'
       ? [{ kind: 'waits', subject, options: ['at-once', 'waits', 'error'], right } as const]
       : []),
     ...(count === null
       ? []
-      : [{ kind: 'count', subject, options: numbers(0, 1, 2, count), right: String(count) } as const]),
+      : [{ kind: 'count', subject, options: numberOptions(0, 1, 2, count), right: String(count) } as const]),
   ];
 }
 
-/** A fault leaves the client and the server with a view of their own each. */
-function faultQuestions(operations: readonly OperationDone[]): Asked[] {
-  const struck = operations.find(({ fault }) => fault?.kind === 'lost-request' || fault?.kind === 'lost-reply');
-  if (!struck?.fault) return [];
-  const { name: subject, server, client } = struck;
+/** After a lost request or reply, the client and the server see different things. */
+function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
+  const faulted = operations.find(({ fault }) => fault?.kind === 'lost-request' || fault?.kind === 'lost-reply');
+  if (!faulted?.fault) return [];
+  const { name: subject, server, client } = faulted;
   const known = client === 'ok' ? 'done' : client === 'error' ? 'refused' : 'nothing';
   return [
     { kind: 'server', subject, options: ['done', 'nothing'], right: server === 'done' ? 'done' : 'nothing' },
@@ -164,9 +168,9 @@ function faultQuestions(operations: readonly OperationDone[]): Asked[] {
   ];
 }
 
-function outcomeQuestion({ began, events }: StepEvents): Asked[] {
+function outcomeQuestion({ began, events }: StepEvents): QuestionBody[] {
   const [concluded, ...more] = eventsOf(events, 'concluded').filter(({ process }) => process === began.actor);
-  // What an actor without a program concludes is the author's choice, and cannot be worked out.
+  // The author scripts an actor's outcome, so the user cannot deduce it.
   if (!concluded || more.length > 0 || concluded.unit === 0) return [];
   return [
     {
@@ -178,54 +182,60 @@ function outcomeQuestion({ began, events }: StepEvents): Asked[] {
   ];
 }
 
-/** Of the table that holds what comes of the events that somebody reads, or that the step has changed. */
-function rowsQuestion({ began, events }: StepEvents, { rows }: Before, world: WorldState): Asked[] {
+/** Asks for the row count of the effect table that the step changed, or else the one of the consumer's group. */
+function rowsQuestion({ began, events }: StepEvents, { rows }: StateBefore, world: WorldState): QuestionBody[] {
   const changed = eventsOf(events, 'rows-committed').flatMap(({ database, changes }) =>
     changes.map(({ table }) => `${database}.${table}`),
   );
   const group = world.processes.get(began.actor ?? '')?.group ?? null;
-  const own = group === null ? [] : world.effectsOf(group).map(nameOf);
+  const groupTables = group === null ? [] : world.effectsOf(group).map(nameOf);
   const effects = world.tablesOf('effect').map((each) => [nameOf(each), each.table.size] as const);
   const [subject, size] =
-    effects.find(([name]) => changed.includes(name)) ?? effects.find(([name]) => own.includes(name)) ?? [];
+    effects.find(([name]) => changed.includes(name)) ?? effects.find(([name]) => groupTables.includes(name)) ?? [];
   if (subject === undefined || size === undefined) return [];
   const now = rows.get(subject) ?? 0;
-  return [{ kind: 'rows', subject, options: numbers(now, now + 1, now + 2, size), right: String(size) }];
+  return [{ kind: 'rows', subject, options: numberOptions(now, now + 1, now + 2, size), right: String(size) }];
 }
 
 function nameOf({ database, table }: ReturnType<WorldState['tablesOf']>[number]): string {
   return `${database}.${table.info.name}`;
 }
 
-/** Of the topic that somebody sends records to, where there is no doubt which that is. */
-function recordsQuestion(operations: readonly OperationDone[], { records }: Before, world: WorldState): Asked[] {
+/** Asks for the record count after a produce, if the scenario has only one topic. */
+function recordsQuestion(
+  operations: readonly OperationDone[],
+  { records }: StateBefore,
+  world: WorldState,
+): QuestionBody[] {
   const [topic, ...others] = world.partitions;
   if (!topic || others.length > 0 || operations.every(({ name }) => name !== 'produce')) return [];
   const [subject, partitions] = topic;
   const size = recordsIn(partitions);
-  return [{ kind: 'records', subject, options: numbers(records, records + 1, records + 2, size), right: String(size) }];
+  return [
+    { kind: 'records', subject, options: numberOptions(records, records + 1, records + 2, size), right: String(size) },
+  ];
 }
 
 function recordsIn(partitions: readonly PartitionState[]): number {
   return partitions.reduce((sum, { records }) => sum + records.length, 0);
 }
 
-function offsetQuestion(step: StepEvents, { committed }: Before, world: WorldState): Asked[] {
-  const read = readIn(step, world);
+function offsetQuestion(step: StepEvents, { committed }: StateBefore, world: WorldState): QuestionBody[] {
+  const read = recordFetchedIn(step, world);
   if (!read) return [];
   const { group, topic, partition, offset } = read;
   const now = world.committed(group, topic, partition);
   const options = [
     ...(committed === null || now === null ? ['none'] : []),
-    ...numbers(committed ?? offset, offset, offset + 1, now ?? offset),
+    ...numberOptions(committed ?? offset, offset, offset + 1, now ?? offset),
   ];
   return [
     { kind: 'offset', subject: `${group} ${topic}-${partition}`, options, right: now === null ? 'none' : String(now) },
   ];
 }
 
-/** The record that a process has read in a step, and for which group. */
-function readIn({ began, events }: StepEvents, world: WorldState) {
+/** The first record that the step's participant fetched, with its consumer group. */
+function recordFetchedIn({ began, events }: StepEvents, world: WorldState) {
   const group = world.processes.get(began.actor ?? '')?.group ?? null;
   const [record] = events.flatMap((event) =>
     event.kind === 'operation' && event.actor === began.actor ? fetchedRecords(event) : [],
@@ -233,8 +243,8 @@ function readIn({ began, events }: StepEvents, world: WorldState) {
   return group === null || !record ? null : { ...record, group };
 }
 
-function standing(world: WorldState, step: StepEvents): Omit<Before, 'isOpen'> {
-  const read = readIn(step, world);
+function captureCounts(world: WorldState, step: StepEvents): Omit<StateBefore, 'hasUncommitted'> {
+  const read = recordFetchedIn(step, world);
   return {
     rows: new Map(world.tablesOf('effect').map((each) => [nameOf(each), each.table.size])),
     records: recordsIn([...world.partitions.values()].flat()),
@@ -242,7 +252,6 @@ function standing(world: WorldState, step: StepEvents): Omit<Before, 'isOpen'> {
   };
 }
 
-/** Each number once, in their order. */
-function numbers(...all: readonly number[]): string[] {
+function numberOptions(...all: readonly number[]): string[] {
   return [...new Set(all)].sort((one, other) => one - other).map(String);
 }

@@ -5,19 +5,19 @@ import { stepsOf } from '../steps.js';
 import type { Look } from '../story/look.js';
 import { statementLines } from '../story/step.js';
 import type { Story } from '../story/story.js';
-import { sentence } from './answer.js';
+import { toSentence } from './answer.js';
 import { questionsOf } from './question.js';
 
-/** One of the answers: the code that a file or a pipe gives for it, and its words. */
+/** A possible answer. `code` selects it when answers come from a file or a pipe. */
 export interface Option {
   readonly code: string;
   readonly words: string;
 }
 
-/** A question before a step, ready to be asked. */
+/** A question to ask before a step, in the user's language. */
 export interface QuizQuestion {
   readonly step: number;
-  /** The lines before it, which say what comes next. */
+  /** Lines printed before the question that describe the next step. */
   readonly lead: readonly string[];
   readonly text: string;
   readonly options: readonly Option[];
@@ -27,8 +27,8 @@ export interface QuizQuestion {
 }
 
 /**
- * The questions of each run. Written answers count where the runs went as their author had them; otherwise the questions are
- * made from the trace. A question before a step that branches share is asked once.
+ * The questions of each run. Uses the author's quiz if the scenario ran as written, and otherwise generates questions
+ * from the trace. A question on a step that several branches share is asked once.
  */
 export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
   const { scenario, options, look } = story;
@@ -48,14 +48,14 @@ export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
 
 function writtenQuestions({ trace }: Run, look: Look): QuizQuestion[] {
   const { language } = look;
-  return stepsOf(trace).flatMap((told) => {
-    const { step, ask, quiz } = told.began;
+  return stepsOf(trace).flatMap((stepEvents) => {
+    const { step, ask, quiz } = stepEvents.began;
     if (!ask || !quiz) return [];
     const options = quiz.answers.map((answer, index) => ({ code: String(index + 1), words: answer[language] }));
     return [
       {
         step,
-        lead: statementLines(told, look),
+        lead: statementLines(stepEvents, look),
         text: ask[language],
         options,
         right: String(quiz.right),
@@ -69,11 +69,11 @@ function generatedQuestions({ scenario, look }: Story, runs: readonly Run[]): Qu
   const { next, ask, option, because } = look.wording.prediction;
   return questionsOf(runs).map((questions, index) =>
     questions.map(({ step, kind, actor, subject, options, right }) => {
-      const coming = runs[index]?.branch.steps[step - 1];
+      const nextStep = runs[index]?.branch.steps[step - 1];
       return {
         step,
-        // What the actor concludes would be the answer.
-        lead: coming ? look.fact(next(stepText({ ...coming, concludes: null }, scenario.events))) : [],
+        // `concludes` would give the answer away.
+        lead: nextStep ? look.fact(next(stepText({ ...nextStep, concludes: null }, scenario.events))) : [],
         text: ask[kind](actor, subject),
         options: options.map((code) => ({ code, words: option[`${kind} ${code}`] ?? code })),
         right,
@@ -83,14 +83,14 @@ function generatedQuestions({ scenario, look }: Story, runs: readonly Run[]): Qu
   );
 }
 
-/** What the reader is told directly after answering. `given` is the code of the answer, null for none. */
+/** `given` is the code of the user's answer, or null if the user gave none. */
 export function feedbackLines({ options, right, because }: QuizQuestion, given: string | null, look: Look): string[] {
   const {
     wording: { prediction },
     paint,
   } = look;
-  if (given === right) return look.prose(`✓ ${prediction.right} ${sentence(because)}`).map(paint.good);
-  const answer = sentence(options.find(({ code }) => code === right)?.words ?? right);
-  const lines = look.prose(`${given === null ? '○' : '✗'} ${prediction.itIs(answer)} ${sentence(because)}`);
+  if (given === right) return look.prose(`✓ ${prediction.right} ${toSentence(because)}`).map(paint.good);
+  const answer = toSentence(options.find(({ code }) => code === right)?.words ?? right);
+  const lines = look.prose(`${given === null ? '○' : '✗'} ${prediction.itIs(answer)} ${toSentence(because)}`);
   return lines.map(given === null ? paint.doubtful : paint.bad);
 }

@@ -17,19 +17,19 @@ const signs: Readonly<Record<CaseStatus, string>> = {
   bug: '✗',
 };
 
-/** For people: a line for each case, what is wrong with those that did not pass, and totals. */
+/** The human-readable report: a line per case, then the failures in detail, then totals. */
 export function defaultReporter(
   wording: Wording,
   { columns: wanted, color, wraps }: Pick<TextOptions, 'columns' | 'color'> & Pick<DiagnosticPlace, 'wraps'>,
 ): SuiteReporter {
   const paint = paintFor(color);
   const columns = Math.max(limits.minimumColumns, wanted);
-  // Who reads from a pipe has lines of any length, and a difference is best read unbroken.
+  // A pipe has no width limit, and a diff is easier to read unwrapped.
   const layout: Layout = { wording, paint, columns, differenceColumns: wraps ? columns : Infinity };
   return {
     begin: () => '',
-    see: (result) => joined([caseLine(result, wording, paint)]),
-    end: (summary) => joined(endLines(summary, layout)),
+    see: (result) => joinLines([caseLine(result, wording, paint)]),
+    end: (summary) => joinLines(endLines(summary, layout)),
   };
 }
 
@@ -57,16 +57,16 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
   const { wording, paint, columns } = layout;
   const { suite } = wording;
   const { results, notRun, endedBy, obsolete, pruned } = summary;
-  const wrong = results.filter(({ status }) => status !== 'passed');
+  const failures = results.filter(({ status }) => status !== 'passed');
   const counts = statusCounts(results);
   const [written, updated] = (['written', 'updated'] as const).map(
-    (fate) => results.filter(({ snapshot }) => snapshot === fate).length,
+    (kind) => results.filter(({ snapshot }) => snapshot === kind).length,
   ) as [number, number];
   const names = obsolete.map((name) => `  ${visible(name)}`);
   const colour = colourOf(worstStatus(results), paint);
   return [
-    ...(wrong.length > 0 ? ['', paint.heading(suite.failures)] : []),
-    ...wrong.flatMap((result) => ['', ...wrongLines(result, layout)]),
+    ...(failures.length > 0 ? ['', paint.heading(suite.failures)] : []),
+    ...failures.flatMap((result) => ['', ...failureLines(result, layout)]),
     ...(obsolete.length > 0
       ? ['', ...paragraph((pruned ? suite.pruned : suite.obsolete)(obsolete.length), 0, columns), ...names]
       : []),
@@ -77,7 +77,7 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
   ];
 }
 
-function wrongLines(result: CaseResult, layout: Layout): string[] {
+function failureLines(result: CaseResult, layout: Layout): string[] {
   const { wording, paint, columns } = layout;
   const { name, file, status, findings } = result;
   const heading = `${signs[status]} ${visible(name)} · ${wording.suite.status[status]}`;
@@ -87,25 +87,25 @@ function wrongLines(result: CaseResult, layout: Layout): string[] {
   ];
 }
 
-/** Where it is, the line of the scenario, and what is wrong. */
+/** The location, the source line and the message. */
 function findingLines({ line, text, frame }: Finding, file: string, layout: Layout): string[] {
   const { paint, columns, differenceColumns } = layout;
   const [first = '', ...rest] = text.split('\n');
-  const place = line === null ? visible(file) : `${visible(file)}:${line}`;
-  const signed = { '-': paint.removed, '+': paint.added, ' ': paint.quiet };
+  const location = line === null ? visible(file) : `${visible(file)}:${line}`;
+  const paintBySign = { '-': paint.removed, '+': paint.added, ' ': paint.quiet };
   return [
-    // A place is not broken, so that a terminal lets it be opened.
-    `  ${place}`,
+    // Never wrap the location, so that it stays clickable in a terminal.
+    `  ${location}`,
     ...frame.map((each) => paint.quiet(`  ${each}`.trimEnd())),
     ...hanging(first, 4, columns),
     ...rest.flatMap((each) => {
       const [sign = ''] = /^[-+ ](?= )/.exec(each) ?? [];
       const lines = differenceLine(each, 4, sign === '' ? columns : differenceColumns).map((part) => part.trimEnd());
-      return sign === '' ? lines : lines.map(signed[sign as keyof typeof signed]);
+      return sign === '' ? lines : lines.map(paintBySign[sign as keyof typeof paintBySign]);
     }),
   ];
 }
 
-function joined(lines: readonly string[]): string {
+function joinLines(lines: readonly string[]): string {
   return `${lines.join('\n')}\n`;
 }

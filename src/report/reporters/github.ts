@@ -3,7 +3,7 @@ import type { Wording } from '../wording/wording.js';
 import type { SuiteReporter } from './reporter.js';
 
 /**
- * Annotations of GitHub Actions: workflow commands that mark the line of the scenario in the change
+ * GitHub Actions annotations: workflow commands that mark the failing line of the scenario
  * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
  */
 export function githubReporter({ suite }: Wording): SuiteReporter {
@@ -15,23 +15,30 @@ export function githubReporter({ suite }: Wording): SuiteReporter {
         : findings
             .map(({ line, text }) => {
               const title = `${name}: ${suite.status[status]}`;
-              return command('error', { file, line: line === null ? null : String(line), title }, text);
+              return formatCommand('error', { file, line: line === null ? null : String(line), title }, text);
             })
             .join(''),
     end: ({ obsolete, pruned, endedBy, notRun }) => {
-      const warnings = pruned ? [] : obsolete.map((file) => command('warning', { file }, suite.isObsolete));
-      return [...warnings, ...(endedBy ? [command('warning', {}, suite.notRun[endedBy](notRun.length))] : [])].join('');
+      const warnings = pruned ? [] : obsolete.map((file) => formatCommand('warning', { file }, suite.isObsolete));
+      return [
+        ...warnings,
+        ...(endedBy ? [formatCommand('warning', {}, suite.notRun[endedBy](notRun.length))] : []),
+      ].join('');
     },
   };
 }
 
-function command(kind: 'error' | 'warning', properties: Readonly<Record<string, string | null>>, text: string): string {
+function formatCommand(
+  kind: 'error' | 'warning',
+  properties: Readonly<Record<string, string | null>>,
+  text: string,
+): string {
   const parts = Object.entries(properties).flatMap(([name, value]) =>
-    value === null ? [] : [`${name}=${escaped(value).replaceAll(':', '%3A').replaceAll(',', '%2C')}`],
+    value === null ? [] : [`${name}=${escapeData(value).replaceAll(':', '%3A').replaceAll(',', '%2C')}`],
   );
-  return `::${kind}${parts.length > 0 ? ` ${parts.join(',')}` : ''}::${escaped(text)}\n`;
+  return `::${kind}${parts.length > 0 ? ` ${parts.join(',')}` : ''}::${escapeData(text)}\n`;
 }
 
-function escaped(text: string): string {
+function escapeData(text: string): string {
   return visibleLines(text).replaceAll('%', '%25').replaceAll('\n', '%0A');
 }

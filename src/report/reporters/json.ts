@@ -1,7 +1,7 @@
 import { escapedJson } from '../escaped-json.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts } from './reporter.js';
 
-/** One object at the end, indented; `version` grows when something that was there changes or goes. */
+/** Prints one JSON object at the end. Increase `version` when an existing key changes or is removed. */
 export function jsonReporter(): SuiteReporter {
   return {
     begin: () => '',

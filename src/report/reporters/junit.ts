@@ -4,9 +4,8 @@ import { type SuiteReporter, type SuiteSummary, statusCounts } from './reporter.
 import type { CaseResult } from './result.js';
 
 /**
- * XML as JUnit's own Ant task writes it and CI servers read it: a suite for each file. What is not as announced is a
- * `failure`; what could not be judged (inconclusive, invalid, a bug) is an `error`. There are no times in it, so that the
- * same suite gives the same bytes.
+ * JUnit XML in the Ant format that CI servers read, with one suite per file. A failed case is a `failure`; a case that
+ * cannot be judged (inconclusive, invalid, a bug) is an `error`. Timings are omitted to keep the output stable.
  */
 export function junitReporter({ suite }: Wording): SuiteReporter {
   return {
@@ -62,7 +61,7 @@ function caseOf({ name, file, status, findings }: CaseResult, words: StatusWords
   const line = first?.line == null ? {} : { line: String(first.line) };
   const message = first?.text.split('\n')[0] ?? words[status];
   return element('testcase', { ...attributes, ...line }, [
-    `<${kind}${attributesText({ type: status, message })}>${escaped(lines.join('\n').trimEnd())}</${kind}>`,
+    `<${kind}${attributesText({ type: status, message })}>${escapeXml(lines.join('\n').trimEnd())}</${kind}>`,
   ]);
 }
 
@@ -74,12 +73,12 @@ function element(name: string, attributes: Readonly<Record<string, string>>, chi
 
 function attributesText(attributes: Readonly<Record<string, string>>): string {
   return Object.entries(attributes)
-    .map(([name, value]) => ` ${name}="${escaped(value)}"`)
+    .map(([name, value]) => ` ${name}="${escapeXml(value)}"`)
     .join('');
 }
 
-/** XML 1.0 has no way to write control characters, nor these two; they are shown as elsewhere. */
-function escaped(text: string): string {
+/** XML 1.0 cannot represent control characters, U+FFFE or U+FFFF, so they become visible escapes. */
+function escapeXml(text: string): string {
   const shown = visibleLines(text).replaceAll('\ufffe', '\\u{fffe}').replaceAll('\uffff', '\\u{ffff}');
   return shown.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 }

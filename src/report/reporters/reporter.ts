@@ -1,39 +1,36 @@
 import type { CaseResult } from './result.js';
 import { CASE_STATUSES, type CaseStatus } from './status.js';
 
-/** Tells of a suite piece by piece; each function answers the text that comes next. */
+/** Reports a suite as it runs. Each method returns the next text to print. */
 export interface SuiteReporter {
-  /** Before the first case; `planned` is how many there are. */
+  /** `planned` is the number of cases. */
   begin(planned: number): string;
-  /** After each case, in order. */
+  /** Called in the order of the cases, even if they run concurrently. */
   see(result: CaseResult): string;
-  /** After the last. */
   end(summary: SuiteSummary): string;
 }
 
-/** How a suite ended. */
 export interface SuiteSummary {
   readonly results: readonly CaseResult[];
-  /** Cases that have not been run, because `endedBy` came before. */
+  /** Cases skipped because the suite ended early; `endedBy` says why. */
   readonly notRun: readonly Pick<CaseResult, 'name' | 'file'>[];
   readonly endedBy: 'interrupted' | 'bail' | null;
-  /** The files of snapshots that no scenario has. */
+  /** Snapshot files that belong to no scenario. */
   readonly obsolete: readonly string[];
-  /** Whether they have been removed. */
+  /** Whether the obsolete files were removed. */
   readonly pruned: boolean;
 }
 
 export const SUITE_REPORTERS = ['default', 'junit', 'tap', 'github', 'json'] as const;
 export type ReporterName = (typeof SUITE_REPORTERS)[number];
 
-/** How many cases there are of each status. */
 export function statusCounts(results: readonly CaseResult[]): Record<CaseStatus, number> {
   const counts = Object.fromEntries(CASE_STATUSES.map((status) => [status, 0])) as Record<CaseStatus, number>;
   for (const { status } of results) counts[status]++;
   return counts;
 }
 
-/** The status that weighs most; `passed` where there is no result. */
+/** The most severe status; `passed` if there are no results. */
 export function worstStatus(results: readonly CaseResult[]): CaseStatus {
   return CASE_STATUSES.find((status) => results.some((result) => result.status === status)) ?? 'passed';
 }

@@ -2,8 +2,8 @@ import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
 import type { SuiteCase } from '../../suite/cases.js';
 import { wholeVerdict } from '../../suite/play.js';
-import type { Played } from '../../suite/play-case.js';
-import type { SnapshotFate } from '../../suite/snapshot.js';
+import type { PlayedCase } from '../../suite/play-case.js';
+import type { SnapshotResult } from '../../suite/snapshot.js';
 import { lineDifference } from '../line-difference.js';
 import { type RunFinding, runFindings } from '../run-findings.js';
 import { scenarioLine } from '../snapshot.js';
@@ -11,25 +11,25 @@ import { inOneLine } from '../wording/in-one-line.js';
 import type { Wording } from '../wording/wording.js';
 import type { CaseStatus } from './status.js';
 
-/** One case of a suite, or a file that is none, and everything that keeps it from having passed. */
+/** The result of one case, or of a file that could not be loaded. */
 export interface CaseResult {
-  /** `duplicate-900`, `duplicate-900.no-inbox`; the name of the file where it cannot be read as a scenario. */
+  /** The case's name, such as `duplicate-900.no-inbox`, or the file name if the file could not be loaded. */
   readonly name: string;
   /** The scenario's file as the user named it, with `/` between folders. */
   readonly file: string;
   readonly status: CaseStatus;
-  /** What became of its snapshot; null where it did not come to that. */
-  readonly snapshot: SnapshotFate['kind'] | null;
+  /** Null if the case failed before its snapshot was compared. */
+  readonly snapshot: SnapshotResult['kind'] | null;
   readonly findings: readonly Finding[];
 }
 
 export interface Finding {
   readonly code: FindingCode;
-  /** The line of the scenario, from 1; null where it is about no line of it. */
+  /** The line of the scenario, from 1; null if the finding has no location. */
   readonly line: number | null;
-  /** What is wrong: a sentence, and below it perhaps the lines of a difference. */
+  /** A one-line message, optionally followed by a diff. */
   readonly text: string;
-  /** The scenario's line, and perhaps a caret below it. */
+  /** The source line, optionally with a caret below it. */
   readonly frame: readonly string[];
 }
 
@@ -44,28 +44,27 @@ export type FindingCode =
   | 'refused'
   | 'bug';
 
-/** Where a case stands, for what is found in it. */
-export interface CasePlace {
+/** The files of a case, used to locate its findings. */
+export interface CaseSource {
   readonly suiteCase: SuiteCase;
   readonly file: string;
-  /** The name of its snapshot's file. */
+  /** The name of the snapshot file. */
   readonly snapshot: string;
-  /** Shows a line of the scenario. */
+  /** Renders a source line of the scenario. */
   readonly frame: (line: number) => readonly string[];
 }
 
-/** What came of a case that was played to its end. */
-export function playedResult(place: CasePlace, played: Played, wording: Wording): CaseResult {
-  const { suiteCase, file, frame } = place;
-  const { runs, snapshot, unlike } = played;
+export function playedResult(source: CaseSource, played: PlayedCase, wording: Wording): CaseResult {
+  const { suiteCase, file, frame } = source;
+  const { runs, snapshot, mismatch } = played;
   const findings: Omit<Finding, 'frame'>[] = [...runFindings(runs, wording), ...notesOf(runs, wording)];
-  if (unlike) {
-    const text = [wording.suite.unlike(unlike.run), `- ${unlike.first}`, `+ ${unlike.other}`].join('\n');
-    const line = unlike.line === null ? null : scenarioLine(suiteCase, runs, unlike.line);
+  if (mismatch) {
+    const text = [wording.suite.unlike(mismatch.run), `- ${mismatch.first}`, `+ ${mismatch.other}`].join('\n');
+    const line = mismatch.line === null ? null : scenarioLine(suiteCase, runs, mismatch.line);
     findings.push({ code: 'unlike-runs', line, text });
   }
-  const ofSnapshot = snapshotFinding(place, played, wording);
-  if (ofSnapshot) findings.push(ofSnapshot);
+  const snapshotProblem = snapshotFinding(source, played, wording);
+  if (snapshotProblem) findings.push(snapshotProblem);
   return {
     name: suiteCase.name,
     file,
@@ -75,15 +74,15 @@ export function playedResult(place: CasePlace, played: Played, wording: Wording)
   };
 }
 
-function statusOf({ runs, snapshot, unlike }: Played): CaseStatus {
+function statusOf({ runs, snapshot, mismatch }: PlayedCase): CaseStatus {
   if (snapshot.kind === 'unreadable' || snapshot.kind === 'unwritable') return 'invalid';
   const verdict = wholeVerdict(runs);
-  const isOther = ['differs', 'conflict', 'missing'].includes(snapshot.kind);
-  if (verdict === 'not-as-announced' || isOther || unlike) return 'failed';
+  const snapshotFails = ['differs', 'conflict', 'missing'].includes(snapshot.kind);
+  if (verdict === 'not-as-announced' || snapshotFails || mismatch) return 'failed';
   return verdict === 'inconclusive' ? 'inconclusive' : 'passed';
 }
 
-/** What PostgreSQL said of errors that the scenario does not expect. */
+/** PostgreSQL's messages for errors that the scenario does not expect. */
 function notesOf(runs: readonly Run[], { failure }: Wording): Omit<Finding, 'frame'>[] {
   return runs.flatMap(({ notes }) =>
     notes.map(({ step, line, message }) => ({
@@ -95,12 +94,12 @@ function notesOf(runs: readonly Run[], { failure }: Wording): Omit<Finding, 'fra
 }
 
 function snapshotFinding(
-  { suiteCase, snapshot: name }: CasePlace,
-  { runs, text, snapshot }: Played,
+  { suiteCase, snapshot: name }: CaseSource,
+  { runs, text, snapshot }: PlayedCase,
   wording: Wording,
 ): Omit<Finding, 'frame'> | null {
   const { differs, missing, conflict, unreadable, unwritable } = wording.suite;
-  const said = (sentence: string) => ({ code: 'snapshot', line: null, text: sentence }) as const;
+  const toFinding = (sentence: string) => ({ code: 'snapshot', line: null, text: sentence }) as const;
   switch (snapshot.kind) {
     case 'differs': {
       const [stored, found] = [linesOf(snapshot.stored), linesOf(text)];
@@ -110,13 +109,13 @@ function snapshotFinding(
       return { code: 'snapshot', line: scenarioLine(suiteCase, runs, number), text: lines.join('\n') };
     }
     case 'missing':
-      return said(missing(name));
+      return toFinding(missing(name));
     case 'conflict':
-      return said(conflict(name, snapshot.line));
+      return toFinding(conflict(name, snapshot.line));
     case 'unreadable':
-      return said(unreadable(name, snapshot.reason));
+      return toFinding(unreadable(name, snapshot.reason));
     case 'unwritable':
-      return said(unwritable(name, snapshot.reason));
+      return toFinding(unwritable(name, snapshot.reason));
     case 'matched':
     case 'written':
     case 'updated':
@@ -125,7 +124,7 @@ function snapshotFinding(
   }
 }
 
-/** Without the empty one behind the end of the last. */
+/** Ignores a trailing newline. */
 function linesOf(text: string): string[] {
   return text.replace(/\n$/, '').split('\n');
 }

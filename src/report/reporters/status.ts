@@ -1,3 +1,3 @@
-/** In the order in which they weigh: the exit code of a suite is that of the first that any case has. */
+/** Most severe first. The most severe status among the cases decides the suite's exit code. */
 export const CASE_STATUSES = ['bug', 'invalid', 'failed', 'inconclusive', 'passed'] as const;
 export type CaseStatus = (typeof CASE_STATUSES)[number];

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../../src/base/limits.js';
-import { align, type Likeness } from '../../../src/report/compare/alignment.js';
+import { align, type Similarity } from '../../../src/report/compare/alignment.js';
 
 /** Texts are alike where their first letters are the same. */
-function likeness(one: string, other: string): Likeness {
+function likeness(one: string, other: string): Similarity {
   if (one === other) return 'same';
   return one[0] === other[0] ? 'alike' : 'other';
 }
