@@ -9,7 +9,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import { type FreeWorld, scenarioText } from '../scenario/scenario-text.js';
 import type { Schedule, ScheduledStep } from '../scenario/schedule.js';
 import type { WorldState } from '../trace/world-state.js';
-import { type Description, describeRun } from './description.js';
+import { type Description, describeRun } from './counterexample/description.js';
 import { RememberedServers } from './remembered-servers.js';
 import { type RunSetup, runsWrongVariant } from './stage.js';
 

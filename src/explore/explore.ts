@@ -9,11 +9,12 @@ import type { InvariantName } from '../model/names.js';
 import type { DatabaseServer, EngineRefusal } from '../postgres/ports.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
-import type { Bound } from './bound.js';
+import { ScheduleRecorder } from './counterexample/schedule-recorder.js';
+import { shortestPaths } from './counterexample/shortest-paths.js';
 import { type Counterexample, shrink } from './counterexample.js';
 import { Explorer, violatedIn } from './explorer.js';
 import { RememberedServer } from './remembered-server.js';
-import { ScheduleRecorder } from './schedule-recorder.js';
+import type { Bound } from './search/bound.js';
 import {
   branchOf,
   finishAndJudge,
@@ -33,7 +34,6 @@ import {
   type State,
   violatedWithoutFaults,
 } from './state-graph.js';
-import { shortestPaths } from './ways.js';
 
 export interface Progress {
   /** The number of schedules actually played. */

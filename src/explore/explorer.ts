@@ -3,15 +3,15 @@ import { limits } from '../base/limits.js';
 import type { Chooser } from '../choices/chooser.js';
 import type { NamedVerdict } from '../invariants/registry.js';
 import { type DatabaseServer, EngineRefusal } from '../postgres/ports.js';
-import { type Bound, noFaultsUsed } from './bound.js';
-import { type FreeRun, type MoveResult, StepNotReady } from './free-run.js';
-import { type MoveFailure, TransitionCache } from './known-moves.js';
+import { type FreeRun, type MoveResult, StepNotReady } from './free-run/free-run.js';
+import { isDatabaseOnly } from './free-run/run-state.js';
 import { type Move, moveText } from './move.js';
-import { isDatabaseOnly } from './run-state.js';
-import type { StateTracker } from './server-state.js';
-import { equalsIgnoringServer, StateInterner } from './situation.js';
+import type { StateTracker } from './reply-cache/server-state.js';
+import { type Bound, noFaultsUsed } from './search/bound.js';
+import { equalsIgnoringServer, StateInterner } from './search/global-state.js';
+import { type SearchEdge, type SearchState, StateSpace } from './search/state-space.js';
+import { type MoveFailure, TransitionCache } from './search/transition-cache.js';
 import { finishAndJudge, type RunSetup, startRun } from './stage.js';
-import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
 
 /**
  * Drives the search: plays the moves and runs the queries that {@link StateSpace} cannot resolve from the caches. A

@@ -13,9 +13,9 @@ import {
   type TableRows,
 } from '../postgres/ports.js';
 import { refusedBeside } from '../postgres/sessions/refused-beside.js';
-import { BackingServer } from './asked-server.js';
-import { CachingSession, type SessionHost } from './remembered-session.js';
-import { initialStateId, ReplyCache } from './server-answers.js';
+import { BackingServer } from './reply-cache/backing-server.js';
+import { CachingSession, type SessionHost } from './reply-cache/caching-session.js';
+import { initialStateId, ReplyCache } from './reply-cache/reply-cache.js';
 import {
   emptyReply,
   initialRowsOf,
@@ -23,8 +23,8 @@ import {
   type Query,
   type ServerState,
   type StateTracker,
-} from './server-state.js';
-import { sessionKey } from './session-key.js';
+} from './reply-cache/server-state.js';
+import { sessionKey } from './reply-cache/session-key.js';
 
 const beginPattern = /^\s*begin\s*;?\s*$/i;
 const endPattern = /^\s*(commit|rollback)\s*;?\s*$/i;

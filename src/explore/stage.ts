@@ -9,8 +9,8 @@ import type { DatabaseServer } from '../postgres/ports.js';
 import { loadScenario } from '../scenario/load.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import { type FreeWorld, scenarioText } from '../scenario/scenario-text.js';
-import { FreeRun } from './free-run.js';
-import { type Script, scriptOf } from './script.js';
+import { FreeRun } from './free-run/free-run.js';
+import { type Script, scriptOf } from './free-run/script.js';
 
 /** Everything needed to start a free run, any number of times. */
 export interface RunSetup {

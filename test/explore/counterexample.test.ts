@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seeded } from '../../src/choices/seeded.js';
-import type { Bound } from '../../src/explore/bound.js';
 import { replayedText, tokenOf } from '../../src/explore/replay.js';
+import type { Bound } from '../../src/explore/search/bound.js';
 import type { DatabaseServer, Executed } from '../../src/postgres/ports.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { bundledText } from '../support/bundled.js';

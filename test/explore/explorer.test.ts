@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Bound } from '../../src/explore/bound.js';
 import { Explorer } from '../../src/explore/explorer.js';
 import { RememberedServer } from '../../src/explore/remembered-server.js';
-import type { StateTracker } from '../../src/explore/server-state.js';
+import type { StateTracker } from '../../src/explore/reply-cache/server-state.js';
+import type { Bound } from '../../src/explore/search/bound.js';
 import { stageOf } from '../../src/explore/stage.js';
 import { endsOf } from '../../src/explore/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
@@ -195,7 +195,7 @@ describe('an exploration', () => {
   ] as const)(
     'comes to the same as playing every schedule on PostgreSQL: %s',
     async (_, world, processes, bound, count) => {
-      // Hundreds of schedules are played on its answers, which remembered-server.test.ts compares with its own.
+      // Hundreds of schedules are played on its answers, which caching-server.test.ts compares with its own.
       const postgres = count > 100n ? new RememberedServer(server) : server;
       const naive = await explored(world, bound, naively(postgres), processes);
       const quick = await explored(world, bound, new RememberedServer(server), processes);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { usualFaults } from '../../src/cli/commands/explore-flags.js';
-import type { Bound } from '../../src/explore/bound.js';
 import type { Exploration } from '../../src/explore/explore.js';
+import type { Bound } from '../../src/explore/search/bound.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { programs } from '../../src/programs/registry.js';
 import { stepText } from '../../src/report/step-text.js';

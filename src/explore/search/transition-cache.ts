@@ -1,11 +1,11 @@
-import { assert, present } from '../base/assert.js';
-import type { Interest } from '../invariants/check.js';
-import type { EngineRefusal } from '../postgres/ports.js';
-import { type LocalTransition, LocalTransitionCache } from './known-reactions.js';
-import { type Move, moveText } from './move.js';
-import type { ParticipantSessions } from './run-state.js';
-import type { PendingQuery, Query, StateTracker } from './server-state.js';
-import type { GlobalState, StatePart } from './situation.js';
+import { assert, present } from '../../base/assert.js';
+import type { Interest } from '../../invariants/check.js';
+import type { EngineRefusal } from '../../postgres/ports.js';
+import type { ParticipantSessions } from '../free-run/run-state.js';
+import { type Move, moveText } from '../move.js';
+import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-state.js';
+import type { GlobalState, StatePart } from './global-state.js';
+import { type LocalTransition, LocalTransitionCache } from './local-transition-cache.js';
 
 /** Why a move has no next state: PostgreSQL refused it, or its step cannot be taken yet. */
 export type MoveFailure = EngineRefusal['reason'] | 'impossible';

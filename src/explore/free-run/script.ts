@@ -1,5 +1,5 @@
-import type { Request } from '../programs/ports.js';
-import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
+import type { Request } from '../../programs/ports.js';
+import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 
 /** An actor's step in a free run. */
 export interface ScriptedStep {

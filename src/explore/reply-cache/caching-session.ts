@@ -1,7 +1,7 @@
-import { Bug } from '../base/assert.js';
-import type { Instant } from '../base/time.js';
-import type { RowChange, SqlValue } from '../model/sql.js';
-import type { Executed, Resumed, Session } from '../postgres/ports.js';
+import { Bug } from '../../base/assert.js';
+import type { Instant } from '../../base/time.js';
+import type { RowChange, SqlValue } from '../../model/sql.js';
+import type { Executed, Resumed, Session } from '../../postgres/ports.js';
 import type { Query } from './server-state.js';
 
 /** The part of the caching server that its sessions call. */

@@ -1,7 +1,7 @@
-import type { Run } from '../engine/run.js';
-import type { LocalText } from '../model/text.js';
-import type { Scenario, Step } from '../scenario/scenario.js';
-import type { FreeWorld, Story } from '../scenario/scenario-text.js';
+import type { Run } from '../../engine/run.js';
+import type { LocalText } from '../../model/text.js';
+import type { Scenario, Step } from '../../scenario/scenario.js';
+import type { FreeWorld, Story } from '../../scenario/scenario-text.js';
 
 export type Description = Pick<Story, 'title' | 'teaches'>;
 

@@ -1,8 +1,8 @@
-import { canonical } from '../base/canonical.js';
-import type { FreeRun } from './free-run.js';
-import type { LocalState, SharedState } from './run-state.js';
-import type { StateTracker } from './server-state.js';
-import { databaseOfKey, nameOfKey, numberOfKey } from './session-key.js';
+import { canonical } from '../../base/canonical.js';
+import type { FreeRun } from '../free-run/free-run.js';
+import type { LocalState, SharedState } from '../free-run/run-state.js';
+import type { StateTracker } from '../reply-cache/server-state.js';
+import { databaseOfKey, nameOfKey, numberOfKey } from '../reply-cache/session-key.js';
 
 /** An interned part of a global state: equal parts are the same object. */
 export interface StatePart<State = unknown> {

@@ -1,7 +1,6 @@
-import { present } from '../base/assert.js';
-import { EngineRefusal } from '../postgres/ports.js';
-import { type RecordedReply, SymmetricReplies } from './alike-questions.js';
-import type { BackingServer, QueryResult } from './asked-server.js';
+import { present } from '../../base/assert.js';
+import { EngineRefusal } from '../../postgres/ports.js';
+import type { BackingServer, QueryResult } from './backing-server.js';
 import { compareByRoute } from './route.js';
 import {
   type CachedReply,
@@ -14,6 +13,7 @@ import {
   type ServerState,
   stateAfter,
 } from './server-state.js';
+import { type RecordedReply, SymmetricReplies } from './symmetric-replies.js';
 
 /** The id of the state before the first query. It is valid even before that state is interned. */
 export const initialStateId = 1;

@@ -1,10 +1,10 @@
 // A model of PostgreSQL's state: the committed rows, plus the statements of each open transaction in place of its locks
 // and writes. The cache assumes that states with the same key give the same reply to every query.
 
-import { compareStrings } from '../base/compare.js';
-import type { Instant } from '../base/time.js';
-import { type Row, type RowChange, rowCountOf, type SqlValue } from '../model/sql.js';
-import type { Answer, EngineRefusal, Executed, SavedState, TableRows } from '../postgres/ports.js';
+import { compareStrings } from '../../base/compare.js';
+import type { Instant } from '../../base/time.js';
+import { type Row, type RowChange, rowCountOf, type SqlValue } from '../../model/sql.js';
+import type { Answer, EngineRefusal, Executed, SavedState, TableRows } from '../../postgres/ports.js';
 
 export interface CachedReply {
   /** See {@link fingerprintOf}. */

@@ -1,9 +1,9 @@
-import { present } from '../base/assert.js';
-import type { Interest } from '../invariants/check.js';
-import type { EngineRefusal } from '../postgres/ports.js';
-import type { CachedReply, Query } from './server-state.js';
-import { nameOfKey, numberOfKey, sessionKey } from './session-key.js';
-import type { GlobalState } from './situation.js';
+import { present } from '../../base/assert.js';
+import type { Interest } from '../../invariants/check.js';
+import type { EngineRefusal } from '../../postgres/ports.js';
+import type { CachedReply, Query } from '../reply-cache/server-state.js';
+import { nameOfKey, numberOfKey, sessionKey } from '../reply-cache/session-key.js';
+import type { GlobalState } from './global-state.js';
 
 /** The result of a move for the participant that made it, given one sequence of replies. */
 export interface LocalTransition {

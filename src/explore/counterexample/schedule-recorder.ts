@@ -1,10 +1,10 @@
-import { present } from '../base/assert.js';
-import type { Operation } from '../model/names.js';
-import { allOperations } from '../programs/operations.js';
-import type { Request } from '../programs/ports.js';
-import type { ScheduledFault, ScheduledStep } from '../scenario/schedule.js';
-import type { FreeRun } from './free-run.js';
-import { faultOf, type Move } from './move.js';
+import { present } from '../../base/assert.js';
+import type { Operation } from '../../model/names.js';
+import { allOperations } from '../../programs/operations.js';
+import type { Request } from '../../programs/ports.js';
+import type { ScheduledFault, ScheduledStep } from '../../scenario/schedule.js';
+import type { FreeRun } from '../free-run/free-run.js';
+import { faultOf, type Move } from '../move.js';
 
 /** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
 interface Turn {

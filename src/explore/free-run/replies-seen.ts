@@ -1,5 +1,5 @@
-import type { ClientView, TraceEvent } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
+import type { ClientView, TraceEvent } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
 
 interface SeenReply {
   readonly name: string;

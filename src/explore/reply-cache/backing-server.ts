@@ -1,6 +1,14 @@
-import { present } from '../base/assert.js';
-import type { RowChange } from '../model/sql.js';
-import type { Database, DatabaseServer, Executed, Resumed, SavedState, Session, TableRows } from '../postgres/ports.js';
+import { present } from '../../base/assert.js';
+import type { RowChange } from '../../model/sql.js';
+import type {
+  Database,
+  DatabaseServer,
+  Executed,
+  Resumed,
+  SavedState,
+  Session,
+  TableRows,
+} from '../../postgres/ports.js';
 import { type Route, routeBetween } from './route.js';
 import { emptyReply, mayHoldNothing, type Query, type Reply, type ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
