@@ -111,7 +111,7 @@ export class LockWaits {
   }
 
   /** Runs `statement` and cancels it if it has to wait. `wait` is the lock that it needed, or null. */
-  during<T>(statement: () => T): { readonly reply: T; readonly wait: LockTag | null } {
+  cancelOnWait<T>(statement: () => T): { readonly reply: T; readonly wait: LockTag | null } {
     this.#wait = null;
     this.#isWatching = this.#offset !== null;
     try {

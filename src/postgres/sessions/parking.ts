@@ -191,7 +191,7 @@ export class Parking {
       enableTriggersSql,
     ];
     const text = [...statements, this.identity.asSessionSql()].join('; ');
-    const { reply, wait } = this.backend.waits.during(() => this.backend.script(text));
+    const { reply, wait } = this.backend.waits.cancelOnWait(() => this.backend.script(text));
     if (reply.failure || wait) throw new Bug(`cannot restore a parked transaction: ${reply.failure?.message}`);
     const counts = reply.results.slice(2, -2).map(({ tag }) => Number(tag.split(' ').at(-1)));
     if (restores.some(({ rows }, index) => rows !== null && counts[index] !== rows))

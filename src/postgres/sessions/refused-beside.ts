@@ -9,7 +9,7 @@ const sessionViews =
 const mayNeedSession = /advisory|currval|lastval|prepare|execute|deallocate|\bhold\b/i;
 
 /** The words in `text` that need a dedicated backend, such as `currval`; null if there are none. */
-export function needsOwnSession(text: string): string | null {
+export function findServerOnlyWords(text: string): string | null {
   const { refusal } = mayNeedSession.test(text) ? describeStatement(text) : { refusal: null };
   return refusal && SERVER_ONLY.includes(refusal.code) ? refusal.words : null;
 }

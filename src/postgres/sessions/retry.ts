@@ -72,6 +72,6 @@ function lockSkippedRows(
   const columns = table.key.map((column) => `"!".${identifier(column)}`).join(', ');
   const tuples = keys.slice(0, last + 1).map((key) => `(${key.map((value) => literal(value ?? '')).join(', ')})`);
   const text = `SELECT FROM ${table.source} "!" WHERE (${columns}) IN (${tuples.join(', ')}) FOR ${form.strength}`;
-  const { wait } = backend.waits.during(() => backend.script(text));
+  const { wait } = backend.waits.cancelOnWait(() => backend.script(text));
   if (wait) throw new EngineRefusal('waits', [session.name], { kind: 'rows', words: table.name });
 }

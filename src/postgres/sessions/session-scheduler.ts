@@ -11,7 +11,7 @@ import { isWord, splitStatements } from '../sql/split.js';
 import type { LockTag } from './lock-waits.js';
 import { isRollbackToSavepoint, OpenTransaction, transactionEndOf } from './open-transaction.js';
 import type { Parking } from './parking.js';
-import { needsOwnSession, refusedBeside } from './refused-beside.js';
+import { findServerOnlyWords, refusedBeside } from './refused-beside.js';
 import { readSequences, type SequenceState } from './sequences.js';
 import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
@@ -139,7 +139,7 @@ export class SessionScheduler {
 
   /** Refuses statements whose result would show that the sessions share a backend. */
   #checkSupported(session: SessionState, { kind, text }: SessionCall): void {
-    const words = kind === 'execute' ? needsOwnSession(text) : null;
+    const words = kind === 'execute' ? findServerOnlyWords(text) : null;
     if (words !== null) throw new EngineRefusal('server-only', [session.name, words]);
     const other = kind === 'execute' ? this.#otherInTransaction(session) : null;
     if (!other) return;
@@ -196,7 +196,7 @@ export class SessionScheduler {
     const sequences = mayUseSequences ? readSequences(backend, identity, names) : [];
     const guarded = isQuery && this.#status === 'T';
     if (guarded) backend.runInternal(`SAVEPOINT ${guardSavepoint}`);
-    const { reply, wait } = backend.waits.during(() => perform(backend, call, bounds));
+    const { reply, wait } = backend.waits.cancelOnWait(() => perform(backend, call, bounds));
     if (wait && reply.failure?.code !== '57014') throw new EngineRefusal('waits', [session.name]);
     if (!wait) {
       if (guarded && reply.status === 'T') backend.runInternal(`RELEASE ${guardSavepoint}`);

@@ -33,7 +33,7 @@ export function probeTableWait(
   const readLocks = () => parseTableLocks(backend.runInternal(backendLocksSql).rows, facts);
   backend.runInternal(inTransaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
   const held = [...(session.transaction?.tableLocks ?? []), ...readLocks()];
-  const { reply, wait } = backend.waits.during(() =>
+  const { reply, wait } = backend.waits.cancelOnWait(() =>
     usesPrepare ? backend.script(`PREPARE ${probeName} AS ${text}`) : perform(backend, call, bounds),
   );
   const awaited = wait?.kind === lockKinds.relation ? facts.byOid.get(String(wait.fields[1])) : undefined;

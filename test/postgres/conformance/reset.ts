@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { needsOwnSession } from '../../../src/postgres/sessions/refused-beside.js';
+import { findServerOnlyWords } from '../../../src/postgres/sessions/refused-beside.js';
 import { done, failed, inserted } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';
@@ -90,7 +90,7 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
     it.each(traces)('removes %s', async (_what, leave, question, columns, rows) => {
       const before = (await server().createDatabase('history', anySchema)).session('before');
       const left = before.execute(leave);
-      if (ownSessions || needsOwnSession(leave) === null) expect((await left).answer.kind).toEqual('done');
+      if (ownSessions || findServerOnlyWords(leave) === null) expect((await left).answer.kind).toEqual('done');
       else await expect(left).rejects.toMatchObject({ reason: 'server-only' });
       await server().reset();
       const after = (await server().createDatabase('history', anySchema)).session('after');

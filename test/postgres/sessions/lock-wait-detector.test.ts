@@ -16,7 +16,7 @@ function waitOf(text: string): unknown {
   const holder = Number(backend.runInternal('SELECT pg_current_xact_id()').rows[0]?.[0]);
   backend.runInternal('SELECT pg_advisory_xact_lock(7)');
   backend.runInternal("PREPARE TRANSACTION 'holder'");
-  const { reply, wait } = backend.waits.during(() => backend.script(text));
+  const { reply, wait } = backend.waits.cancelOnWait(() => backend.script(text));
   backend.runInternal("ROLLBACK PREPARED 'holder'");
   const { kind, fields, mode } = wait ?? { kind: 0, fields: [], mode: 0 };
   return { code: reply.failure?.code, context: reply.context, kind, mode, fields, isHolder: fields[0] === holder };
