@@ -4,14 +4,11 @@ import { eventIdOf } from '../model/record.js';
 import type { SqlResult } from '../model/sql.js';
 import type { Database } from '../postgres/ports.js';
 import type { ActorAction, ActorSpec, GroupSpec, Step } from '../scenario/scenario.js';
-import { keep, type Life, remember, type StepInProgress } from './actor-life.js';
-import type { Connection } from './connection.js';
-import { ConsumerSession } from './consumer-session.js';
-import { EffectCall } from './effect-call.js';
+import type { Connection } from './clients/connection.js';
+import { ConsumerSession } from './clients/consumer-session.js';
+import { ProducerSession } from './clients/producer-session.js';
+import { expectsErrors } from './expectations/step-expectations.js';
 import type { FaultPlan } from './fault-plan.js';
-import { type ItemAccess, itemAccess, missingColumn } from './item-access.js';
-import { ProduceCall } from './kafka-call.js';
-import type { KafkaWorld } from './kafka-world.js';
 import {
   ActorMemory,
   evaluate,
@@ -21,16 +18,19 @@ import {
   type Meanings,
   NoValue,
 } from './memory.js';
-import { type OperationWorld, operate, type Settled } from './operate.js';
+import { readingCalls } from './operations/consumer-calls.js';
+import { EffectCall } from './operations/effect-call.js';
+import { type ItemAccess, itemAccess, missingColumn } from './operations/item-access.js';
+import { ProduceCall } from './operations/kafka-call.js';
+import { type OperationWorld, operate, type Settled } from './operations/send-with-fault.js';
+import type { Sender } from './operations/sender.js';
+import type { ServerCall } from './operations/server-call.js';
+import { SqlCall, type SqlWorld } from './operations/sql-call.js';
+import { keep, type Life, remember, type StepInProgress } from './participants/actor-life.js';
+import { Standstill } from './participants/freeze-gate.js';
 import type { LifeState } from './process.js';
-import { ProducerSession } from './producer-session.js';
-import { readingCalls } from './reading-calls.js';
-import type { Sender } from './sender.js';
-import type { ServerCall } from './server-call.js';
 import { sessionName } from './session-name.js';
-import { SqlCall, type SqlWorld } from './sql-call.js';
-import { Standstill } from './standstill.js';
-import { expectsErrors } from './step-expectations.js';
+import type { KafkaWorld } from './world/kafka-world.js';
 
 export type ActorWorld = OperationWorld & KafkaWorld & SqlWorld;
 

@@ -8,9 +8,9 @@ import { builtInSchemas, type SchemaDefinition } from '../programs/schemas.js';
 import type { DatabaseSpec, ProcessSpec, ReplicaSpec, Scenario, SeedRows } from '../scenario/scenario.js';
 import type { DatabaseInfo } from '../trace/event.js';
 import type { RowsCommitted } from '../trace/store-event.js';
-import type { Replication } from './replication.js';
 import { ScenarioFailed, SetupStopped } from './scenario-failed.js';
 import { variantOf } from './variant.js';
+import type { Replication } from './world/replication.js';
 
 export interface CreatedDatabase {
   readonly database: Database;

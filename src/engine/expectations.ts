@@ -10,7 +10,7 @@ import {
 } from '../scenario/expectation.js';
 import type { Expectation } from '../trace/event.js';
 import type { PartitionState } from '../trace/partition-state.js';
-import { printNames, printRecords, printRows } from './printed.js';
+import { printNames, printRecords, printRows } from './expectations/comparison-text.js';
 import type { Recorder } from './recorder.js';
 
 type Compared = Omit<Expectation, 'kind' | 'met'>;

@@ -5,14 +5,14 @@ import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import type { Step } from '../scenario/scenario.js';
 import type { StepBegan } from '../trace/event.js';
 import { Actor } from './actor.js';
-import { errorNotes } from './error-notes.js';
+import { errorNotes } from './expectations/error-notes.js';
+import { judgeStep } from './expectations/step-expectations.js';
+import { judgeWaits } from './expectations/wait-expectations.js';
 import type { Judge } from './expectations.js';
 import { FaultPlan } from './fault-plan.js';
 import { NoValue } from './memory.js';
 import { StepExecutor } from './step-executor.js';
-import { judgeStep } from './step-expectations.js';
 import { subjectOf } from './step-subject.js';
-import { judgeWaits } from './wait-expectations.js';
 import type { World } from './world.js';
 
 /** A step needs what the engine cannot give. */

@@ -6,15 +6,15 @@ import type { ConsumedRecord, Ports, Request } from '../programs/ports.js';
 import type { UnitEnd } from '../programs/program.js';
 import type { SetVariant } from '../programs/variant-of.js';
 import type { GroupSpec, ProcessSpec, Until } from '../scenario/scenario.js';
-import { ConsumerSession } from './consumer-session.js';
+import { ConsumerSession } from './clients/consumer-session.js';
+import { ProducerSession } from './clients/producer-session.js';
 import type { FaultPlan } from './fault-plan.js';
-import { operate, type Settled } from './operate.js';
-import { type Clients, type ProcessWorld, portsOf } from './process-ports.js';
-import { ProducerSession } from './producer-session.js';
-import type { Sender } from './sender.js';
-import type { ServerCall } from './server-call.js';
-import { Standstill } from './standstill.js';
-import { type Signal, UnitOfWork } from './unit-of-work.js';
+import { operate, type Settled } from './operations/send-with-fault.js';
+import type { Sender } from './operations/sender.js';
+import type { ServerCall } from './operations/server-call.js';
+import { Standstill } from './participants/freeze-gate.js';
+import { type Clients, type ProcessWorld, portsOf } from './participants/process-ports.js';
+import { type Signal, UnitOfWork } from './participants/unit-of-work.js';
 
 /** Whether somebody can act: `waiting` for a reply and `frozen` go on some time, `dead` has to be restarted. */
 export type LifeState = 'dead' | 'waiting' | 'frozen' | 'ready';

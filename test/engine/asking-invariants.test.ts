@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { askInvariant } from '../../src/engine/own-invariants.js';
+import { askInvariant } from '../../src/engine/expectations/custom-invariants.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import type { Database } from '../../src/postgres/ports.js';
 import { openServer } from '../support/server.js';

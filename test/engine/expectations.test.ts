@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { printRecords, printRows } from '../../src/engine/printed.js';
+import { printRecords, printRows } from '../../src/engine/expectations/comparison-text.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import type { ExpectedRow } from '../../src/scenario/expectation.js';
 import { play } from '../support/play.js';

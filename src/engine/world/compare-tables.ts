@@ -1,0 +1,29 @@
+import { assert } from '../../base/assert.js';
+import type { Row } from '../../model/sql.js';
+import { type Database, EngineRefusal, type TableRows } from '../../postgres/ports.js';
+import type { WorldState } from '../../trace/world-state.js';
+
+/** Compares the committed rows of `database` with those that the trace adds up to. Both are ours; a difference is a bug. */
+export async function compareTables(database: Database, world: WorldState): Promise<void> {
+  for (const { table, rows } of await committedTables(database)) {
+    const traced = [...world.table(database.name, table).rows()].map(({ values }) => values);
+    assert(sorted(traced) === sorted(rows), `the trace and PostgreSQL differ about ${database.name}.${table}`);
+  }
+}
+
+/** None where an open transaction keeps the engine from reading them. */
+async function committedTables(database: Database): Promise<readonly TableRows[]> {
+  try {
+    return await database.tables();
+  } catch (error) {
+    if (error instanceof EngineRefusal) return [];
+    throw error;
+  }
+}
+
+function sorted(rows: readonly Row[]): string {
+  return rows
+    .map((row) => JSON.stringify(row))
+    .sort()
+    .join('\n');
+}
