@@ -15,19 +15,19 @@ import {
   evaluateNumber,
   evaluateQueued,
   evaluateRecords,
-  type Meanings,
   NoValue,
+  type Scope,
 } from './memory.js';
 import { readingCalls } from './operations/consumer-calls.js';
 import { EffectCall } from './operations/effect-call.js';
-import { type ItemAccess, itemAccess, missingColumn } from './operations/item-access.js';
+import { evaluateItemAccess, type ItemAccess, missingColumn } from './operations/item-access.js';
 import { ProduceCall } from './operations/kafka-call.js';
-import { type OperationWorld, operate, type Settled } from './operations/send-with-fault.js';
+import { type ClientResult, type OperationWorld, sendWithFault } from './operations/send-with-fault.js';
 import type { Sender } from './operations/sender.js';
 import type { ServerCall } from './operations/server-call.js';
 import { SqlCall, type SqlWorld } from './operations/sql-call.js';
 import { keep, type Life, remember, type StepInProgress } from './participants/actor-life.js';
-import { Standstill } from './participants/freeze-gate.js';
+import { FreezeGate } from './participants/freeze-gate.js';
 import type { LifeState } from './process.js';
 import { sessionName } from './session-name.js';
 import type { KafkaWorld } from './world/kafka-world.js';
@@ -51,7 +51,7 @@ export class Actor {
 
   get state(): LifeState {
     if (!this.#life) return 'dead';
-    if (this.#life.standstill.still) return 'frozen';
+    if (this.#life.gate.frozen) return 'frozen';
     return this.waiting ? 'waiting' : 'ready';
   }
 
@@ -67,26 +67,26 @@ export class Actor {
   /** Whether it can take a step: a statement needs a session that waits for no answer, everything else needs none. */
   stateFor(action: ActorAction): LifeState {
     if (!this.#life) return 'dead';
-    if (this.#life.standstill.still) return 'frozen';
+    if (this.#life.gate.frozen) return 'frozen';
     return action.action === 'sql' && this.waitsIn(action.session) ? 'waiting' : 'ready';
   }
 
   /** Starts with what it remembers from the start, and with another producer session (rule P7). */
   start(): void {
     const { world, spec, group, name } = this;
-    const reading = spec.reader && group ? new ConsumerSession(world, name, spec.reader, group) : null;
+    const consumer = spec.reader && group ? new ConsumerSession(world, name, spec.reader, group) : null;
     this.#life = {
       memory: new ActorMemory(spec.memory),
-      sending: new ProducerSession(world, spec.producer),
-      reading,
+      producer: new ProducerSession(world, spec.producer),
+      consumer,
       connections: new Map(),
       lastFetched: null,
       waiting: new Set(),
-      standstill: new Standstill(),
+      gate: new FreezeGate(),
     };
     world.recorder.emit({ kind: 'process', name, state: 'started' });
     // A member joins when its scenario says so, and the first fetch is the first poll.
-    if (spec.reader?.partitions) reading?.begin();
+    if (spec.reader?.partitions) consumer?.subscribe();
   }
 
   async end(state: 'crashed' | 'stopped'): Promise<void> {
@@ -94,22 +94,22 @@ export class Actor {
     if (!life) return;
     this.#life = null;
     this.world.recorder.emit({ kind: 'process', name: this.name, state });
-    life.reading?.end(state);
+    life.consumer?.end(state);
     for (const connection of life.connections.values()) await connection.hangUp();
-    await life.standstill.end();
+    await life.gate.release();
   }
 
   /** The whole process stands still; its connections stay open. */
   freeze(): void {
     const life = this.#living();
-    life.standstill.begin();
-    life.reading?.freeze();
+    life.gate.freeze();
+    life.consumer?.freeze();
   }
 
   async thaw(): Promise<void> {
     const life = this.#living();
-    life.reading?.thaw();
-    await life.standstill.end();
+    life.consumer?.thaw();
+    await life.gate.release();
   }
 
   /** The server ends one of its sessions. Returns whether there was one. */
@@ -120,8 +120,8 @@ export class Actor {
     return true;
   }
 
-  get reading(): ConsumerSession | null {
-    return this.#life?.reading ?? null;
+  get consumer(): ConsumerSession | null {
+    return this.#life?.consumer ?? null;
   }
 
   /**
@@ -138,7 +138,7 @@ export class Actor {
 
   async #work(doing: StepInProgress, requests: Generator<ServerCall | null, void>): Promise<void> {
     const { step, plan, life } = doing;
-    const resume = async (settled: Settled) => {
+    const resume = async (settled: ClientResult) => {
       if (step.action === 'sql') life.waiting.delete(step.session);
       if (this.#life !== life) return;
       keep(doing, settled);
@@ -150,7 +150,7 @@ export class Actor {
       await turnIfDue();
       if (!next.value) continue;
       const faults = plan.unfired().length;
-      const settled = await operate(this.world, this.#sender(life, doing.items), next.value, plan, resume);
+      const settled = await sendWithFault(this.world, this.#sender(life, doing.items), next.value, plan, resume);
       if (settled.kind === 'dead') return;
       if (settled.kind === 'waiting' && step.action === 'sql') return void life.waiting.add(step.session);
       // An error that a fault has brought about is as it should be.
@@ -161,7 +161,7 @@ export class Actor {
   }
 
   /** Says why what a step writes or reads of an item cannot be judged. */
-  #tellUnjudged({ step, life, items, number }: StepInProgress, settled: Settled): void {
+  #tellUnjudged({ step, life, items, number }: StepInProgress, settled: ClientResult): void {
     if (!items || settled.kind !== 'value' || step.action !== 'sql') return;
     const { recorder } = this.world;
     const of = number === recorder.watch.world.step ? {} : { of: { step: number, line: step.line } };
@@ -192,69 +192,69 @@ export class Actor {
     const { step, life } = doing;
     const items = step.each === null ? [null] : life.memory.itemsOf(step.each);
     for (const item of items) {
-      const meanings: Meanings = { memory: life.memory, item, lastFetched: life.lastFetched };
+      const scope: Scope = { memory: life.memory, item, lastFetched: life.lastFetched };
       doing.failed = false;
-      doing.items = step.writes || step.reads ? itemAccess(step, meanings) : undefined;
-      yield* this.#calls(doing, meanings);
+      doing.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
+      yield* this.#calls(doing, scope);
       // What failed against all expectation has led to nothing.
-      if (!doing.failed || expectsErrors(step)) this.#conclude(step, life, meanings);
+      if (!doing.failed || expectsErrors(step)) this.#conclude(step, life, scope);
     }
   }
 
   /** The requests of a step, ready to be sent. Null stands between many changes of the client's own state. */
-  *#calls(doing: StepInProgress, meanings: Meanings): Generator<ServerCall | null> {
+  *#calls(doing: StepInProgress, scope: Scope): Generator<ServerCall | null> {
     const { step, life } = doing;
     switch (step.action) {
       case 'sql': {
         const { statement, session } = step;
-        const parameters = statement.parameters.map((parameter) => evaluate(parameter, meanings, 'postgres'));
-        const shown = statement.parameters.map((parameter) => evaluate(parameter, meanings));
+        const parameters = statement.parameters.map((parameter) => evaluate(parameter, scope, 'postgres'));
+        const tracedParameters = statement.parameters.map((parameter) => evaluate(parameter, scope));
         const name = step.operation;
         const connection = this.#connection(life, session, name);
         yield new SqlCall(this.world, connection, {
           name,
           statement: statement.text,
           parameters,
-          shown,
+          tracedParameters,
           source: statement.source,
         });
         break;
       }
       case 'produce':
         for (let number = 1; number <= step.count; number++) {
-          const prepared = life.sending.prepare(step.record, number, step.count, meanings);
+          const prepared = life.producer.prepare(step.record, number, step.count, scope);
           const event = eventIdOf(prepared.record.value);
-          yield new ProduceCall(this.world, life.sending, event, () => life.sending.enqueue(prepared), false);
+          yield new ProduceCall(this.world, life.producer, event, () => life.producer.enqueue(prepared), false);
         }
         break;
       case 'enqueue':
         for (let number = 1; number <= step.count; number++) {
-          const enqueued = life.sending.enqueue(life.sending.prepare(step.record, number, step.count, meanings));
-          life.sending.tellQueued(this.name, enqueued);
+          const enqueued = life.producer.enqueue(life.producer.prepare(step.record, number, step.count, scope));
+          life.producer.recordQueued(this.name, enqueued);
           remember(doing, { kind: 'queued', enqueued: [enqueued] });
           // The event loop may turn here.
           yield null;
         }
         break;
       case 'ack':
-        for (const enqueued of evaluateQueued(step.name, step.each, meanings)) {
-          life.sending.producer.checkInFlight(enqueued);
-          yield new ProduceCall(this.world, life.sending, eventIdOf(enqueued.record.value), () => enqueued, true);
+        for (const enqueued of evaluateQueued(step.name, step.each, scope)) {
+          life.producer.client.checkInFlight(enqueued);
+          yield new ProduceCall(this.world, life.producer, eventIdOf(enqueued.record.value), () => enqueued, true);
         }
         break;
       case 'nack':
-        for (const enqueued of evaluateQueued(step.name, step.each, meanings)) {
-          life.sending.giveUp(this.name, enqueued, step.error);
+        for (const enqueued of evaluateQueued(step.name, step.each, scope)) {
+          life.producer.giveUp(this.name, enqueued, step.error);
         }
         break;
       case 'effect':
-        yield new EffectCall(this.world, this.name, step.effect, evaluate(step.event, meanings));
+        yield new EffectCall(this.world, this.name, step.effect, evaluate(step.event, scope));
         break;
       case 'seek':
-        present(life.reading, 'consumer').seek(step.partition, evaluateNumber(step.offset, meanings));
+        present(life.consumer, 'consumer').seek(step.partition, evaluateNumber(step.offset, scope));
         break;
       default:
-        yield* readingCalls(present(life.reading, 'consumer'), step, meanings);
+        yield* readingCalls(present(life.consumer, 'consumer'), step, scope);
     }
   }
 
@@ -271,13 +271,13 @@ export class Actor {
     return connection;
   }
 
-  #conclude({ concludes }: Step & ActorAction, life: Life, meanings: Meanings): void {
+  #conclude({ concludes }: Step & ActorAction, life: Life, scope: Scope): void {
     if (!concludes) return;
-    const [item] = meanings.item?.kind === 'records' ? meanings.item.records : [];
-    const records = concludes.record ? evaluateRecords(concludes.record, meanings) : [item ?? life.lastFetched];
+    const [item] = scope.item?.kind === 'records' ? scope.item.records : [];
+    const records = concludes.record ? evaluateRecords(concludes.record, scope) : [item ?? life.lastFetched];
     for (const record of records) {
-      if (!record || !life.reading) throw new NoValue('concludes');
-      life.reading.conclude(record, concludes.outcome);
+      if (!record || !life.consumer) throw new NoValue('concludes');
+      life.consumer.conclude(record, concludes.outcome);
     }
   }
 
@@ -290,10 +290,10 @@ export class Actor {
       ...(items ? { items } : {}),
       name: this.name,
       unit: 0,
-      alive: () => this.#life === life,
-      standstill: life.standstill,
+      isAlive: () => this.#life === life,
+      gate: life.gate,
       crash: () => this.end('crashed'),
-      saw: () => {},
+      onError: () => {},
     };
   }
 }

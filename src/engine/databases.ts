@@ -33,7 +33,7 @@ export async function createDatabase(
 ): Promise<CreatedDatabase> {
   if (spec.replica) return createReplica(spec.name, spec.replica, server, replication);
   const definition = schemaOf(spec, processes, variant);
-  const database = await define(spec, definition.sql, server);
+  const database = await runDefinition(spec, definition.sql, server);
   const tables = database.initial;
   for (const binding of definition.bindings) checkBinding(spec, binding, tables);
   const info = tables.map(({ table, columns }) => ({
@@ -82,47 +82,47 @@ export function schemaOf(
 ): Omit<SchemaDefinition, 'tables'> {
   const users = processes.filter(({ database }) => database === name).map((spec) => variantOf(spec, variant).variant);
   const additions = [...new Set(users.flatMap(({ addition }) => addition ?? []))];
-  const sql = (own: string) => [own, ...additions.map((addition) => addition.sql)].join('\n');
+  const sql = (base: string) => [base, ...additions.map((addition) => addition.sql)].join('\n');
   if (schema.kind === 'own') return { sql: sql(adaptedDefinition(schema.sql)), bindings: bindings ?? [] };
-  const brought = users.flatMap((user) => user.schema ?? [])[0];
-  const definition = brought ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
-  const own = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
-  return { sql: sql(definition.sql), bindings: bindings ?? own };
+  const variantSchema = users.flatMap((user) => user.schema ?? [])[0];
+  const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
+  const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
+  return { sql: sql(definition.sql), bindings: bindings ?? base };
 }
 
-function insertion({ table, columns, row }: SeedRows): string {
+function insertStatement({ table, columns, row }: SeedRows): string {
   const names = columns === null ? '' : ` (${columns.map(identifier).join(', ')})`;
   const values = row.map((value) => (value === null ? 'NULL' : literal(value))).join(', ');
   return `;INSERT INTO ${identifier(table)}${names} OVERRIDING SYSTEM VALUE VALUES (${values})`;
 }
 
 function withRows({ rows }: DatabaseSpec, schema: string): string {
-  return [schema, ...rows.map(insertion)].join('\n');
+  return [schema, ...rows.map(insertStatement)].join('\n');
 }
 
-async function define(spec: DatabaseSpec, schema: string, server: DatabaseServer): Promise<Database> {
+async function runDefinition(spec: DatabaseSpec, schema: string, server: DatabaseServer): Promise<Database> {
   const definition = withRows(spec, schema);
   try {
     return await server.createDatabase(spec.name, definition);
   } catch (error) {
     // What breaks PostgreSQL is the author's only where the statements are.
-    const authors = spec.schema.kind === 'own' || spec.rows.length > 0;
-    if (error instanceof LimitExceeded || (error instanceof EngineBroken && authors)) {
+    const hasUserSql = spec.schema.kind === 'own' || spec.rows.length > 0;
+    if (error instanceof LimitExceeded || (error instanceof EngineBroken && hasUserSql)) {
       throw new SetupStopped(`databases: ${spec.name}`, spec.line, error);
     }
-    throw error instanceof DefinitionFailed ? definitionFailed(spec, schema, definition, error) : error;
+    throw error instanceof DefinitionFailed ? toScenarioFailed(spec, schema, definition, error) : error;
   }
 }
 
 /** Says where in the scenario the statement stands that PostgreSQL did not take. */
-function definitionFailed(
+function toScenarioFailed(
   spec: DatabaseSpec,
   schema: string,
   definition: string,
   { problem, statement }: DefinitionFailed,
 ): ScenarioFailed {
   const row = statement === null ? undefined : rowAt(spec.rows, schema, statement.start);
-  const place = row ? `: rows: ${row.table}` : inFile(spec, definition, problem, statement);
+  const place = row ? `: rows: ${row.table}` : fileLocation(spec, definition, problem, statement);
   const subject = `databases: ${spec.name}${place}`;
   const line = row?.line ?? spec.line;
   if (problem.kind === 'refused') {
@@ -140,7 +140,7 @@ function definitionFailed(
 }
 
 /** The file that the schema comes from, and the line in it that PostgreSQL points at; nothing for SQL in the scenario. */
-function inFile(
+function fileLocation(
   { schema }: DatabaseSpec,
   definition: string,
   problem: DefinitionFailed['problem'],
@@ -158,7 +158,7 @@ function rowAt(rows: readonly SeedRows[], schema: string, offset: number): SeedR
   let end = schema.length;
   if (offset <= end) return undefined;
   return rows.find((row) => {
-    end += 1 + insertion(row).length;
+    end += 1 + insertStatement(row).length;
     return offset <= end;
   });
 }

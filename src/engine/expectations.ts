@@ -13,49 +13,49 @@ import type { PartitionState } from '../trace/partition-state.js';
 import { printNames, printRecords, printRows } from './expectations/comparison-text.js';
 import type { Recorder } from './recorder.js';
 
-type Compared = Omit<Expectation, 'kind' | 'met'>;
+type Comparison = Omit<Expectation, 'kind' | 'met'>;
 
 /**
  * Writes into the trace how each thing that the scenario says compares with what is. Outcomes, rows and offsets are said
  * of the scenario's own variant; another one that `violates` names has an announcement of its own, and only that.
  */
 export class Judge {
-  readonly #ownExpectations: boolean;
-  readonly #end: Announcement | null;
+  readonly #checksAll: boolean;
+  readonly #finalViolations: Announcement | null;
 
   constructor(
     readonly recorder: Recorder,
     readonly variant: string | undefined,
-    own: string | undefined,
+    defaultVariant: string | undefined,
     end: Announcement | null,
   ) {
-    this.#ownExpectations = variant === own || !this.#names(end);
-    this.#end = end;
+    this.#checksAll = variant === defaultVariant || !this.#namesVariant(end);
+    this.#finalViolations = end;
   }
 
   /** Compares one thing that is said of the scenario's own variant. */
   compare(line: number, subject: string, expected: readonly string[], found: readonly string[]): void {
-    if (this.#ownExpectations) this.#emit({ line, subject, expected, found });
+    if (this.#checksAll) this.#emit({ line, subject, expected, found });
   }
 
-  state({ tables, offsets, lag, log, assignment, lsn, ledger, violates }: StateExpectation): void {
+  checkState({ tables, offsets, lag, log, assignment, lsn, ledger, violates }: StateExpectation): void {
     const { world } = this.recorder.watch;
     for (const { line, database, table, rows } of tables) {
       const stored = world.databases.get(database)?.get(table);
       const found = [...(stored?.rows() ?? [])].map(({ values }) => values);
-      const [wanted, there] = printRows(rows, stored?.info.columns ?? [], found, 'any-order');
+      const [expectedLines, foundLines] = printRows(rows, stored?.info.columns ?? [], found, 'any-order');
       // A table that is not there is not an empty one.
-      this.compare(line, `${database}.${table}`, wanted, stored ? there : ['-']);
+      this.compare(line, `${database}.${table}`, expectedLines, stored ? foundLines : ['-']);
     }
     for (const expected of offsets) {
       const { group, topic, partition } = expected;
-      this.#ofPartition('offset', expected, world.committed(group, topic, partition));
+      this.#comparePartition('offset', expected, world.committed(group, topic, partition));
     }
     for (const expected of lag) {
       const { group, topic, partition } = expected;
       const committed = world.committed(group, topic, partition);
       const end = world.partitions.get(topic)?.[partition]?.highWatermark ?? 0;
-      this.#ofPartition('lag', expected, committed === null ? null : end - committed);
+      this.#comparePartition('lag', expected, committed === null ? null : end - committed);
     }
     for (const { line, topic, partition, records } of log) {
       const found = world.partitions.get(topic)?.[partition];
@@ -79,37 +79,37 @@ export class Judge {
         found,
       );
     }
-    if (violates) this.#violates(violates);
+    if (violates) this.#checkViolations(violates);
   }
 
-  #names(announcement: Announcement | null): boolean {
-    return this.variant !== undefined && Object.hasOwn(announcement?.byVariant ?? {}, this.variant);
+  #namesVariant(violations: Announcement | null): boolean {
+    return this.variant !== undefined && Object.hasOwn(violations?.byVariant ?? {}, this.variant);
   }
 
-  #violates(announcement: Announcement): void {
+  #checkViolations(violations: Announcement): void {
     // A variant with an announcement of its own is held in the middle only to what names it.
-    if (!this.#ownExpectations && announcement !== this.#end && !this.#names(announcement)) return;
-    const expected = announcedFor(announcement, this.variant);
+    if (!this.#checksAll && violations !== this.#finalViolations && !this.#namesVariant(violations)) return;
+    const expected = announcedFor(violations, this.variant);
     const found = this.recorder.watch.verdicts().filter(({ verdict }) => verdict === 'violated');
     this.#emit({
-      line: announcement.line,
+      line: violations.line,
       subject: 'violates',
       expected: printNames(expected),
       found: printNames(found.map(({ name }) => name)),
     });
   }
 
-  #ofPartition(
-    what: string,
+  #comparePartition(
+    quantity: string,
     { line, group, topic, partition, value }: ExpectedOfPartition,
     found: number | null,
   ): void {
-    this.compare(line, `${what} of ${group} in ${topic}-${partition}`, [printNumber(value)], [printNumber(found)]);
+    this.compare(line, `${quantity} of ${group} in ${topic}-${partition}`, [printNumber(value)], [printNumber(found)]);
   }
 
-  #emit(compared: Compared): void {
-    const met = compared.expected.join('\n') === compared.found.join('\n');
-    this.recorder.emit({ kind: 'expectation', ...compared, met });
+  #emit(comparison: Comparison): void {
+    const met = comparison.expected.join('\n') === comparison.found.join('\n');
+    this.recorder.emit({ kind: 'expectation', ...comparison, met });
   }
 }
 

@@ -8,7 +8,7 @@ import { eachName, type Reference, referenceText, type Template, type ValueTempl
 import type { Holds, StepSkipped } from '../trace/skip-event.js';
 
 /** Something that an actor remembers under a name. */
-export type Remembered =
+export type MemoryValue =
   | { readonly kind: 'value'; readonly value: string | null }
   | {
       readonly kind: 'rows';
@@ -41,54 +41,54 @@ export class NoValue extends Error {
 
 /** What an actor remembers. A crash wipes it. */
 export class ActorMemory {
-  readonly #values = new Map<string, Remembered>();
+  readonly #values = new Map<string, MemoryValue>();
   /** Joined with the value when it is read: a step may add 100,000 records, one by one. */
-  readonly #added = new Map<string, Remembered[]>();
+  readonly #added = new Map<string, MemoryValue[]>();
 
   constructor(initial: Readonly<Record<string, string | null>>) {
     for (const [name, value] of Object.entries(initial)) this.#values.set(name, { kind: 'value', value });
   }
 
-  set(name: string, value: Remembered): void {
+  set(name: string, value: MemoryValue): void {
     this.#values.set(name, value);
     this.#added.delete(name);
   }
 
   /** Adds rows or records to those of the same kind that are under `name`. */
-  add(name: string, value: Remembered): void {
+  add(name: string, value: MemoryValue): void {
     if (this.#values.get(name)?.kind !== value.kind) this.set(name, value);
     else if (this.#added.has(name)) this.#added.get(name)?.push(value);
     else this.#added.set(name, [value]);
   }
 
-  get(name: string): Remembered | undefined {
+  get(name: string): MemoryValue | undefined {
     const [first, added] = [this.#values.get(name), this.#added.get(name)];
-    if (first && added) this.set(name, joined([first, ...added]));
+    if (first && added) this.set(name, concatenate([first, ...added]));
     return this.#values.get(name);
   }
 
   /** The rows or records under `name`, each by itself. */
-  itemsOf(name: string): Remembered[] {
-    const items = itemsIn(this.get(name));
+  itemsOf(name: string): MemoryValue[] {
+    const items = splitItems(this.get(name));
     if (items) return items;
     throw new NoValue(referenceText({ name, path: [] }));
   }
 }
 
 /** Parts of one kind as one. */
-function joined(parts: readonly Remembered[]): Remembered {
+function concatenate(parts: readonly MemoryValue[]): MemoryValue {
   const last = present(parts.at(-1), 'last part');
   if (last.kind === 'records')
     return { ...last, records: parts.flatMap((part) => ('records' in part ? part.records : [])) };
   if (last.kind === 'queued')
     return { ...last, enqueued: parts.flatMap((part) => ('enqueued' in part ? part.enqueued : [])) };
   if (last.kind === 'value') return last;
-  const answers = parts.filter((part) => part.kind === 'rows');
-  return { ...last, rows: answers.flatMap(({ rows }) => rows), own: answers.flatMap(({ own }) => own) };
+  const results = parts.filter((part) => part.kind === 'rows');
+  return { ...last, rows: results.flatMap(({ rows }) => rows), own: results.flatMap(({ own }) => own) };
 }
 
 /** Everything that a list holds, each as a list of one; null for what is no list. */
-function itemsIn(value: Remembered | undefined): Remembered[] | null {
+function splitItems(value: MemoryValue | undefined): MemoryValue[] | null {
   switch (value?.kind) {
     case 'rows':
       return value.rows.map((_, index) => rowOf(value, index));
@@ -102,7 +102,7 @@ function itemsIn(value: Remembered | undefined): Remembered[] | null {
 }
 
 /** What the answer to an actor's request is to its memory; null where there is nothing to remember. */
-export function rememberedAs(action: string, answer: unknown): Remembered | null {
+export function rememberedAs(action: string, answer: unknown): MemoryValue | null {
   if (action === 'sql') {
     const { columns, rows, own = rows } = answer as SqlResult;
     return { kind: 'rows', columns, rows, own };
@@ -113,45 +113,45 @@ export function rememberedAs(action: string, answer: unknown): Remembered | null
 }
 
 /** What the expressions of one operation mean: the actor's memory, and the row or record that it is at. */
-export interface Meanings {
+export interface Scope {
   readonly memory: ActorMemory;
-  readonly item: Remembered | null;
+  readonly item: MemoryValue | null;
   /** The record that the actor fetched last; an expression without a name is its event, or that of the record it is at. */
   readonly lastFetched: LogRecord | null;
 }
 
 /** Whom a value goes to: PostgreSQL knows its ids as it gave them, everybody else as they are shown. */
-type Recipient = 'anybody' | 'postgres';
+type Recipient = 'other' | 'postgres';
 
 /** @throws NoValue */
-export function evaluate(template: ValueTemplate, meanings: Meanings, recipient: Recipient = 'anybody'): string | null {
+export function evaluate(template: ValueTemplate, scope: Scope, recipient: Recipient = 'other'): string | null {
   if (template === null) return null;
-  const found = (reference: Reference) => referencedValue(reference, meanings, recipient);
+  const found = (reference: Reference) => referencedValue(reference, scope, recipient);
   const [only] = template;
   if (template.length === 1 && only !== undefined && typeof only !== 'string') return found(only);
   return template.map((part) => (typeof part === 'string' ? part : (found(part) ?? ''))).join('');
 }
 
 /** @throws NoValue also for what is no whole number. */
-export function evaluateNumber(template: Template, meanings: Meanings): number {
-  const value = evaluate(template, meanings);
+export function evaluateNumber(template: Template, scope: Scope): number {
+  const value = evaluate(template, scope);
   if (value !== null && /^-?\d{1,15}$/.test(value)) return Number(value);
   throw new NoValue(template.map((part) => (typeof part === 'string' ? part : referenceText(part))).join(''));
 }
 
 /** @throws NoValue */
-export function evaluatePayload(payload: Payload, meanings: Meanings): string | null {
-  if (payload === null || !isJson(payload)) return evaluate(payload, meanings);
+export function evaluatePayload(payload: Payload, scope: Scope): string | null {
+  if (payload === null || !isJson(payload)) return evaluate(payload, scope);
   return payload.json
-    .map((part) => (typeof part === 'string' ? part : JSON.stringify(evaluate(part.template, meanings))))
+    .map((part) => (typeof part === 'string' ? part : JSON.stringify(evaluate(part.template, scope))))
     .join('');
 }
 
 /** The records that a template stands for: all that an actor remembers under a name, or one of them. @throws NoValue */
-export function evaluateRecords(template: Template, meanings: Meanings): readonly LogRecord[] {
+export function evaluateRecords(template: Template, scope: Scope): readonly LogRecord[] {
   const [only] = template;
   if (template.length === 1 && only !== undefined && typeof only !== 'string') {
-    const found = follow(only, meanings);
+    const found = resolve(only, scope);
     const records = found.value?.kind === 'records' ? found.value.records : [];
     if (records.length > 0 && found.rest.length === 0) return records;
     throw new NoValue(referenceText(only));
@@ -163,47 +163,47 @@ export function evaluateRecords(template: Template, meanings: Meanings): readonl
  * The queued records under a name, or one of them: `sent`, `sent.0`, `sent.last`. Within `each`, the item itself.
  * @throws NoValue where they have died with an earlier life.
  */
-export function evaluateQueued(name: string, each: string | null, meanings: Meanings): readonly Enqueued[] {
+export function evaluateQueued(name: string, each: string | null, scope: Scope): readonly Enqueued[] {
   const [first = '', ...path] = (name === each ? eachName : name).split('.');
-  const { value, rest } = follow({ name: first, path }, meanings);
+  const { value, rest } = resolve({ name: first, path }, scope);
   if (value?.kind === 'queued' && rest.length === 0) return value.enqueued;
   throw new NoValue(name);
 }
 
-function referencedValue(reference: Reference, meanings: Meanings, recipient: Recipient): string | null {
+function referencedValue(reference: Reference, scope: Scope, recipient: Recipient): string | null {
   if (reference.name === '') {
-    const [record = meanings.lastFetched] = meanings.item?.kind === 'records' ? meanings.item.records : [];
+    const [record = scope.lastFetched] = scope.item?.kind === 'records' ? scope.item.records : [];
     return record && eventIdOf(record.value);
   }
-  const { value, rest } = follow(reference, meanings);
+  const { value, rest } = resolve(reference, scope);
   const found = value && scalarOf(value, rest, recipient);
-  if (found === undefined) throw new NoValue(referenceText(reference), holdsOf(reference, meanings));
+  if (found === undefined) throw new NoValue(referenceText(reference), describeContents(reference, scope));
   return found;
 }
 
-function holdsOf({ name }: Reference, { memory, item }: Meanings): Holds | null {
+function describeContents({ name }: Reference, { memory, item }: Scope): Holds | null {
   const value = name === eachName ? item : memory.get(name);
   if (value?.kind === 'rows') return { what: 'rows', count: value.rows.length, columns: value.columns };
   return value?.kind === 'records' ? { what: 'records', count: value.records.length, columns: recordParts } : null;
 }
 
 /** Goes to the one row or record that a reference means; what is left of the path names a part of it. */
-function follow(
+function resolve(
   { name, path }: Reference,
-  { memory, item }: Meanings,
-): { value: Remembered | undefined; rest: readonly string[] } {
+  { memory, item }: Scope,
+): { value: MemoryValue | undefined; rest: readonly string[] } {
   const value = name === eachName ? (item ?? undefined) : memory.get(name);
   const [first = '', ...rest] = path;
-  const items = itemsIn(value);
+  const items = splitItems(value);
   const index = first === 'first' ? 0 : first === 'last' ? -1 : /^\d{1,6}$/.test(first) ? Number(first) : null;
   return items && index !== null ? { value: items.at(index), rest } : { value, rest: path };
 }
 
-function rowOf(value: Extract<Remembered, { kind: 'rows' }>, index: number): Remembered {
+function rowOf(value: Extract<MemoryValue, { kind: 'rows' }>, index: number): MemoryValue {
   return { ...value, rows: value.rows.slice(index, index + 1), own: value.own.slice(index, index + 1) };
 }
 
-function scalarOf(value: Remembered, path: readonly string[], recipient: Recipient): string | null | undefined {
+function scalarOf(value: MemoryValue, path: readonly string[], recipient: Recipient): string | null | undefined {
   switch (value.kind) {
     case 'value':
       return path.length === 0 ? value.value : undefined;

@@ -6,8 +6,8 @@ import type { Step } from '../scenario/scenario.js';
 import type { StepBegan } from '../trace/event.js';
 import { Actor } from './actor.js';
 import { errorNotes } from './expectations/error-notes.js';
-import { judgeStep } from './expectations/step-expectations.js';
-import { judgeWaits } from './expectations/wait-expectations.js';
+import { checkStep } from './expectations/step-expectations.js';
+import { checkWaits } from './expectations/wait-expectations.js';
 import type { Judge } from './expectations.js';
 import { FaultPlan } from './fault-plan.js';
 import { NoValue } from './memory.js';
@@ -35,12 +35,12 @@ interface OpenStep {
   readonly step: Step;
   readonly plan: FaultPlan;
   /** Where its events begin in the trace. */
-  readonly first: number;
+  readonly firstEvent: number;
 }
 
 /** Takes a scenario's steps, one after another. */
 export class Player {
-  readonly #acts: StepExecutor;
+  readonly #executor: StepExecutor;
   #step = 0;
   #open: OpenStep[] = [];
   /** The step that has begun and not ended; null between two. */
@@ -48,9 +48,9 @@ export class Player {
 
   constructor(
     readonly world: World,
-    readonly judge: Judge,
+    readonly checker: Judge,
   ) {
-    this.#acts = new StepExecutor(world, judge);
+    this.#executor = new StepExecutor(world, checker);
   }
 
   async play(step: Step): Promise<void> {
@@ -66,16 +66,16 @@ export class Player {
       ...(step.quiz ? { quiz: step.quiz } : {}),
       say: step.say,
     });
-    const first = recorder.events.length;
+    const firstEvent = recorder.events.length;
     const plan = new FaultPlan(step.faults);
-    await this.#guarded(step.line, async () => {
+    await this.#runGuarded(step.line, async () => {
       await world.underWay.arriveAtStep(step.label);
-      await this.#acts.act(step, plan);
+      await this.#executor.act(step, plan);
       await world.releases.goOn();
     });
-    judgeWaits(this.judge, step, recorder.events.slice(first));
-    this.#open.push({ number: this.#step, step, plan, first });
-    await this.#settle((open) => !this.#waits(open.step));
+    checkWaits(this.checker, step, recorder.events.slice(firstEvent));
+    this.#open.push({ number: this.#step, step, plan, firstEvent });
+    await this.#checkFinishedSteps((open) => !this.#isWaiting(open.step));
     await this.#end();
   }
 
@@ -87,16 +87,16 @@ export class Player {
     const { world } = this;
     if (!drain && world.underWay.size === 0) {
       // Steps whose reply nobody will ever see are over, too: whoever sent them stands still, or waits for another session.
-      await this.#settle(() => true);
+      await this.#checkFinishedSteps(() => true);
       return;
     }
     const subject = drain ? { count: world.processes.size } : {};
     this.#begin({ line: null, actor: null, action: drain ? 'drain' : 'arrivals', subject, ask: null, say: null });
-    await this.#guarded(null, async () => {
+    await this.#runGuarded(null, async () => {
       await world.underWay.arriveAll();
       await world.releases.goOn();
-      await this.#settle(() => true);
-      if (drain) await this.#acts.drain();
+      await this.#checkFinishedSteps(() => true);
+      if (drain) await this.#executor.drain();
       await world.releases.goOn();
     });
     await this.#end();
@@ -105,13 +105,13 @@ export class Player {
   /** PostgreSQL has been given up: says where, and ends the step that it was in the middle of. */
   stop(error: LimitExceeded | EngineBroken | ServerUnavailable): void {
     const { recorder } = this.world;
-    const reached = error instanceof LimitExceeded;
+    const isLimit = error instanceof LimitExceeded;
     recorder.emit({
       kind: 'run-stopped',
       step: this.#step,
       line: this.#current?.line ?? null,
-      why: reached ? error.limit : error instanceof ServerUnavailable ? 'server-gone' : 'broken',
-      limit: reached ? error.value : null,
+      why: isLimit ? error.limit : error instanceof ServerUnavailable ? 'server-gone' : 'broken',
+      limit: isLimit ? error.value : null,
     });
     // Nobody can be asked for what is not committed.
     if (this.#current) recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: [] });
@@ -119,7 +119,7 @@ export class Player {
   }
 
   /** Whether a step is not over yet, because its process or its session waits for a delayed reply. */
-  #waits(step: Step): boolean {
+  #isWaiting(step: Step): boolean {
     if (step.action !== 'run' && step.action !== 'sql') return false;
     const actor = this.world.actor(step.actor);
     if (actor instanceof Actor) return step.action === 'sql' && actor.waitsIn(step.session);
@@ -127,23 +127,23 @@ export class Player {
   }
 
   /** Says of steps that are over which of their faults never fired, and how they compare with what is expected. */
-  async #settle(over: (open: OpenStep) => boolean): Promise<void> {
+  async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
     const { recorder } = this.world;
-    for (const { number, step, plan, first } of this.#open.filter(over)) {
+    for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
       for (const { line, operation, fault, occurrence } of plan.unfired()) {
         recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence });
       }
-      const events = recorder.events.slice(first);
+      const events = recorder.events.slice(firstEvent);
       // What a delayed reply has changed is asked for when it has come, and not at the end of the step that sent it.
-      const asked = !step.expect?.state.violates || (await this.world.askInvariants());
-      judgeStep(this.judge, asked ? step : withoutViolates(step), events);
+      const queried = !step.expect?.state.violates || (await this.world.askInvariants());
+      checkStep(this.checker, queried ? step : withoutViolates(step), events);
       recorder.notes.push(...errorNotes(step, number, events, recorder.serverWords));
     }
-    this.#open = this.#open.filter((open) => !over(open));
+    this.#open = this.#open.filter((open) => !isFinished(open));
   }
 
   /** Says at which step the engine refused something, and why a step could not be taken. */
-  async #guarded(line: number | null, act: () => Promise<void>): Promise<void> {
+  async #runGuarded(line: number | null, act: () => Promise<void>): Promise<void> {
     try {
       await act();
     } catch (error) {

@@ -9,10 +9,10 @@ import type { GroupSpec, ProcessSpec, Until } from '../scenario/scenario.js';
 import { ConsumerSession } from './clients/consumer-session.js';
 import { ProducerSession } from './clients/producer-session.js';
 import type { FaultPlan } from './fault-plan.js';
-import { operate, type Settled } from './operations/send-with-fault.js';
+import { type ClientResult, sendWithFault } from './operations/send-with-fault.js';
 import type { Sender } from './operations/sender.js';
 import type { ServerCall } from './operations/server-call.js';
-import { Standstill } from './participants/freeze-gate.js';
+import { FreezeGate } from './participants/freeze-gate.js';
 import { type Clients, type ProcessWorld, portsOf } from './participants/process-ports.js';
 import { type Signal, UnitOfWork } from './participants/unit-of-work.js';
 
@@ -24,15 +24,15 @@ interface Life extends Clients {
   readonly memory: unknown;
   unit: UnitOfWork | null;
   /** The operation before which the program has been made to pause. */
-  paused: (Signal & { readonly kind: 'call' }) | null;
+  pausedCall: (Signal & { readonly kind: 'call' }) | null;
   /** An operation is under way and the program stands still until it arrives. */
   waiting: boolean;
   /** Of the whole process, and its consumer with it. */
-  readonly standstill: Standstill;
+  readonly gate: FreezeGate;
   /** Where its run is to pause, and how many operations of that name it has come to. */
   pause: { readonly until: Pause; seen: number } | null;
   /** What the process was in the middle of besides its unit of work, to be taken up again when the reply has come. */
-  goOn: ((end: RunEnd) => Promise<void>) | null;
+  onResumed: ((end: RunEnd) => Promise<void>) | null;
 }
 
 /** Before which operation a run pauses: before a certain one, or before whatever comes next. */
@@ -47,7 +47,7 @@ export class Process {
   #life: Life | null = null;
   #lastUnit = 0;
   /** Which operation gave an error, so that an error handed on can be traced back to it. */
-  readonly #errors = new WeakMap<object, number>();
+  readonly #errorSources = new WeakMap<object, number>();
 
   constructor(
     readonly world: ProcessWorld,
@@ -61,7 +61,7 @@ export class Process {
 
   get state(): LifeState {
     if (!this.#life) return 'dead';
-    if (this.#life.standstill.still) return 'frozen';
+    if (this.#life.gate.frozen) return 'frozen';
     return this.#life.waiting ? 'waiting' : 'ready';
   }
 
@@ -73,24 +73,24 @@ export class Process {
   /** Starts with empty memory; the consumer takes up its partitions, or asks its group for some. */
   start(): void {
     const { name, group, spec, world } = this;
-    const reading = spec.reader && group ? new ConsumerSession(world, name, spec.reader, group) : null;
+    const consumer = spec.reader && group ? new ConsumerSession(world, name, spec.reader, group) : null;
     this.#life = {
       memory: this.program.variant.newMemory(),
-      reading,
-      sending: spec.topic === null ? null : new ProducerSession(world, spec.producer),
+      consumer,
+      producer: spec.topic === null ? null : new ProducerSession(world, spec.producer),
       request: null,
       stream: { slot: null, position: 0 },
       ids: [],
       connection: null,
       unit: null,
-      paused: null,
+      pausedCall: null,
       waiting: false,
-      standstill: new Standstill(),
+      gate: new FreezeGate(),
       pause: null,
-      goOn: null,
+      onResumed: null,
     };
     world.recorder.emit({ kind: 'process', name, state: 'started' });
-    reading?.start();
+    consumer?.start();
   }
 
   /** The process is gone: memory wiped, connections closed, and the server rolls back what was open. */
@@ -99,22 +99,22 @@ export class Process {
     if (!life) return;
     this.#life = null;
     this.world.recorder.emit({ kind: 'process', name: this.name, state });
-    life.reading?.end(state);
+    life.consumer?.end(state);
     await life.connection?.hangUp();
-    await life.standstill.end();
+    await life.gate.release();
   }
 
   /** The whole process stands still; its connection stays open. */
   freeze(): void {
     const life = this.#living();
-    life.standstill.begin();
-    life.reading?.freeze();
+    life.gate.freeze();
+    life.consumer?.freeze();
   }
 
   async thaw(): Promise<void> {
     const life = this.#living();
-    life.reading?.thaw();
-    await life.standstill.end();
+    life.consumer?.thaw();
+    await life.gate.release();
   }
 
   /** The server ends its session. Returns whether there was one. */
@@ -126,16 +126,16 @@ export class Process {
   }
 
   seek(partition: number, offset: number): void {
-    present(this.#living().reading, `consumer of ${this.name}`).seek(partition, offset);
+    present(this.#living().consumer, `consumer of ${this.name}`).seek(partition, offset);
   }
 
-  get reading(): ConsumerSession | null {
-    return this.#life?.reading ?? null;
+  get consumer(): ConsumerSession | null {
+    return this.#life?.consumer ?? null;
   }
 
   /** The operation that it has been made to pause before; null where it has none in hand. */
   get next(): ServerCall | null {
-    return this.#life?.paused?.call ?? null;
+    return this.#life?.pausedCall?.call ?? null;
   }
 
   /** The number of its latest unit of work, from 1. */
@@ -159,37 +159,37 @@ export class Process {
     const { variant, knobs } = this.program;
     life.pause = until && { until, seen: 0 };
     life.unit ??= new UnitOfWork(++this.#lastUnit, (send) => variant.unit(this.#ports(life, send), life.memory, knobs));
-    return this.#work(plan, life, life.unit);
+    return this.#runProgram(plan, life, life.unit);
   }
 
-  async #work(plan: FaultPlan, life: Life, unit: UnitOfWork): Promise<RunEnd> {
+  async #runProgram(plan: FaultPlan, life: Life, unit: UnitOfWork): Promise<RunEnd> {
     const { pause } = life;
     for (;;) {
-      const signal: Signal = life.paused ?? (await unit.next());
+      const signal: Signal = life.pausedCall ?? (await unit.next());
       if (signal.kind === 'failed') throw signal.error;
       if (signal.kind === 'ended') {
         life.unit = null;
         life.ids = [];
-        life.reading?.rest();
+        life.consumer?.waitInPoll();
         return signal.end;
       }
       // An operation that it has paused before already is not what a second pause means.
-      const again = life.paused !== null;
-      life.paused = null;
-      if (!again && pause && isReached(pause, signal.call)) {
-        life.paused = signal;
+      const wasPaused = life.pausedCall !== null;
+      life.pausedCall = null;
+      if (!wasPaused && pause && countCall(pause, signal.call)) {
+        life.pausedCall = signal;
         return 'paused';
       }
       await turnIfDue();
-      const settled = await operate(this.world, this.#sender(life, unit.number), signal.call, plan, (late) =>
+      const result = await sendWithFault(this.world, this.#sender(life, unit.number), signal.call, plan, (late) =>
         this.#resume(life, unit, signal, late, plan),
       );
-      if (settled.kind === 'dead') return 'dead';
-      if (settled.kind === 'waiting') {
+      if (result.kind === 'dead') return 'dead';
+      if (result.kind === 'waiting') {
         life.waiting = true;
         return 'waiting';
       }
-      signal.settle(settled);
+      signal.settle(result);
     }
   }
 
@@ -198,22 +198,22 @@ export class Process {
     life: Life,
     unit: UnitOfWork,
     signal: Signal & { kind: 'call' },
-    settled: Settled,
+    result: ClientResult,
     plan: FaultPlan,
   ): Promise<void> {
-    const { goOn } = life;
+    const { onResumed } = life;
     life.waiting = false;
-    life.goOn = null;
-    signal.settle(settled);
-    const end = await this.#work(plan, life, unit);
-    if (this.#life !== life || !goOn) return;
-    if (life.waiting) life.goOn = goOn;
-    else await goOn(end);
+    life.onResumed = null;
+    signal.settle(result);
+    const end = await this.#runProgram(plan, life, unit);
+    if (this.#life !== life || !onResumed) return;
+    if (life.waiting) life.onResumed = onResumed;
+    else await onResumed(end);
   }
 
   /** Has `goOn` called once the process waits no more and its run has ended; a crash forgets it. */
-  whenResumed(goOn: (end: RunEnd) => Promise<void>): void {
-    this.#living().goOn = goOn;
+  whenResumed(onResumed: (end: RunEnd) => Promise<void>): void {
+    this.#living().onResumed = onResumed;
   }
 
   #living(): Life {
@@ -224,10 +224,10 @@ export class Process {
     return {
       name: this.name,
       unit,
-      alive: () => this.#life === life,
-      standstill: life.standstill,
+      isAlive: () => this.#life === life,
+      gate: life.gate,
       crash: () => this.end('crashed'),
-      saw: (error, operation) => this.#errors.set(error, operation),
+      onError: (error, operation) => this.#errorSources.set(error, operation),
     };
   }
 
@@ -240,16 +240,16 @@ export class Process {
   }
 
   #conclude(record: ConsumedRecord, outcome: Outcome, error: unknown): void {
-    const known = typeof error === 'object' && error !== null ? this.#errors.get(error) : undefined;
-    present(this.#living().reading, `consumer of ${this.name}`).conclude(record, outcome, this.#lastUnit, {
-      errorFrom: error === undefined ? null : (known ?? 'other'),
-      reason: known === undefined && error instanceof Error ? error.message : null,
+    const source = typeof error === 'object' && error !== null ? this.#errorSources.get(error) : undefined;
+    present(this.#living().consumer, `consumer of ${this.name}`).conclude(record, outcome, this.#lastUnit, {
+      errorFrom: error === undefined ? null : (source ?? 'other'),
+      reason: source === undefined && error instanceof Error ? error.message : null,
     });
   }
 }
 
 /** Takes note that a program has come to `call`. */
-function isReached(pause: NonNullable<Life['pause']>, { name }: ServerCall): boolean {
+function countCall(pause: NonNullable<Life['pause']>, { name }: ServerCall): boolean {
   const { until } = pause;
   return until === 'next' || (name === until.operation && ++pause.seen === until.occurrence);
 }

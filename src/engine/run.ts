@@ -69,31 +69,31 @@ export async function runBranch(
 ): Promise<Run> {
   const recorder = new Recorder(branch, onEvent, onStatement);
   const world = await World.create({ scenario, branch, variant, server, recorder });
-  const ownVariant = scenario.processes[0]?.variant;
-  const player = new Player(world, new Judge(recorder, variant, ownVariant, branch.end.violates));
+  const defaultVariant = scenario.processes[0]?.variant;
+  const player = new Player(world, new Judge(recorder, variant, defaultVariant, branch.end.violates));
   const end = await playToTheEnd(scenario, branch, world, player, visit);
   const complete = end !== 'stopped';
   if (complete) {
     recorder.emit({ kind: 'run-ended', unfinished: world.unfinished(), blocked: world.blocked() });
-    player.judge.state(end === 'judged' ? branch.end : { ...branch.end, violates: null });
+    player.checker.checkState(end === 'complete' ? branch.end : { ...branch.end, violates: null });
   }
-  const announced = announcedFor(branch.end.violates, variant);
+  const expected = announcedFor(branch.end.violates, variant);
   const isNamed = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
-  const showsBug = isNamed && variant !== ownVariant && announced.length > 0;
+  const showsBug = isNamed && variant !== defaultVariant && expected.length > 0;
   const invariants = recorder.watch
     .verdicts()
-    .map((judged) => (complete ? judged : soFar(judged)))
-    .map((judged): JudgedInvariant => {
-      const isAnnounced = announced.includes(judged.name);
-      return { ...judged, needed: judged.applies && (isAnnounced || !showsBug), announced: isAnnounced };
+    .map((invariant) => (complete ? invariant : partialVerdict(invariant)))
+    .map((invariant): JudgedInvariant => {
+      const isExpected = expected.includes(invariant.name);
+      return { ...invariant, needed: invariant.applies && (isExpected || !showsBug), announced: isExpected };
     });
   return {
     branch,
-    variant: variant ?? ownVariant ?? null,
+    variant: variant ?? defaultVariant ?? null,
     trace: recorder.events,
     world: recorder.watch.world,
     invariants,
-    verdict: overall(recorder.events, invariants),
+    verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
   };
 }
@@ -108,33 +108,33 @@ async function playToTheEnd(
   world: World,
   player: Player,
   visit: RunOptions['visit'],
-): Promise<'judged' | 'unasked' | 'stopped'> {
+): Promise<'complete' | 'invariants-skipped' | 'stopped'> {
   try {
     for (const step of steps) await player.play(step);
     visit?.(world);
     await player.finish(invariants.includes('drained'));
     await world.verify();
-    return (await world.askInvariants()) ? 'judged' : 'unasked';
+    return (await world.askInvariants()) ? 'complete' : 'invariants-skipped';
   } catch (error) {
     // Statements of ours that break PostgreSQL are a bug.
-    const authors =
+    const hasUserSql =
       ownInvariants.length > 0 ||
       databases.some(({ schema }) => schema.kind === 'own') ||
       steps.some(({ action }) => action === 'sql');
-    const isTheirs =
+    const stopsRun =
       error instanceof LimitExceeded ||
       error instanceof ServerUnavailable ||
-      (error instanceof EngineBroken && authors);
-    if (!isTheirs) throw error;
+      (error instanceof EngineBroken && hasUserSql);
+    if (!stopsRun) throw error;
     player.stop(error);
     return 'stopped';
   }
 }
 
 /** What can be said of an invariant in the middle of a run. */
-function soFar<V extends NamedVerdict>(judged: V): V {
-  if (judged.verdict === 'violated' && isViolationFinal(judged.name)) return judged;
-  return { ...judged, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 };
+function partialVerdict<V extends NamedVerdict>(invariant: V): V {
+  if (invariant.verdict === 'violated' && isViolationFinal(invariant.name)) return invariant;
+  return { ...invariant, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 };
 }
 
 /** Whether there was anything to judge a run by. */
@@ -143,18 +143,20 @@ export function isJudged(trace: readonly TraceEvent[], invariants: readonly Judg
 }
 
 /** Something not as announced weighs more than something that never happened. */
-function overall(trace: readonly TraceEvent[], invariants: readonly JudgedInvariant[]): RunVerdict {
+function runVerdict(trace: readonly TraceEvent[], invariants: readonly JudgedInvariant[]): RunVerdict {
   const unmet = trace.some((event) => event.kind === 'expectation' && !event.met);
   if (
     unmet ||
-    invariants.some(({ verdict, announced }) => (verdict === 'violated') !== announced && verdict !== 'not-exercised')
+    invariants.some(
+      ({ verdict, announced: expected }) => (verdict === 'violated') !== expected && verdict !== 'not-exercised',
+    )
   ) {
     return 'not-as-announced';
   }
-  const missing =
+  const incomplete =
     !isJudged(trace, invariants) ||
     !trace.some(({ kind }) => kind === 'step-began') ||
     trace.some(({ kind }) => kind === 'fault-unfired' || kind === 'step-skipped' || kind === 'run-stopped');
-  const untried = invariants.some(({ verdict, needed }) => verdict === 'not-exercised' && needed);
-  return missing || untried ? 'inconclusive' : 'as-announced';
+  const unexercised = invariants.some(({ verdict, needed }) => verdict === 'not-exercised' && needed);
+  return incomplete || unexercised ? 'inconclusive' : 'as-announced';
 }

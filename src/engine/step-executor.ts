@@ -7,19 +7,19 @@ import type { SkipReason, StepSkipped } from '../trace/skip-event.js';
 import { Actor } from './actor.js';
 import type { Judge } from './expectations.js';
 import { FaultPlan } from './fault-plan.js';
-import { ActorMemory, evaluateNumber, type Meanings } from './memory.js';
+import { ActorMemory, evaluateNumber, type Scope } from './memory.js';
 import type { LifeState, Process, RunEnd } from './process.js';
 import { brokerText } from './step-subject.js';
 import type { World } from './world.js';
 
 /** A program's memory is its own; no expression reads it. */
-const nothingRemembered: Meanings = { memory: new ActorMemory({}), item: null, lastFetched: null };
+const nothingRemembered: Scope = { memory: new ActorMemory({}), item: null, lastFetched: null };
 
 /** What each kind of step does to the world. */
 export class StepExecutor {
   constructor(
     readonly world: World,
-    readonly judge: Judge,
+    readonly checker: Judge,
   ) {}
 
   async act(step: Step, plan: FaultPlan): Promise<void> {
@@ -73,18 +73,19 @@ export class StepExecutor {
         break;
       case 'add-partitions':
         world.cluster.addPartitions(step.topic, step.partitions, world.now());
-        world.tellCluster();
+        world.recordKafkaEvents();
         break;
       case 'delete-records':
         world.cluster.deleteRecords(step.topic, step.partition, step.before, world.now());
-        world.tellCluster();
+        world.recordKafkaEvents();
         break;
       case 'broker':
         await this.#broker(step.change);
         break;
       case 'check':
-        if (step.state.violates && !(await world.askInvariants())) this.judge.state({ ...step.state, violates: null });
-        else this.judge.state(step.state);
+        if (step.state.violates && !(await world.askInvariants()))
+          this.checker.checkState({ ...step.state, violates: null });
+        else this.checker.checkState(step.state);
         break;
       case 'say':
         break;
@@ -94,9 +95,9 @@ export class StepExecutor {
   }
 
   /** Says which partition answers the next fetches of a consumer first. */
-  fetchFirst(consumer: string, partition: number | null): void {
-    const { reading } = this.world.actor(consumer);
-    if (reading) reading.firstPartition = partition;
+  fetchFirst(name: string, partition: number | null): void {
+    const { consumer } = this.world.actor(name);
+    if (consumer) consumer.firstPartition = partition;
   }
 
   /** Whoever lives works until idle, everything restarts once, and works until nobody has anything left to do. */
@@ -160,7 +161,7 @@ export class StepExecutor {
         world.broker.change(change);
     }
     world.recorder.emit({ kind: 'broker-changed', text: brokerText(change), ...replicationAfter(change) });
-    world.tellCluster();
+    world.recordKafkaEvents();
   }
 
   /** Whether somebody can act; if not, the step is skipped, and the run cannot be judged. */

@@ -16,13 +16,13 @@ import { Process } from './process.js';
 import type { Recorder } from './recorder.js';
 import { variantOf } from './variant.js';
 import { Broker } from './world/broker.js';
-import { clusterNews } from './world/cluster-events.js';
+import { takeClusterEvents } from './world/cluster-events.js';
 import { compareTables } from './world/compare-tables.js';
-import { UnderWay } from './world/in-flight.js';
-import { Releases } from './world/lock-waits.js';
+import { InFlight } from './world/in-flight.js';
+import { LockWaits } from './world/lock-waits.js';
 import { Replication } from './world/replication.js';
 import { Slots } from './world/slots.js';
-import { worldBegan } from './world/world-began.js';
+import { worldBeganEvent } from './world/world-began.js';
 
 export interface WorldOptions {
   readonly scenario: Scenario;
@@ -37,8 +37,8 @@ export interface WorldOptions {
 export class World {
   readonly cluster: Cluster;
   readonly broker = new Broker();
-  readonly underWay = new UnderWay();
-  readonly releases = new Releases();
+  readonly underWay = new InFlight();
+  readonly releases = new LockWaits();
   readonly replication: Replication;
   readonly slots: Slots;
   readonly processes = new Map<string, Process>();
@@ -50,8 +50,8 @@ export class World {
 
   private constructor(readonly options: WorldOptions) {
     this.cluster = new Cluster(options.scenario.broker, this.#clock);
-    const tell = (committed: RowsCommitted) => options.recorder.emit(committed);
-    this.replication = new Replication(() => this.#clock, tell);
+    const emit = (committed: RowsCommitted) => options.recorder.emit(committed);
+    this.replication = new Replication(() => this.#clock, emit);
     this.slots = new Slots(options.recorder);
   }
 
@@ -74,17 +74,17 @@ export class World {
   async advance(milliseconds: number): Promise<void> {
     const end = this.#clock + milliseconds;
     for (;;) {
-      const repeated = this.replication.nextInstant(end);
-      const arrival = this.underWay.nextInstant(repeated ?? end) ?? repeated;
+      const replay = this.replication.nextInstant(end);
+      const arrival = this.underWay.nextInstant(replay ?? end) ?? replay;
       const timeout = this.#nextTimeout(arrival ?? end) ?? arrival;
       const due = this.cluster.nextInstant(timeout ?? end) ?? timeout;
       if (due === null) break;
       this.#setClock(Math.max(due, this.#clock));
       this.cluster.tick(this.#clock);
-      this.tellCluster();
+      this.recordKafkaEvents();
       await this.replication.replayDue();
       await this.underWay.arriveAt(due);
-      await this.#timeOut();
+      await this.#fireTimeouts();
     }
     this.#setClock(end);
     // Heartbeats up to here have been sent, whatever their answers will be from now on.
@@ -98,12 +98,12 @@ export class World {
     return next <= limit ? next : null;
   }
 
-  async #timeOut(): Promise<void> {
+  async #fireTimeouts(): Promise<void> {
     for (const connection of [...this.#connections]) {
       const { timeout, owner, session } = connection;
       if (!timeout || timeout.instant > this.#clock) continue;
       await connection.timeOut(timeout);
-      this.releases.tell();
+      this.releases.recordResults();
       if (timeout.ends === 'statement') continue;
       const name = session.name === owner ? '' : session.name.slice(owner.length + 1);
       this.recorder.emit({ kind: 'session-ended', actor: owner, session: name, timeout: timeout.setting });
@@ -174,36 +174,36 @@ export class World {
     }
   }
 
-  tellCluster(): void {
-    const readings = this.#readings();
-    const isKnown = (name: string) => this.processes.has(name) || this.#actors.has(name);
-    const news = [...clusterNews(this.cluster, isKnown)];
+  recordKafkaEvents(): void {
+    const consumers = this.#consumers();
+    const isParticipant = (name: string) => this.processes.has(name) || this.#actors.has(name);
+    const events = [...takeClusterEvents(this.cluster, isParticipant)];
     // Who goes is the cause of what the others give up, and that comes before the new generation that it makes possible.
-    for (const reading of readings) reading.tellUpTo('membership-lost');
-    while (news[0]?.kind === 'member-removed') this.recorder.emit(present(news.shift(), 'news'));
-    for (const reading of readings) reading.tellUpTo('partitions-revoked');
-    for (const each of news) this.recorder.emit(each);
-    for (const reading of readings) reading.tell();
+    for (const consumer of consumers) consumer.recordEventsUpTo('membership-lost');
+    while (events[0]?.kind === 'member-removed') this.recorder.emit(present(events.shift(), 'cluster event'));
+    for (const consumer of consumers) consumer.recordEventsUpTo('partitions-revoked');
+    for (const each of events) this.recorder.emit(each);
+    for (const consumer of consumers) consumer.recordEvents();
   }
 
   /** Makes the living members of `group` join anew, as after a change of what they ask for; those in `without` miss it. */
   rebalance(group: string, without: readonly string[]): void {
-    const members = this.#readings().filter(
+    const members = this.#consumers().filter(
       ({ group: { name }, owner, frozen, hasFailed }) =>
         name === group && !without.includes(owner) && !frozen && !hasFailed,
     );
-    for (const reading of members) {
-      reading.consumer.changeMetadata();
-      reading.consumer.pollAndWait(this.#clock);
+    for (const consumer of members) {
+      consumer.client.changeMetadata();
+      consumer.client.pollAndWait(this.#clock);
     }
-    this.tellCluster();
+    this.recordKafkaEvents();
   }
 
   /** Lets as much time pass as the groups need until every process that is a member has its partitions. */
   async settleGroups(): Promise<void> {
     const limit = this.#clock + limits.settlingMilliseconds;
     const members = () =>
-      [...this.processes.values()].flatMap(({ reading }) => reading?.consumer.membershipState ?? []);
+      [...this.processes.values()].flatMap(({ consumer }) => consumer?.client.membershipState ?? []);
     const unsettled = () => members().some((state) => state !== 'stable');
     for (
       let due = this.cluster.nextInstant(limit);
@@ -214,8 +214,8 @@ export class World {
     }
   }
 
-  #readings(): ConsumerSession[] {
-    return [...this.processes.values(), ...this.#actors.values()].flatMap(({ reading }) => reading ?? []);
+  #consumers(): ConsumerSession[] {
+    return [...this.processes.values(), ...this.#actors.values()].flatMap(({ consumer }) => consumer ?? []);
   }
 
   #openConnections(): Connection[] {
@@ -246,7 +246,7 @@ export class World {
       created.push({ info, rows });
     }
     recorder.emit(
-      worldBegan(
+      worldBeganEvent(
         scenario,
         branch,
         variant,
@@ -255,7 +255,7 @@ export class World {
       ),
     );
     for (const { rows } of created) if (rows.changes.length > 0) recorder.emit(rows);
-    this.#commitBeforehand(branch);
+    this.#commitInitialOffsets(branch);
     const groupOf = (name: string | undefined): GroupSpec | null =>
       branch.groups.find((group) => group.name === name) ?? null;
     for (const spec of scenario.processes) {
@@ -275,7 +275,7 @@ export class World {
     for (const actor of this.#actors.values()) actor.start();
   }
 
-  #commitBeforehand({ groups }: BranchSpec): void {
+  #commitInitialOffsets({ groups }: BranchSpec): void {
     for (const { name, topic, committed } of groups) {
       for (const { partition, offset } of committed) {
         this.cluster.commitOffset(name, topic, partition, offset, { now: this.#clock });

@@ -2,16 +2,16 @@ import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange, SqlValue } from '../../model/sql.js';
 import type { Database, Executed, Resumed, Session } from '../../postgres/ports.js';
-import type { Effect, Failure, Released } from '../operations/server-call.js';
-import type { Releases } from '../world/lock-waits.js';
+import type { Failure, ReleaseHandler, ServerResult } from '../operations/server-call.js';
+import type { LockWaits } from '../world/lock-waits.js';
 import { SessionTimeouts, type Timeout } from './session-timeouts.js';
 
 /** A statement of a connection, as far as the connection knows it. */
 interface Statement {
   /** What it has come to after it had waited. */
-  effectOf(resumed: Resumed): Effect;
+  handleAnswer(resumed: Resumed): ServerResult;
   /** Whether the client takes itself to be in a transaction when this is the last that its session takes. */
-  leavesTransaction(): boolean;
+  leavesTransactionOpen(): boolean;
 }
 
 /** One connection to a database, as both ends see it. */
@@ -29,7 +29,7 @@ export class Connection {
   /** Whether a transaction was open when the server ended it. */
   #wasInTransaction = false;
   /** The statement that waits for another session, and what is done when it goes on. */
-  #blocked: { readonly call: Statement; readonly released: Released } | null = null;
+  #blocked: { readonly call: Statement; readonly release: ReleaseHandler } | null = null;
   /** What it had written when it was asked last; null once it has done anything since. */
   #uncommitted: readonly RowChange[] | null = [];
 
@@ -37,7 +37,7 @@ export class Connection {
     readonly database: Database,
     readonly owner: string,
     name: string,
-    readonly releases: Releases,
+    readonly releases: LockWaits,
   ) {
     this.session = database.session(name);
     this.#timeouts = new SessionTimeouts(this.session);
@@ -55,7 +55,7 @@ export class Connection {
   /** A time limit is over: the server cancels the statement that waits, or ends the session. */
   async timeOut({ ends, failure }: Timeout): Promise<void> {
     if (ends === 'session') await this.kill(failure);
-    else this.releases.add(await this.session.cancel(failure.code, failure.message));
+    else this.releases.addResumed(await this.session.cancel(failure.code, failure.message));
   }
 
   get closed(): boolean {
@@ -75,21 +75,21 @@ export class Connection {
     return this.#blocked !== null;
   }
 
-  block(call: Statement, released: Released): void {
-    this.#blocked = { call, released };
-    this.releases.waits(this);
+  block(call: Statement, release: ReleaseHandler): void {
+    this.#blocked = { call, release };
+    this.releases.addWaiter(this);
   }
 
   /** The statement that waited has come to its end. Returns what its sender does then. */
-  released(resumed: Resumed): () => Promise<void> {
-    const { call, released } = present(this.#blocked, `blocked statement of ${this.session.name}`);
+  release(resumed: Resumed): () => Promise<void> {
+    const { call, release } = present(this.#blocked, `blocked statement of ${this.session.name}`);
     this.#blocked = null;
-    return released(call.effectOf(resumed));
+    return release(call.handleAnswer(resumed));
   }
 
   /** It has answered something, by which what it has written may have changed. */
-  answered(now: Instant): void {
-    this.#timeouts.answered(now);
+  statementEnded(now: Instant): void {
+    this.#timeouts.statementEnded(now);
     this.#uncommitted = null;
   }
 
@@ -137,8 +137,8 @@ export class Connection {
     await this.#end();
     // Whoever waits for an answer gets this one at once.
     if (!blocked) return;
-    this.lose(blocked.call.leavesTransaction());
-    this.releases.answer(blocked.released(failed(failure)));
+    this.lose(blocked.call.leavesTransactionOpen());
+    this.releases.addContinuation(blocked.release(failureResult(failure)));
   }
 
   async requestUnderWay(sent: boolean): Promise<void> {
@@ -151,7 +151,7 @@ export class Connection {
     this.#closed = true;
     this.inTransaction = false;
     this.#blocked = null;
-    this.releases.add(await this.session.close());
+    this.releases.addResumed(await this.session.close());
   }
 }
 
@@ -164,6 +164,6 @@ const sessionKilled: Failure = {
 };
 
 /** The server refuses. */
-export function failed(failure: Failure): Effect {
-  return { failure, result: null, seen: () => undefined };
+export function failureResult(failure: Failure): ServerResult {
+  return { failure, summary: null, receive: () => undefined };
 }

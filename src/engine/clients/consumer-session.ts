@@ -8,18 +8,18 @@ import type { Concluded } from '../../trace/event.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
 /** What a conclusion hangs on: the identity of the record. */
-type RecordPlace = Pick<LogRecord, 'topic' | 'partition' | 'offset' | 'value'>;
+type ConcludedRecord = Pick<LogRecord, 'topic' | 'partition' | 'offset' | 'value'>;
 
 /** The consumer of one life of a process or an actor, and what the trace is told of it. */
 export class ConsumerSession {
   /** The partition that answers a fetch first, if it has a record; null lets the partitions take turns. */
   firstPartition: number | null = null;
-  #consumer: Consumer;
+  #client: Consumer;
   #started = false;
   #frozen = false;
   #hasFailed = false;
   /** What the consumer has done and the trace has not been told yet. */
-  readonly #untold: ConsumerEvent[] = [];
+  readonly #pendingEvents: ConsumerEvent[] = [];
 
   constructor(
     readonly world: KafkaWorld,
@@ -28,32 +28,32 @@ export class ConsumerSession {
     readonly spec: ReaderSpec,
     readonly group: GroupSpec,
   ) {
-    this.#consumer = this.#newConsumer();
+    this.#client = this.#createClient();
   }
 
-  get consumer(): Consumer {
-    return this.#consumer;
+  get client(): Consumer {
+    return this.#client;
   }
 
   /** Takes its own partitions, or subscribes, and does not poll yet. */
-  begin(poll: (now: Instant) => void = () => {}): void {
+  subscribe(poll: (now: Instant) => void = () => {}): void {
     const now = this.world.now();
-    if (!this.#started) this.consumer.start(now);
+    if (!this.#started) this.client.start(now);
     this.#started = true;
     poll(now);
-    this.world.tellCluster();
-    this.tell();
+    this.world.recordKafkaEvents();
+    this.recordEvents();
   }
 
   /** Begins and polls; a member asks its group for partitions, and waits for them. */
   start(): void {
-    this.begin((now) => (this.spec.partitions ? this.consumer.poll(now) : this.consumer.pollAndWait(now)));
+    this.subscribe((now) => (this.spec.partitions ? this.client.poll(now) : this.client.pollAndWait(now)));
   }
 
   /** Polls for records. @throws KafkaRefusal after which the consumer does nothing more before the next fetch. */
   poll(): void {
     this.#hasFailed = true;
-    this.consumer.poll(this.world.now());
+    this.client.poll(this.world.now());
     this.#hasFailed = false;
   }
 
@@ -63,14 +63,14 @@ export class ConsumerSession {
   }
 
   /** A crash says nothing to the broker. A consumer that stops leaves its group; `unheard` says that the group does not learn of it. */
-  end(state: 'crashed' | 'stopped' | 'unheard'): void {
+  end(state: 'crashed' | 'stopped' | 'leave-lost'): void {
     const now = this.world.now();
     // Whoever stands still cannot stop in an orderly way.
-    if (state === 'crashed' || this.#frozen) this.consumer.die(now);
-    else this.consumer.close(now, state === 'stopped');
-    this.tell();
-    this.world.tellCluster();
-    this.#consumer = this.#newConsumer();
+    if (state === 'crashed' || this.#frozen) this.client.die(now);
+    else this.client.close(now, state === 'stopped');
+    this.recordEvents();
+    this.world.recordKafkaEvents();
+    this.#client = this.#createClient();
     this.#started = false;
     this.#frozen = false;
     this.#hasFailed = false;
@@ -82,30 +82,30 @@ export class ConsumerSession {
 
   freeze(): void {
     this.#frozen = true;
-    this.consumer.freeze(this.world.now());
-    this.world.tellCluster();
+    this.client.freeze(this.world.now());
+    this.world.recordKafkaEvents();
   }
 
   thaw(): void {
     this.#frozen = false;
-    this.consumer.thaw(this.world.now());
-    this.world.tellCluster();
+    this.client.thaw(this.world.now());
+    this.world.recordKafkaEvents();
   }
 
   /** Between two units of work a program waits in poll. */
-  rest(): void {
-    this.consumer.waitInPoll();
+  waitInPoll(): void {
+    this.client.waitInPoll();
   }
 
   /** @throws KafkaRefusal where the partition is not assigned, or the offset is negative. */
   seek(partition: number, offset: number): void {
-    this.consumer.seek(partition, offset);
-    this.tell();
+    this.client.seek(partition, offset);
+    this.recordEvents();
   }
 
   /** Says what its owner makes of a record. */
   conclude(
-    record: RecordPlace,
+    record: ConcludedRecord,
     outcome: Outcome,
     unit = 0,
     error: Pick<Concluded, 'errorFrom' | 'reason'> = { errorFrom: null, reason: null },
@@ -121,7 +121,7 @@ export class ConsumerSession {
     });
   }
 
-  #newConsumer(): Consumer {
+  #createClient(): Consumer {
     const { world, spec, group, owner } = this;
     // Programs and actors commit what they have handled themselves, unless a scenario switches auto-commit on.
     const config = { 'client.id': owner, 'enable.auto.commit': false, ...spec.config };
@@ -130,43 +130,43 @@ export class ConsumerSession {
   }
 
   /** Tells the trace what the consumer has done of its own accord up to where it gave up its place, or its partitions. */
-  tellUpTo(what: 'membership-lost' | 'partitions-revoked'): void {
-    this.#untold.push(...this.consumer.takeEvents());
-    const last = this.#untold.findLastIndex(({ kind }) => kind === what);
-    this.#emit(this.#untold.splice(0, last + 1));
+  recordEventsUpTo(lastKind: 'membership-lost' | 'partitions-revoked'): void {
+    this.#pendingEvents.push(...this.client.takeEvents());
+    const last = this.#pendingEvents.findLastIndex(({ kind }) => kind === lastKind);
+    this.#emit(this.#pendingEvents.splice(0, last + 1));
   }
 
   /** Tells the trace what the consumer has done of its own accord. */
-  tell(): void {
-    this.#emit([...this.#untold.splice(0), ...this.consumer.takeEvents()]);
+  recordEvents(): void {
+    this.#emit([...this.#pendingEvents.splice(0), ...this.client.takeEvents()]);
   }
 
   #emit(events: readonly ConsumerEvent[]): void {
     const { recorder } = this.world;
-    const about = { process: this.owner, group: this.group.name, topic: this.group.topic };
+    const source = { process: this.owner, group: this.group.name, topic: this.group.topic };
     for (const event of events) {
       switch (event.kind) {
         case 'position-moved':
-          recorder.emit({ ...event, ...about });
+          recorder.emit({ ...event, ...source });
           break;
         case 'partitions-assigned':
-          recorder.emit({ kind: 'assignment-changed', ...about, partitions: event.partitions, cause: 'assigned' });
+          recorder.emit({ kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned' });
           break;
         case 'partitions-revoked':
           // Eager: whatever is given up, everything is (rule G6).
           recorder.emit({
-            ...{ kind: 'assignment-changed', ...about, partitions: [] },
+            ...{ kind: 'assignment-changed', ...source, partitions: [] },
             cause: event.lost ? 'lost' : 'revoked',
           });
           break;
         case 'offset-committed':
-          recorder.emit({ ...event, ...about, unasked: true });
+          recorder.emit({ ...event, ...source, unasked: true });
           break;
         case 'commit-failed':
-          recorder.emit({ kind: 'commit-refused', ...about, code: event.code, exception: event.exception });
+          recorder.emit({ kind: 'commit-refused', ...source, code: event.code, exception: event.exception });
           break;
         case 'membership-lost':
-          recorder.emit({ kind: 'membership-lost', ...about, cause: event.cause });
+          recorder.emit({ kind: 'membership-lost', ...source, cause: event.cause });
           break;
       }
     }

@@ -3,66 +3,66 @@ import { idempotenceConflict } from '../../kafka/client-config.js';
 import { type Enqueued, Producer } from '../../kafka/producer.js';
 import { eventIdOf, type NewRecord } from '../../model/record.js';
 import type { ConfigValues, RecordTemplate } from '../../scenario/scenario.js';
-import { evaluate, evaluateNumber, evaluatePayload, type Meanings } from '../memory.js';
+import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../memory.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
 /** A record that is ready to be handed to the producer. */
-export interface Prepared {
+export interface PreparedRecord {
   readonly record: NewRecord;
   readonly timestamp: Instant | null;
 }
 
 /** The producer of one life of an actor. */
 export class ProducerSession {
-  #producer: Producer | null = null;
+  #client: Producer | null = null;
 
   constructor(
     readonly world: KafkaWorld,
     readonly config: ConfigValues,
   ) {
     // Settings that a client refuses are told with the first send.
-    if (idempotenceConflict(config) === null) this.#producer = new Producer(world.cluster, config);
+    if (idempotenceConflict(config) === null) this.#client = new Producer(world.cluster, config);
   }
 
   /** @throws KafkaRefusal ConfigException */
-  get producer(): Producer {
-    this.#producer ??= new Producer(this.world.cluster, this.config);
-    return this.#producer;
+  get client(): Producer {
+    this.#client ??= new Producer(this.world.cluster, this.config);
+    return this.#client;
   }
 
   /**
    * Makes the record number `number` of `count`, from 1.
    * @throws NoValue
    */
-  prepare(template: RecordTemplate, number: number, count: number, meanings: Meanings): Prepared {
+  prepare(template: RecordTemplate, number: number, count: number, scope: Scope): PreparedRecord {
     const { topic, partition, key, headers, value, timestamp } = template;
     const record: NewRecord = {
       topic,
-      partition: partition === null ? null : evaluateNumber(partition, meanings),
-      key: evaluate(key, meanings),
-      value: evaluatePayload(value, meanings),
-      headers: headers.map(([name, header]) => [name, evaluate(header, meanings)] as const),
+      partition: partition === null ? null : evaluateNumber(partition, scope),
+      key: evaluate(key, scope),
+      value: evaluatePayload(value, scope),
+      headers: headers.map(([name, header]) => [name, evaluate(header, scope)] as const),
     };
-    return { record: count === 1 ? record : numbered(record, number), timestamp };
+    return { record: count === 1 ? record : withNumberSuffix(record, number), timestamp };
   }
 
   /**
    * Hands a record to the producer, which places it.
    * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, ConfigException
    */
-  enqueue({ record, timestamp }: Prepared): Enqueued {
-    return this.producer.enqueue(record, timestamp);
+  enqueue({ record, timestamp }: PreparedRecord): Enqueued {
+    return this.client.enqueue(record, timestamp);
   }
 
   /** Says that the producer has taken a record over without sending it. */
-  tellQueued(actor: string, { record }: Enqueued): void {
+  recordQueued(actor: string, { record }: Enqueued): void {
     const { topic, partition, key, value } = record;
     this.world.recorder.emit({ kind: 'record-queued', actor, topic, partition, key, event: eventIdOf(value) });
   }
 
   /** The delivery report of a record that the producer gives up: the client learns of `error`, the broker of nothing. */
   giveUp(actor: string, enqueued: Enqueued, error: string): void {
-    this.producer.refused(enqueued, error);
+    this.client.refused(enqueued, error);
     const { recorder } = this.world;
     const event = eventIdOf(enqueued.record.value);
     recorder.emit({
@@ -84,7 +84,7 @@ export class ProducerSession {
 }
 
 /** The record with `-number` behind its key and its event id, so that many differ and spread over the partitions. */
-function numbered(record: NewRecord, number: number): NewRecord {
+function withNumberSuffix(record: NewRecord, number: number): NewRecord {
   const id = eventIdOf(record.value);
   const value =
     record.value === null || id === null

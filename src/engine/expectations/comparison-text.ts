@@ -2,7 +2,7 @@ import type { Row, SqlValue } from '../../model/sql.js';
 import type { ExpectedRecord, ExpectedRow } from '../../scenario/expectation.js';
 
 /** What was expected and what was found, line by line, printed so that equal things are equal texts. */
-export type Printed = [expected: string[], found: string[]];
+export type ComparisonLines = [expected: string[], found: string[]];
 
 /**
  * Rows as a scenario writes them. A table has no order, so that `any-order` sorts them; a result has one. Where an
@@ -13,59 +13,62 @@ export function printRows(
   columns: readonly string[],
   found: readonly Row[],
   order: 'any-order' | 'in-order',
-): Printed {
-  const wanted = expected.map((row) => printAs(row, row, columns));
-  const printed = (number: number, like: number | undefined) =>
-    printAs(found[number] ?? [], expected[like ?? -1] ?? expected.at(-1) ?? [], columns);
-  if (order === 'in-order') return [wanted, found.map((_, index) => printed(index, index))];
-  const alike = new Set(expected.map((row) => JSON.stringify(columnsNamed(row)))).size < 2;
-  const partners = alike ? [] : pairUp(wanted, found.length, printed);
-  return [wanted.sort(), found.map((_, index) => printed(index, partners[index])).sort()];
+): ComparisonLines {
+  const expectedLines = expected.map((row) => printAs(row, row, columns));
+  const printFound = (number: number, pattern: number | undefined) =>
+    printAs(found[number] ?? [], expected[pattern ?? -1] ?? expected.at(-1) ?? [], columns);
+  if (order === 'in-order') return [expectedLines, found.map((_, index) => printFound(index, index))];
+  const sameColumns = new Set(expected.map((row) => JSON.stringify(namedColumns(row)))).size < 2;
+  const matches = sameColumns ? [] : matchRows(expectedLines, found.length, printFound);
+  return [expectedLines.sort(), found.map((_, index) => printFound(index, matches[index])).sort()];
 }
 
 /**
  * For each of `count` found rows the expected one that it meets, so that as many as possible meet one; the others stand
  * beside what is left over, in order.
  */
-function pairUp(
-  wanted: readonly string[],
+function matchRows(
+  expectedLines: readonly string[],
   count: number,
-  printed: (found: number, like: number) => string,
+  printFound: (found: number, pattern: number) => string,
 ): readonly (number | undefined)[] {
-  const partners: (number | undefined)[] = new Array(count).fill(undefined);
-  const place = (like: number, seen: Set<number>): boolean => {
+  const matches: (number | undefined)[] = new Array(count).fill(undefined);
+  const tryMatch = (pattern: number, visited: Set<number>): boolean => {
     for (let found = 0; found < count; found++) {
-      if (seen.has(found) || printed(found, like) !== wanted[like]) continue;
-      seen.add(found);
-      const before = partners[found];
-      if (before !== undefined && !place(before, seen)) continue;
-      partners[found] = like;
+      if (visited.has(found) || printFound(found, pattern) !== expectedLines[pattern]) continue;
+      visited.add(found);
+      const previous = matches[found];
+      if (previous !== undefined && !tryMatch(previous, visited)) continue;
+      matches[found] = pattern;
       return true;
     }
     return false;
   };
-  const left = wanted.flatMap((_, like) => (place(like, new Set()) ? [] : [like]));
-  return partners.map((like) => like ?? left.shift());
+  const unmatched = expectedLines.flatMap((_, pattern) => (tryMatch(pattern, new Set()) ? [] : [pattern]));
+  return matches.map((pattern) => pattern ?? unmatched.shift());
 }
 
-function printAs(row: ExpectedRow, like: ExpectedRow, columns: readonly string[]): string {
-  if (isList(like)) return JSON.stringify(row);
+function printAs(row: ExpectedRow, pattern: ExpectedRow, columns: readonly string[]): string {
+  if (isList(pattern)) return JSON.stringify(row);
   const value = (name: string) => (isList(row) ? row[columns.indexOf(name)] : row[name]);
-  return printNamed(columnsNamed(like).map((name) => [name, value(name)]));
+  return printNamed(namedColumns(pattern).map((name) => [name, value(name)]));
 }
 
 /** The columns that an expected row names, in the order of the alphabet; none where it gives all values in order. */
-function columnsNamed(row: ExpectedRow): string[] {
+function namedColumns(row: ExpectedRow): string[] {
   return isList(row) ? [] : Object.keys(row).sort();
 }
 
 /** Records by what is expected of each; further ones by everything that is expected of any, which tells them apart. */
-export function printRecords(expected: readonly ExpectedRecord[], found: readonly Required<ExpectedRecord>[]): Printed {
+export function printRecords(
+  expected: readonly ExpectedRecord[],
+  found: readonly Required<ExpectedRecord>[],
+): ComparisonLines {
   const parts = [...new Set(expected.flatMap((record) => Object.keys(record)))];
-  const further = parts.length > 0 ? parts : ['event'];
+  const extraParts = parts.length > 0 ? parts : ['event'];
   return [
     expected.map((record) => printRecord(record, Object.keys(record))),
-    found.map((record, index) => printRecord(record, expected[index] ? Object.keys(expected[index]) : further)),
+    found.map((record, index) => printRecord(record, expected[index] ? Object.keys(expected[index]) : extraParts)),
   ];
 }
 

@@ -17,16 +17,16 @@ export async function askInvariant(invariant: OwnInvariant, database: Database):
   await session.execute('BEGIN READ ONLY');
   const { answer, transaction } = await session.execute(invariant.sql);
   await session.close();
-  const failed = (problem: ScenarioProblem, position: number | null) =>
+  const toError = (problem: ScenarioProblem, position: number | null) =>
     new ScenarioFailed(`invariants: ${invariant.name}`, invariant.line, problem, { text: invariant.sql, position });
   if (answer.kind === 'error') {
     const { message, position, code } = answer.failure;
-    throw failed(code === readOnly ? { kind: 'changes-something', message } : { kind: 'postgres', message }, position);
+    throw toError(code === readOnly ? { kind: 'changes-something', message } : { kind: 'postgres', message }, position);
   }
-  assert(answer.kind === 'done', 'an invariant that waits while nobody has a transaction open');
+  assert(answer.kind === 'done', 'an invariant query is blocked although no transaction is open');
   // COMMIT, SET and their like are no questions; a SELECT may well name no column.
   const { columns, rows, tag } = answer.result;
   if (transaction !== 'open' || (columns.length === 0 && !tag.startsWith('SELECT')))
-    throw failed({ kind: 'no-query' }, null);
+    throw toError({ kind: 'no-query' }, null);
   return { kind: 'query-answered', invariant: invariant.name, columns, rows };
 }

@@ -9,11 +9,11 @@ export function errorNotes(
   step: Step,
   number: number,
   events: readonly TraceEvent[],
-  words: ReadonlyMap<number, string>,
+  serverMessages: ReadonlyMap<number, string>,
 ): ErrorNote[] {
   const notes = new Map<string, ErrorNote>();
   for (const { id, name, subject, error } of failedOperations(step, events)) {
-    const message = words.get(id);
+    const message = serverMessages.get(id);
     if (message === undefined || !isSqlOperation(name)) continue;
     const { line } = step;
     notes.set(message, { step: number, line, message, statement: subject, position: error?.position ?? null });

@@ -11,44 +11,47 @@ import { printRecords, printRows } from './comparison-text.js';
  * Compares what a step came to with what the scenario says of it. `events` is everything since the step began: a delayed
  * reply belongs to the step that sent the request.
  */
-export function judgeStep(judge: Judge, step: Step, events: readonly TraceEvent[]): void {
+export function checkStep(checker: Judge, step: Step, events: readonly TraceEvent[]): void {
   const operations = operationsOf(step, events);
-  if (step.expect) judgeExpected(judge, step, step.expect, operations, lastOutcome(step, events));
-  judgeErrors(judge, step, operations);
-  if (step.expect) judge.state(step.expect.state);
+  if (step.expect) checkResults(checker, step, step.expect, operations, lastOutcome(step, events));
+  checkUnexpectedErrors(checker, step, operations);
+  if (step.expect) checker.checkState(step.expect.state);
 }
 
-function judgeExpected(
-  judge: Judge,
+function checkResults(
+  checker: Judge,
   step: Step,
   expect: StepExpectation,
   operations: readonly OperationDone[],
   outcome: string | null,
 ): void {
-  const one = (what: 'outcome' | 'tag' | 'constraint' | 'client' | 'server' | 'count', found: string | null) => {
-    const expected = expect[what];
-    if (expected) judge.compare(expected.line, what, [String(expected.value)], [found ?? '-']);
+  const checkField = (
+    field: 'outcome' | 'tag' | 'constraint' | 'client' | 'server' | 'count',
+    found: string | null,
+  ) => {
+    const expected = expect[field];
+    if (expected) checker.compare(expected.line, field, [String(expected.value)], [found ?? '-']);
   };
   const results = operations.flatMap(({ result }) => (result?.kind === 'sql' ? [result] : []));
   const last = operations.at(-1);
   const failed = operations.find(({ error }) => error !== null)?.error;
   const counts = results.flatMap(({ tag }) => rowCountOf(tag) ?? []);
-  one('outcome', outcome);
-  one('tag', results.at(-1)?.tag ?? null);
-  one('count', counts.length > 0 ? String(counts.reduce((sum, count) => sum + count, 0)) : null);
-  if (expect.error) judgeExpectedErrors(judge, step, expect.error, operations);
-  one('constraint', failed?.constraint ?? null);
-  one('client', last?.client ?? null);
-  one('server', last?.server ?? null);
+  checkField('outcome', outcome);
+  checkField('tag', results.at(-1)?.tag ?? null);
+  checkField('count', counts.length > 0 ? String(counts.reduce((sum, count) => sum + count, 0)) : null);
+  if (expect.error) checkExpectedErrors(checker, step, expect.error, operations);
+  checkField('constraint', failed?.constraint ?? null);
+  checkField('client', last?.client ?? null);
+  checkField('server', last?.server ?? null);
   if (expect.rows) {
     const rows = results.flatMap((result) => result.rows);
     const columns = results.at(-1)?.columns ?? [];
-    judge.compare(expect.rows.line, 'rows', ...printRows(expect.rows.value, columns, rows, 'in-order'));
+    checker.compare(expect.rows.line, 'rows', ...printRows(expect.rows.value, columns, rows, 'in-order'));
   }
   if (expect.records) {
-    const { world } = judge.recorder.watch;
-    const records = operations.flatMap(recordsOf).map((record) => described(record, world));
-    judge.compare(expect.records.line, 'records', ...printRecords(expect.records.value, records));
+    const { world } = checker.recorder.watch;
+    const records = operations.flatMap(recordsOf).map((record) => describeRecord(record, world));
+    checker.compare(expect.records.line, 'records', ...printRecords(expect.records.value, records));
   }
 }
 
@@ -56,8 +59,8 @@ function judgeExpected(
  * What each operation of the step ended in. Of a program's operations only the one that failed is told of: the others are
  * its own affair.
  */
-function judgeExpectedErrors(
-  judge: Judge,
+function checkExpectedErrors(
+  checker: Judge,
   step: Step,
   { line, value }: Expected<readonly string[]>,
   operations: readonly OperationDone[],
@@ -67,13 +70,13 @@ function judgeExpectedErrors(
   const found = 'action' in step && step.action === 'run' ? [failed] : codes.length > 0 ? codes : ['-'];
   const [only = '-'] = value;
   const expected = value.length === 1 ? found.map(() => only) : value;
-  judge.compare(line, 'error', expected, found);
+  checker.compare(line, 'error', expected, found);
 }
 
 /** An operation that a scenario writes out is meant to succeed unless it says otherwise or a fault is injected. */
-function judgeErrors(judge: Judge, step: Step, operations: readonly OperationDone[]): void {
+function checkUnexpectedErrors(checker: Judge, step: Step, operations: readonly OperationDone[]): void {
   for (const { error } of unexpectedErrors(step, operations)) {
-    judge.compare(step.line, 'error', ['-'], [error?.code ?? '-']);
+    checker.compare(step.line, 'error', ['-'], [error?.code ?? '-']);
   }
 }
 
@@ -91,11 +94,11 @@ export function expectsErrors({ expect }: Step): boolean {
 /** The operations of a step, each as it ended: one that was delayed by what arrived. */
 export function operationsOf(step: Step, events: readonly TraceEvent[]): OperationDone[] {
   const byId = new Map<number, OperationDone>();
-  let own = true;
+  let withinStep = true;
   for (const event of events) {
-    if (event.kind === 'step-ended') own = false;
+    if (event.kind === 'step-ended') withinStep = false;
     if (event.kind !== 'operation' || !('actor' in step) || event.actor !== step.actor) continue;
-    if ((own && !event.arrived) || byId.has(event.id) || step.action === 'run') byId.set(event.id, event);
+    if ((withinStep && !event.arrived) || byId.has(event.id) || step.action === 'run') byId.set(event.id, event);
   }
   return [...byId.values()];
 }
@@ -106,7 +109,7 @@ function recordsOf({ result }: OperationDone): readonly RecordRef[] {
 }
 
 /** All there is to say of a record, from the log; what the log has dropped meanwhile is said no more. */
-function described({ topic, partition, offset, event }: RecordRef, world: WorldState): Required<ExpectedRecord> {
+function describeRecord({ topic, partition, offset, event }: RecordRef, world: WorldState): Required<ExpectedRecord> {
   const record = world.partition(topic, partition).at(offset)?.record;
   return {
     topic,

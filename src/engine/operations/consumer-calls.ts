@@ -7,46 +7,42 @@ import { type ConsumedRecord, KafkaError } from '../../programs/ports.js';
 import type { ActorAction } from '../../scenario/scenario.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
-import { evaluateNumber, type Meanings } from '../memory.js';
-import { done, failureOf, KafkaCall, refusedWith } from './kafka-call.js';
-import type { Effect, NoReply, ServerCall } from './server-call.js';
+import { evaluateNumber, type Scope } from '../memory.js';
+import { failureOf, injectedFailure, KafkaCall, successResult } from './kafka-call.js';
+import type { NoReply, ServerCall, ServerResult } from './server-call.js';
 
 /** A step that a consumer takes by asking the broker. */
 export type ReadingAction = ActorAction & { readonly action: 'fetch' | 'commit-offset' | 'join' | 'leave' };
 
 /** The requests of a step. @throws NoValue */
-export function* readingCalls(
-  reading: ConsumerSession,
-  step: ReadingAction,
-  meanings: Meanings,
-): Generator<ServerCall> {
+export function* readingCalls(consumer: ConsumerSession, step: ReadingAction, scope: Scope): Generator<ServerCall> {
   switch (step.action) {
     case 'fetch':
-      yield new FetchCall(reading, step.max ?? reading.consumer.config['max.poll.records'], step.partition, 'many');
+      yield new FetchCall(consumer, step.max ?? consumer.client.config['max.poll.records'], step.partition, 'many');
       break;
     case 'commit-offset':
       for (const { partition, offset } of step.offsets) {
-        const [to, next] = [evaluateNumber(partition, meanings), evaluateNumber(offset, meanings)];
-        yield new CommitOffsetCall(reading, to, next, step.metadata, step.async);
+        const [to, next] = [evaluateNumber(partition, scope), evaluateNumber(offset, scope)];
+        yield new CommitOffsetCall(consumer, to, next, step.metadata, step.async);
       }
       break;
     case 'join':
-      yield new JoinCall(reading);
+      yield new JoinCall(consumer);
       break;
     case 'leave':
-      yield new LeaveCall(reading);
+      yield new LeaveCall(consumer);
       break;
   }
 }
 
 /** What a program asks for: one record. */
-export function fetchOne(reading: ConsumerSession): ServerCall {
-  return new FetchCall(reading, 1, null, 'one');
+export function fetchOne(consumer: ConsumerSession): ServerCall {
+  return new FetchCall(consumer, 1, null, 'one');
 }
 
 /** What a program commits: one offset, waiting for the answer. */
-export function commitOne(reading: ConsumerSession, partition: number, offset: number): ServerCall {
-  return new CommitOffsetCall(reading, partition, offset, '', false);
+export function commitOne(consumer: ConsumerSession, partition: number, offset: number): ServerCall {
+  return new CommitOffsetCall(consumer, partition, offset, '', false);
 }
 
 /** Takes the next records of the consumer's partitions. Positions move when the client sees the records. */
@@ -54,26 +50,26 @@ class FetchCall extends KafkaCall {
   readonly name = 'fetch';
 
   constructor(
-    readonly reading: ConsumerSession,
+    readonly consumer: ConsumerSession,
     readonly max: number,
     /** Null: whichever has something. */
     readonly partition: number | null,
     /** A program takes one record at a time, and gets it with the log start that every response carries. */
     readonly shape: 'one' | 'many',
   ) {
-    super(reading.world);
+    super(consumer.world);
   }
 
-  attempt(): Effect {
-    const { consumer, group, firstPartition } = this.reading;
+  execute(): ServerResult {
+    const { client, group, firstPartition } = this.consumer;
     const { world, max } = this;
     const now = world.now();
-    this.reading.poll();
-    const ready = consumer.ready(now).filter((partition) => this.partition === null || partition === this.partition);
-    world.tellCluster();
+    this.consumer.poll();
+    const ready = client.ready(now).filter((partition) => this.partition === null || partition === this.partition);
+    world.recordKafkaEvents();
     if (ready.length === 0) {
-      consumer.waitInPoll();
-      return this.#answer([]);
+      client.waitInPoll();
+      return this.#resultFor([]);
     }
     const partitions = ready.toSorted(
       (one, other) => Number(other === firstPartition) - Number(one === firstPartition),
@@ -81,13 +77,13 @@ class FetchCall extends KafkaCall {
     const records: RecordRef[] = [];
     for (const partition of partitions) {
       const log = world.cluster.partition(group.topic, partition);
-      for (let offset = consumer.position(partition) ?? 0; records.length < max; offset++) {
+      for (let offset = client.position(partition) ?? 0; records.length < max; offset++) {
         const record = offset < log.highWatermark ? log.read(offset) : null;
         if (!record) break;
         records.push({ topic: group.topic, partition, offset: record.offset, event: eventIdOf(record.value) });
       }
     }
-    return this.#answer(records);
+    return this.#resultFor(records);
   }
 
   /** A fetch without a reply is an empty poll: the client asks again with the next one. */
@@ -95,17 +91,17 @@ class FetchCall extends KafkaCall {
     return { value: this.shape === 'one' ? null : [] };
   }
 
-  async refuse(code: string): Promise<Effect> {
-    return refusedWith(code, pollException('fetch', code), this.#answer([]));
+  async refuse(code: string): Promise<ServerResult> {
+    return injectedFailure(code, pollException('fetch', code), this.#resultFor([]));
   }
 
-  #answer(records: readonly RecordRef[]): Effect {
-    const read = () => records.flatMap(({ partition }) => this.reading.consumer.read(partition) ?? []);
-    if (this.shape === 'many') return done({ kind: 'records', records }, read);
-    return done({ kind: 'record', record: records[0] ?? null }, () => this.#consumed(read()[0]));
+  #resultFor(records: readonly RecordRef[]): ServerResult {
+    const read = () => records.flatMap(({ partition }) => this.consumer.client.read(partition) ?? []);
+    if (this.shape === 'many') return successResult({ kind: 'records', records }, read);
+    return successResult({ kind: 'record', record: records[0] ?? null }, () => this.#toConsumedRecord(read()[0]));
   }
 
-  #consumed(record: LogRecord | undefined): ConsumedRecord | null {
+  #toConsumedRecord(record: LogRecord | undefined): ConsumedRecord | null {
     if (!record) return null;
     const { topic, partition, offset, key, value, headers } = record;
     const logStart = this.world.cluster.partition(topic, partition).start;
@@ -119,25 +115,25 @@ class CommitOffsetCall extends KafkaCall {
   #sent: SentCommit | null = null;
 
   constructor(
-    readonly reading: ConsumerSession,
+    readonly consumer: ConsumerSession,
     readonly partition: number,
     readonly offset: number,
     readonly metadata: string,
     readonly async: boolean,
   ) {
-    super(reading.world);
+    super(consumer.world);
   }
 
   /**
    * A commit without waiting is on its way from here on: later ones of its consumer come after it (rule C10). Whoever
    * knows that it is out of its group sends nothing, and so no fault can meet it.
    */
-  override refusedLocally(): Error | null {
-    const { consumer } = this.reading;
+  override prepare(): Error | null {
+    const { client } = this.consumer;
     const { partition, offset, metadata } = this;
     try {
-      if (this.async) this.#sent = consumer.commitAsync(partition, offset, metadata);
-      else this.#sent = consumer.prepareCommit(partition, offset, metadata);
+      if (this.async) this.#sent = client.commitAsync(partition, offset, metadata);
+      else this.#sent = client.prepareCommit(partition, offset, metadata);
       return null;
     } catch (error) {
       if (error instanceof KafkaRefusal) return this.errorFor(failureOf(error));
@@ -145,31 +141,31 @@ class CommitOffsetCall extends KafkaCall {
     }
   }
 
-  override async lose(): Promise<void> {
-    if (this.async) this.reading.consumer.loseCommit(this.#commit());
+  override async loseConnection(): Promise<void> {
+    if (this.async) this.consumer.client.loseCommit(this.#sentCommit());
   }
 
   /**
    * The client makes of the error what it makes of any such answer. One that a synchronous commit would try again after
    * stands for all its attempts within `default.api.timeout.ms`: it ends in a TimeoutException, though the clock stands still.
    */
-  async refuse(code: string): Promise<Effect> {
-    await this.lose();
-    const exception = this.reading.consumer.commitRefused(this.#commit(), this.async ? 'async' : 'sync', code);
-    this.world.tellCluster();
-    return refusedWith(code, exception);
+  async refuse(code: string): Promise<ServerResult> {
+    await this.loseConnection();
+    const exception = this.consumer.client.commitRefused(this.#sentCommit(), this.async ? 'async' : 'sync', code);
+    this.world.recordKafkaEvents();
+    return injectedFailure(code, exception);
   }
 
-  #commit(): SentCommit {
+  #sentCommit(): SentCommit {
     return present(this.#sent, 'sent commit');
   }
 
-  attempt(): Effect {
-    const { consumer, group, owner } = this.reading;
+  execute(): ServerResult {
+    const { client, group, owner } = this.consumer;
     const { partition, offset, world } = this;
     const now = world.now();
-    const previous = this.async ? consumer.deliver(this.#commit(), now) : consumer.sendCommit(this.#commit(), now);
-    this.reading.tell();
+    const previous = this.async ? client.deliver(this.#sentCommit(), now) : client.sendCommit(this.#sentCommit(), now);
+    this.consumer.recordEvents();
     // A commit without waiting may have come before, with a later one of its consumer, and been overwritten since.
     if (world.cluster.committed(group.name, group.topic, partition) === offset) {
       world.recorder.emit({
@@ -182,44 +178,44 @@ class CommitOffsetCall extends KafkaCall {
         process: owner,
       });
     }
-    return done({ kind: 'offset', topic: group.topic, partition, offset });
+    return successResult({ kind: 'offset', topic: group.topic, partition, offset });
   }
 }
 
 /** No answer comes in time. The application is not told, and a scenario may still name the error. */
-const pollInVain: NoReply = {
+const silentPollTimeout: NoReply = {
   value: undefined,
-  unseen: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', null),
+  swallowed: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', null),
 };
 
 /** Asks the group for partitions. The answer comes with a later poll, when all members have joined. */
 class JoinCall extends KafkaCall {
   readonly name = 'join';
 
-  constructor(readonly reading: ConsumerSession) {
-    super(reading.world);
+  constructor(readonly consumer: ConsumerSession) {
+    super(consumer.world);
   }
 
-  attempt(): Effect {
-    this.reading.start();
-    return done({ kind: 'membership', group: this.reading.group.name });
+  execute(): ServerResult {
+    this.consumer.start();
+    return successResult({ kind: 'membership', group: this.consumer.group.name });
   }
 
   /** Poll throws, or goes on trying. Either way the consumer has subscribed, and joins with its next attempt. */
-  async refuse(code: string): Promise<Effect> {
+  async refuse(code: string): Promise<ServerResult> {
     const exception = pollException('join', code);
-    this.reading.begin();
-    if (exception === null) this.reading.rest();
-    return refusedWith(code, exception);
+    this.consumer.subscribe();
+    if (exception === null) this.consumer.waitInPoll();
+    return injectedFailure(code, exception);
   }
 
-  override async lose(): Promise<void> {
-    this.reading.begin();
-    if (!this.world.broker.down) this.reading.rest();
+  override async loseConnection(): Promise<void> {
+    this.consumer.subscribe();
+    if (!this.world.broker.down) this.consumer.waitInPoll();
   }
 
   override noReply(): NoReply {
-    return pollInVain;
+    return silentPollTimeout;
   }
 }
 
@@ -228,27 +224,27 @@ class LeaveCall extends KafkaCall {
   readonly name = 'leave';
   #arrived = false;
 
-  constructor(readonly reading: ConsumerSession) {
-    super(reading.world);
+  constructor(readonly consumer: ConsumerSession) {
+    super(consumer.world);
   }
 
-  attempt(): Effect {
+  execute(): ServerResult {
     this.#arrived = true;
-    this.reading.end('stopped');
-    return done({ kind: 'membership', group: this.reading.group.name });
+    this.consumer.end('stopped');
+    return successResult({ kind: 'membership', group: this.consumer.group.name });
   }
 
   /** The client is out all the same, and the group learns of it when the session runs out. */
-  async refuse(code: string): Promise<Effect> {
-    this.reading.end('unheard');
-    return refusedWith(code, pollException('leave', code));
+  async refuse(code: string): Promise<ServerResult> {
+    this.consumer.end('leave-lost');
+    return injectedFailure(code, pollException('leave', code));
   }
 
-  override async lose(): Promise<void> {
-    if (!this.#arrived) this.reading.end(this.world.broker.down ? 'crashed' : 'unheard');
+  override async loseConnection(): Promise<void> {
+    if (!this.#arrived) this.consumer.end(this.world.broker.down ? 'crashed' : 'leave-lost');
   }
 
   override noReply(): NoReply {
-    return pollInVain;
+    return silentPollTimeout;
   }
 }

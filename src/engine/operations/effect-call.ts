@@ -1,7 +1,7 @@
 import type { SqlValue } from '../../model/sql.js';
 import { EffectError } from '../../programs/ports.js';
 import type { Recorder } from '../recorder.js';
-import type { Effect, Failure, ServerCall } from './server-call.js';
+import type { Failure, ServerCall, ServerResult } from './server-call.js';
 
 /** Something done outside the databases: a mail, a charge. It happens when the request arrives, and stays. */
 export class EffectCall implements ServerCall {
@@ -22,28 +22,28 @@ export class EffectCall implements ServerCall {
     return this.event === null ? [] : [this.event];
   }
 
-  refusedLocally(): null {
+  prepare(): null {
     return null;
   }
 
-  unreachable(): boolean {
+  isServerDown(): boolean {
     return false;
   }
 
-  async apply(): Promise<Effect> {
+  async apply(): Promise<ServerResult> {
     const { actor, effect, event } = this;
     this.world.recorder.emit({ kind: 'effect-done', actor, effect, event });
-    return { failure: null, result: { kind: 'effect' }, seen: () => undefined };
+    return { failure: null, summary: { kind: 'effect' }, receive: () => undefined };
   }
 
-  async refuse(code: string): Promise<Effect> {
+  async refuse(code: string): Promise<ServerResult> {
     const failure: Failure = { code, constraint: null, position: null, message: 'refused' };
-    return { failure, result: null, seen: () => undefined };
+    return { failure, summary: null, receive: () => undefined };
   }
 
-  async lose(): Promise<void> {}
+  async loseConnection(): Promise<void> {}
 
-  async underWay(): Promise<void> {}
+  async setInFlight(): Promise<void> {}
 
   errorFor({ code, message }: Failure): Error {
     return new EffectError(code, message);

@@ -1,8 +1,8 @@
 import type { ItemRead, ItemWritten } from '../../model/item.js';
 import type { ReadsItem, WritesItem } from '../../scenario/scenario.js';
 import type { ClientView, OperationResult, ServerView } from '../../trace/event.js';
-import { evaluate, type Meanings } from '../memory.js';
-import type { Effect } from './server-call.js';
+import { evaluate, type Scope } from '../memory.js';
+import type { ServerResult } from './server-call.js';
 
 /** What a request does to an item, and what it asks of one, as its scenario says. */
 export interface ItemAccess {
@@ -11,16 +11,16 @@ export interface ItemAccess {
 }
 
 /** @throws NoValue where an expression has none. */
-export function itemAccess(
+export function evaluateItemAccess(
   { writes, reads }: { readonly writes: WritesItem | null; readonly reads: ReadsItem | null },
-  meanings: Meanings,
+  scope: Scope,
 ): ItemAccess {
   return {
     writes: writes && {
-      item: evaluate(writes.item, meanings) ?? '',
-      ...(writes.value === undefined ? {} : { value: evaluate(writes.value, meanings) }),
+      item: evaluate(writes.item, scope) ?? '',
+      ...(writes.value === undefined ? {} : { value: evaluate(writes.value, scope) }),
     },
-    reads: reads && { ...reads, item: evaluate(reads.item, meanings) ?? '' },
+    reads: reads && { ...reads, item: evaluate(reads.item, scope) ?? '' },
   };
 }
 
@@ -28,31 +28,31 @@ export function itemAccess(
  * What has become of it: what is written once the server has committed it, what is read once the client has seen the
  * answer. In an open transaction neither is judged: nobody else can see the one, and the other may be meant to be old.
  */
-export function accessed(
+export function itemAccessResult(
   { writes, reads }: ItemAccess,
   client: ClientView,
   server: ServerView,
-  effect: Effect | undefined,
+  result: ServerResult | undefined,
 ): { readonly writes?: ItemWritten; readonly reads?: ItemRead } {
-  if (!effect || effect.failure || effect.open || server !== 'done') return {};
-  const { result } = effect;
+  if (!result || result.failure || result.inTransaction || server !== 'done') return {};
+  const { summary } = result;
   // COMMIT of an aborted transaction is answered ROLLBACK.
-  const isWritten = writes && !(result?.kind === 'sql' && result.tag === 'ROLLBACK');
-  const seen = reads && client === 'ok' && result?.kind === 'sql' ? readIn(reads, result) : null;
-  return { ...(isWritten ? { writes } : {}), ...(seen ? { reads: seen } : {}) };
+  const isWritten = writes && !(summary?.kind === 'sql' && summary.tag === 'ROLLBACK');
+  const read = reads && client === 'ok' && summary?.kind === 'sql' ? readItem(reads, summary) : null;
+  return { ...(isWritten ? { writes } : {}), ...(read ? { reads: read } : {}) };
 }
 
-type SqlAnswer = Extract<OperationResult, { kind: 'sql' }>;
+type SqlSummary = Extract<OperationResult, { kind: 'sql' }>;
 
 /** Null where the answer lacks a column that the scenario names. */
-export function readIn(
+export function readItem(
   { item, key, value }: NonNullable<ItemAccess['reads']>,
-  { columns, rows }: Pick<SqlAnswer, 'columns' | 'rows'>,
+  { columns, rows }: Pick<SqlSummary, 'columns' | 'rows'>,
 ): ItemRead | null {
   if (missingColumn({ item, key, value }, columns) !== null) return null;
-  const about = key === null ? rows : rows.filter((row) => row[columns.indexOf(key)] === item);
-  const values = value === null ? null : about.map((row) => row[columns.indexOf(value)] ?? null);
-  return { item, found: about.length > 0, values };
+  const itemRows = key === null ? rows : rows.filter((row) => row[columns.indexOf(key)] === item);
+  const values = value === null ? null : itemRows.map((row) => row[columns.indexOf(value)] ?? null);
+  return { item, found: itemRows.length > 0, values };
 }
 
 /** A column that the scenario names and the answer does not have; null where it has them all. */

@@ -9,7 +9,7 @@ import { KafkaError } from '../../programs/ports.js';
 import type { OperationResult } from '../../trace/event.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
-import type { Effect, Failure, NoReply, ServerCall } from './server-call.js';
+import type { Failure, NoReply, ServerCall, ServerResult } from './server-call.js';
 
 /** What every request to Kafka has in common: a lost connection costs nothing but the reply. */
 export abstract class KafkaCall implements ServerCall {
@@ -18,32 +18,32 @@ export abstract class KafkaCall implements ServerCall {
 
   constructor(readonly world: KafkaWorld) {}
 
-  abstract attempt(): Effect | Promise<Effect>;
+  abstract execute(): ServerResult | Promise<ServerResult>;
 
-  refusedLocally(): Error | null {
+  prepare(): Error | null {
     return null;
   }
 
-  unreachable(): boolean {
+  isServerDown(): boolean {
     return this.world.broker.down;
   }
 
-  async apply(): Promise<Effect> {
+  async apply(): Promise<ServerResult> {
     try {
-      return await this.attempt();
+      return await this.execute();
     } catch (error) {
-      if (error instanceof KafkaRefusal) return failed(failureOf(error));
+      if (error instanceof KafkaRefusal) return failureResult(failureOf(error));
       throw error;
     } finally {
-      this.world.tellCluster();
+      this.world.recordKafkaEvents();
     }
   }
 
-  abstract refuse(code: string): Promise<Effect>;
+  abstract refuse(code: string): Promise<ServerResult>;
 
-  async lose(): Promise<void> {}
+  async loseConnection(): Promise<void> {}
 
-  async underWay(): Promise<void> {}
+  async setInFlight(): Promise<void> {}
 
   errorFor({ code, exception, message }: Failure): Error {
     return new KafkaError(code, message, exception);
@@ -56,11 +56,11 @@ export abstract class KafkaCall implements ServerCall {
 
 /** What the broker or the client refused, by Kafka's name, and by the Java client's where that is another one. */
 export function failureOf({ code, exception, message }: KafkaRefusal): Failure {
-  return { code, constraint: null, position: null, exception, message, sent: !neverSent.includes(code) };
+  return { code, constraint: null, position: null, exception, message, sent: !clientSideExceptions.includes(code) };
 }
 
 /** What the client throws without asking the broker. Where there is no offset to read from, it has asked. */
-const neverSent: readonly string[] = [
+const clientSideExceptions: readonly string[] = [
   'ClusterAuthorizationException',
   'CommitFailedException',
   'ConfigException',
@@ -70,25 +70,25 @@ const neverSent: readonly string[] = [
   'RebalanceInProgressException',
 ] satisfies ClientExceptionName[];
 
-function failed(failure: Failure): Effect {
-  return { failure, result: null, seen: () => undefined };
+function failureResult(failure: Failure): ServerResult {
+  return { failure, summary: null, receive: () => undefined };
 }
 
 /**
  * The broker answers with an error of the scenario's, for which the Java client throws `exception`. Where that is null the
  * application sees what `instead` has.
  */
-export function refusedWith(
+export function injectedFailure(
   code: string,
   exception: string | null,
-  instead: Pick<Effect, 'result' | 'seen'> = { result: null, seen: () => undefined },
-): Effect {
-  return { ...instead, failure: { code, constraint: null, position: null, exception, message: 'injected' } };
+  fallback: Pick<ServerResult, 'summary' | 'receive'> = { summary: null, receive: () => undefined },
+): ServerResult {
+  return { ...fallback, failure: { code, constraint: null, position: null, exception, message: 'injected' } };
 }
 
 /** What was done, where the client makes nothing of the reply but that it came. */
-export function done(result: OperationResult, seen: () => unknown = () => undefined): Effect {
-  return { failure: null, result, seen };
+export function successResult(result: OperationResult, seen: () => unknown = () => undefined): ServerResult {
+  return { failure: null, summary: result, receive: seen };
 }
 
 /** Sends a record; each arrival at the broker appends. */
@@ -98,12 +98,12 @@ export class ProduceCall extends KafkaCall {
 
   constructor(
     world: KafkaWorld,
-    readonly sending: ProducerSession,
+    readonly producer: ProducerSession,
     override readonly subject: string | null,
     /** Gives the record that the producer has placed. */
-    readonly place: () => Enqueued,
+    readonly enqueue: () => Enqueued,
     /** Whether the record stays with the producer, to be sent again, where no answer comes; else it is given up. */
-    readonly kept: boolean,
+    readonly staysQueued: boolean,
   ) {
     super(world);
   }
@@ -112,10 +112,10 @@ export class ProduceCall extends KafkaCall {
     return this.subject === null ? [] : [this.subject];
   }
 
-  override refusedLocally(): Error | null {
+  override prepare(): Error | null {
     try {
-      this.#enqueued = this.place();
-      this.sending.producer.checkUsable();
+      this.#enqueued = this.enqueue();
+      this.producer.client.checkUsable();
       return null;
     } catch (error) {
       if (error instanceof KafkaRefusal) return this.errorFor(failureOf(error));
@@ -123,66 +123,69 @@ export class ProduceCall extends KafkaCall {
     }
   }
 
-  attempt(): Effect {
-    const { world, sending, subject: event } = this;
-    const enqueued = this.#placed();
+  execute(): ServerResult {
+    const { world, producer, subject: event } = this;
+    const enqueued = this.#record();
     const refusal = world.broker.refusalOf(enqueued.record.topic, event);
     if (refusal !== null) {
-      sending.producer.refused(enqueued, refusal);
-      if (sending.producer.config.acks === '0') return this.#unheard();
-      return refusedWith(refusal, this.#exceptionFor(refusal));
+      producer.client.refused(enqueued, refusal);
+      if (producer.client.config.acks === '0') return this.#resultWithoutAck();
+      return injectedFailure(refusal, this.#exceptionFor(refusal));
     }
-    const acknowledged = this.#acknowledged(enqueued);
-    this.#tell(acknowledged, event);
-    const { appended, offset } = acknowledged;
-    if (acknowledged.refusal) return this.#unheard();
-    const learnt = appended && { ...appended, offset: offset ?? appended.offset };
-    const record = learnt && { topic: learnt.topic, partition: learnt.partition, offset: learnt.offset, event };
+    const ack = this.#append(enqueued);
+    this.#recordAppend(ack, event);
+    const { appended, offset } = ack;
+    if (ack.refusal) return this.#resultWithoutAck();
+    const reported = appended && { ...appended, offset: offset ?? appended.offset };
+    const record = reported && { topic: reported.topic, partition: reported.partition, offset: reported.offset, event };
     // With acks=all there is no answer until the followers have the record.
-    return { ...done({ kind: 'record', record }, () => learnt), unanswered: appended !== null && offset === null };
+    return {
+      ...successResult({ kind: 'record', record }, () => reported),
+      unanswered: appended !== null && offset === null,
+    };
   }
 
   /** What is refused for good, or waits for a follower that does not come, is given up with its number. */
-  #acknowledged(enqueued: Enqueued): Acknowledgement {
-    const { producer } = this.sending;
+  #append(enqueued: Enqueued): Acknowledgement {
+    const { client } = this.producer;
     try {
-      const acknowledged = producer.ack(enqueued, this.world.now());
-      if (acknowledged.offset === null && !this.kept) producer.nack(enqueued);
-      return acknowledged;
+      const ack = client.ack(enqueued, this.world.now());
+      if (ack.offset === null && !this.staysQueued) client.nack(enqueued);
+      return ack;
     } catch (error) {
-      if (!this.kept) producer.nack(enqueued);
+      if (!this.staysQueued) client.nack(enqueued);
       throw error;
     }
   }
 
-  async refuse(code: string): Promise<Effect> {
-    const { producer } = this.sending;
-    producer.refused(this.#placed(), code);
-    if (producer.config.acks === '0') return refusedWith(code, null, this.#unheard());
-    return refusedWith(code, this.#exceptionFor(code));
+  async refuse(code: string): Promise<ServerResult> {
+    const { client } = this.producer;
+    client.refused(this.#record(), code);
+    if (client.config.acks === '0') return injectedFailure(code, null, this.#resultWithoutAck());
+    return injectedFailure(code, this.#exceptionFor(code));
   }
 
   /** A producer with acks=0 waits for no answer, and takes a refused record for sent: its offset is -1, as that of any other. */
-  #unheard(): Effect {
-    const { record, createTime } = this.#placed();
+  #resultWithoutAck(): ServerResult {
+    const { record, createTime } = this.#record();
     const { topic, partition } = record;
     const sent: LogRecord = { ...record, offset: -1, timestamp: createTime ?? this.world.now() };
-    return done({ kind: 'record', record: { topic, partition, offset: -1, event: this.subject } }, () => sent);
+    return successResult({ kind: 'record', record: { topic, partition, offset: -1, event: this.subject } }, () => sent);
   }
 
   #exceptionFor(code: string): string {
-    return produceException(code, this.sending.producer.config.retries);
+    return produceException(code, this.producer.client.config.retries);
   }
 
-  override async lose(): Promise<void> {
-    if (!this.kept) this.sending.producer.nack(this.#placed());
+  override async loseConnection(): Promise<void> {
+    if (!this.staysQueued) this.producer.client.nack(this.#record());
   }
 
-  #placed(): Enqueued {
-    return present(this.#enqueued, 'placed record');
+  #record(): Enqueued {
+    return present(this.#enqueued, 'enqueued record');
   }
 
-  #tell({ appended, duplicate }: Acknowledgement, event: string | null): void {
+  #recordAppend({ appended, duplicate }: Acknowledgement, event: string | null): void {
     if (appended && !duplicate) this.world.recorder.emit({ kind: 'record-appended', record: appended, event });
   }
 }

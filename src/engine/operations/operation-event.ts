@@ -1,60 +1,60 @@
 import type { Fault } from '../../model/fault.js';
 import { KafkaError } from '../../programs/ports.js';
 import type { ClientView, OperationDone, ServerView } from '../../trace/event.js';
-import { accessed } from './item-access.js';
+import { itemAccessResult } from './item-access.js';
 import type { Sender } from './sender.js';
-import type { Effect, ServerCall } from './server-call.js';
+import type { ServerCall, ServerResult } from './server-call.js';
 
 /** When a request took effect: with its step, late, or once another session let it. */
-export type EffectTiming = 'at-once' | 'late' | 'after-waiting';
+export type ResultTiming = 'at-once' | 'late' | 'after-waiting';
 
 /** One operation as the trace has it. */
 export function operationEvent(
-  about: {
+  operation: {
     readonly id: number;
     readonly sender: Sender;
     readonly call: ServerCall;
     readonly fault: Fault | null;
     readonly client: ClientView;
     readonly server: ServerView;
-    readonly came: EffectTiming;
+    readonly timing: ResultTiming;
   },
-  effect: Effect | undefined,
-  seen: Error | undefined,
+  result: ServerResult | undefined,
+  error: Error | undefined,
 ): OperationDone {
-  const { id, sender, call, fault, client, server, came } = about;
-  const code = seen && 'code' in seen ? String(seen.code) : effect?.failure?.code;
-  const exception = effect?.failure ? effect.failure.exception : exceptionOf(seen);
+  const { id, sender, call, fault, client, server, timing } = operation;
+  const code = error && 'code' in error ? String(error.code) : result?.failure?.code;
+  const exception = result?.failure ? result.failure.exception : exceptionOf(error);
   return {
     kind: 'operation',
     id,
-    arrived: came !== 'at-once',
-    ...(effect?.blocked ? { blockedBy: effect.blocked.by } : {}),
-    ...(came === 'after-waiting' ? { resumed: call.session ?? '' } : {}),
+    arrived: timing !== 'at-once',
+    ...(result?.blocked ? { blockedBy: result.blocked.by } : {}),
+    ...(timing === 'after-waiting' ? { resumed: call.session ?? '' } : {}),
     actor: sender.name,
     unit: sender.unit,
     name: call.name,
     subject: call.subject,
     ...(call.values && call.values.length > 0 ? { values: call.values } : {}),
     ...(call.sql ? { sql: call.sql } : {}),
-    ...(sender.items ? accessed(sender.items, client, server, effect) : {}),
+    ...(sender.items ? itemAccessResult(sender.items, client, server, result) : {}),
     fault,
     client,
     server,
-    result: effect?.result ?? null,
+    result: result?.summary ?? null,
     error:
       code === undefined
         ? null
         : {
             code,
-            constraint: effect?.failure?.constraint ?? null,
-            position: effect?.failure?.position ?? null,
+            constraint: result?.failure?.constraint ?? null,
+            position: result?.failure?.position ?? null,
             ...(exception === undefined ? {} : { exception }),
           },
   };
 }
 
 /** The exception of an error for which no answer of a server stands, where it has another name than the error. */
-function exceptionOf(seen: Error | undefined): string | null | undefined {
-  return seen instanceof KafkaError && seen.exception !== seen.code ? seen.exception : undefined;
+function exceptionOf(error: Error | undefined): string | null | undefined {
+  return error instanceof KafkaError && error.exception !== error.code ? error.exception : undefined;
 }

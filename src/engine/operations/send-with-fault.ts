@@ -2,14 +2,14 @@ import type { Fault } from '../../model/fault.js';
 import type { ClientView, ServerView } from '../../trace/event.js';
 import type { FaultPlan } from '../fault-plan.js';
 import type { Recorder } from '../recorder.js';
-import type { UnderWay } from '../world/in-flight.js';
-import type { Releases } from '../world/lock-waits.js';
-import { type EffectTiming, operationEvent } from './operation-event.js';
+import type { InFlight } from '../world/in-flight.js';
+import type { LockWaits } from '../world/lock-waits.js';
+import { operationEvent, type ResultTiming } from './operation-event.js';
 import type { Sender } from './sender.js';
-import type { Effect, ServerCall } from './server-call.js';
+import type { ServerCall, ServerResult } from './server-call.js';
 
 /** What the sender gets. `dead` gets nothing any more; `waiting` gets its reply through `resume` when it arrives. */
-export type Settled =
+export type ClientResult =
   | { readonly kind: 'value'; readonly value: unknown }
   | { readonly kind: 'error'; readonly error: Error }
   | { readonly kind: 'dead' }
@@ -17,8 +17,8 @@ export type Settled =
 
 export interface OperationWorld {
   readonly recorder: Recorder;
-  readonly underWay: UnderWay;
-  readonly releases: Releases;
+  readonly underWay: InFlight;
+  readonly releases: LockWaits;
   now(): number;
 }
 
@@ -26,30 +26,30 @@ export interface OperationWorld {
  * The life of one operation: sent, effect at the server, reply seen. The only place that knows what a fault does, for
  * every kind of operation alike.
  */
-export async function operate(
+export async function sendWithFault(
   world: OperationWorld,
   sender: Sender,
   call: ServerCall,
   plan: FaultPlan,
-  resume: (settled: Settled) => Promise<void>,
-): Promise<Settled> {
+  resume: (settled: ClientResult) => Promise<void>,
+): Promise<ClientResult> {
   const id = world.recorder.nextOperation();
   const report = (
     fault: Fault | null,
     client: ClientView,
     server: ServerView,
-    effect?: Effect,
+    effect?: ServerResult,
     seen?: Error,
-    came: EffectTiming = 'at-once',
+    timing: ResultTiming = 'at-once',
   ) => {
-    world.recorder.emit(operationEvent({ id, sender, call, fault, client, server, came }, effect, seen));
+    world.recorder.emit(operationEvent({ id, sender, call, fault, client, server, timing }, effect, seen));
     if (effect?.failure) world.recorder.serverWords.set(id, effect.failure.message);
-    if (seen) sender.saw(seen, id);
+    if (seen) sender.onError(seen, id);
     // What this request has let go on has done so with it.
-    world.releases.tell();
+    world.releases.recordResults();
   };
 
-  const refused = call.refusedLocally();
+  const refused = call.prepare();
   if (refused) {
     report(null, 'not-sent', 'nothing', undefined, refused);
     return { kind: 'error', error: refused };
@@ -57,7 +57,7 @@ export async function operate(
 
   const fault = plan.take(call.name);
   // Nothing comes of a request to a server that is away; whoever dies before sending asks nothing of it.
-  if (call.unreachable() && fault?.kind !== 'crash-before' && fault?.kind !== 'delay') {
+  if (call.isServerDown() && fault?.kind !== 'crash-before' && fault?.kind !== 'delay') {
     return reachesNobody(sender, call, fault?.kind === 'crash-after', (...told) => report(fault, ...told));
   }
   switch (fault?.kind) {
@@ -79,7 +79,7 @@ export async function operate(
         report(fault, 'no-reply', serverView(done), done, undefined, 'after-waiting');
         return async () => {};
       });
-      if (!fault.connection || effect?.blocked) await call.lose(fault.noticed);
+      if (!fault.connection || effect?.blocked) await call.loseConnection(fault.noticed);
       const { settled, error } = silence(call);
       report(fault, 'no-reply', effect ? serverView(effect) : 'nothing', effect, error);
       return settled;
@@ -88,10 +88,10 @@ export async function operate(
       return answered(call, await call.refuse(fault.code), (...told) => report(fault, ...told));
     case 'delay':
       report(fault, 'waiting', 'pending');
-      await call.underWay(true);
+      await call.setInFlight(true);
       world.underWay.add(sender.name, fault.until, world.now(), () =>
-        arriveLate(sender, call, resume, (client, server, effect, seen, came = 'late') =>
-          report(fault, client, server, effect, seen, came),
+        arriveLate(sender, call, resume, (client, server, effect, seen, timing = 'late') =>
+          report(fault, client, server, effect, seen, timing),
         ),
       );
       return { kind: 'waiting' };
@@ -115,13 +115,18 @@ export async function operate(
 }
 
 /** The reply comes at once. */
-function answered(call: ServerCall, effect: Effect, report: Report): Settled {
+function answered(call: ServerCall, effect: ServerResult, report: Report): ClientResult {
   return reply(call, effect, (client, seen) => report(client, serverView(effect), effect, seen));
 }
 
 /** Nobody is there to answer, and who dies after sending dies all the same. */
-async function reachesNobody(sender: Sender, call: ServerCall, crashes: boolean, report: Report): Promise<Settled> {
-  await call.lose(undefined);
+async function reachesNobody(
+  sender: Sender,
+  call: ServerCall,
+  crashes: boolean,
+  report: Report,
+): Promise<ClientResult> {
+  await call.loseConnection(undefined);
   const { settled, error } = silence(call);
   report(crashes ? 'crashed' : 'no-reply', 'nothing', undefined, error);
   if (!crashes) return settled;
@@ -130,25 +135,31 @@ async function reachesNobody(sender: Sender, call: ServerCall, crashes: boolean,
 }
 
 /** Tells what the client knows and what the server has, and how that came about. */
-type Report = (client: ClientView, server: ServerView, effect?: Effect, seen?: Error, came?: EffectTiming) => void;
+type Report = (
+  client: ClientView,
+  server: ServerView,
+  effect?: ServerResult,
+  seen?: Error,
+  timing?: ResultTiming,
+) => void;
 
 /** The request waits at its server for other sessions. Its sender goes on when it has the reply. */
 function wait(
   sender: Sender,
   call: ServerCall,
-  resume: (settled: Settled) => Promise<void>,
-  effect: Effect,
+  resume: (settled: ClientResult) => Promise<void>,
+  effect: ServerResult,
   report: Report,
-): Settled {
+): ClientResult {
   report('waiting', 'blocked', effect);
   effect.blocked?.whenReleased((done) => {
     const told = (client: ClientView, seen?: Error) => report(client, serverView(done), done, seen, 'after-waiting');
-    if (sender.alive() && !sender.standstill.still) {
+    if (sender.isAlive() && !sender.gate.frozen) {
       const settled = reply(call, done, told);
       return () => resume(settled);
     }
     // The server has done it; whoever stands still knows nothing of that yet.
-    if (sender.standstill.still) told('waiting');
+    if (sender.gate.frozen) told('waiting');
     return () => replyLate(sender, resume, told, () => reply(call, done, told));
   });
   return { kind: 'waiting' };
@@ -158,12 +169,12 @@ function wait(
 async function arriveLate(
   sender: Sender,
   call: ServerCall,
-  resume: (settled: Settled) => Promise<void>,
+  resume: (settled: ClientResult) => Promise<void>,
   report: Report,
 ): Promise<void> {
-  if (call.unreachable()) {
-    await call.lose(undefined);
-    await call.underWay(false);
+  if (call.isServerDown()) {
+    await call.loseConnection(undefined);
+    await call.setInFlight(false);
     await replyLate(
       sender,
       resume,
@@ -178,41 +189,45 @@ async function arriveLate(
   }
   const effect = await call.apply();
   if (effect.blocked) {
-    await call.underWay(false);
-    wait(sender, call, resume, effect, (client, server, done, seen, came = 'late') =>
-      report(client, server, done, seen, came),
+    await call.setInFlight(false);
+    wait(sender, call, resume, effect, (client, server, done, seen, timing = 'late') =>
+      report(client, server, done, seen, timing),
     );
     return;
   }
   const told = (client: ClientView, seen?: Error) => report(client, serverView(effect), effect, seen);
   // The server has done it; whoever stands still knows nothing of that yet.
-  if (sender.standstill.still) told('waiting');
-  await call.underWay(false);
+  if (sender.gate.frozen) told('waiting');
+  await call.setInFlight(false);
   await replyLate(sender, resume, told, () => reply(call, effect, told));
 }
 
 /** A reply comes at last. It is seen by whoever lives, and not before it moves again. */
 function replyLate(
   sender: Sender,
-  resume: (settled: Settled) => Promise<void>,
-  unseen: (client: 'crashed') => void,
-  seen: () => Settled,
+  resume: (settled: ClientResult) => Promise<void>,
+  swallowed: (client: 'crashed') => void,
+  seen: () => ClientResult,
 ): Promise<void> {
-  return sender.standstill.meet(async () => {
-    if (sender.alive()) await resume(seen());
-    else unseen('crashed');
+  return sender.gate.deliver(async () => {
+    if (sender.isAlive()) await resume(seen());
+    else swallowed('crashed');
   });
 }
 
 /** No reply comes, and the sender makes of that what its client makes of it. */
-function silence(call: ServerCall): { readonly settled: Settled; readonly error?: Error } {
+function silence(call: ServerCall): { readonly settled: ClientResult; readonly error?: Error } {
   const seen = call.noReply();
   if ('error' in seen) return { settled: { kind: 'error', error: seen.error }, error: seen.error };
-  return { settled: { kind: 'value', value: seen.value }, ...(seen.unseen ? { error: seen.unseen } : {}) };
+  return { settled: { kind: 'value', value: seen.value }, ...(seen.swallowed ? { error: seen.swallowed } : {}) };
 }
 
 /** The sender sees what the server answered, as far as its client hands it on. */
-function reply(call: ServerCall, effect: Effect, report: (client: ClientView, seen?: Error) => void): Settled {
+function reply(
+  call: ServerCall,
+  effect: ServerResult,
+  report: (client: ClientView, seen?: Error) => void,
+): ClientResult {
   if (effect.failure && effect.failure.exception !== null) {
     const error = call.errorFor(effect.failure);
     report(effect.failure.sent === false ? 'not-sent' : 'error', error);
@@ -223,7 +238,7 @@ function reply(call: ServerCall, effect: Effect, report: (client: ClientView, se
     report('no-reply', error);
     return settled;
   }
-  const value = effect.seen();
+  const value = effect.receive();
   if (value instanceof Error) {
     report('error', value);
     return { kind: 'error', error: value };
@@ -232,7 +247,7 @@ function reply(call: ServerCall, effect: Effect, report: (client: ClientView, se
   return { kind: 'value', value };
 }
 
-function serverView(effect: Effect): ServerView {
+function serverView(effect: ServerResult): ServerView {
   if (effect.blocked) return 'blocked';
   if (effect.failure?.sent === false) return 'nothing';
   return effect.failure ? 'refused' : 'done';

@@ -1,4 +1,4 @@
-import type { Standstill } from '../participants/freeze-gate.js';
+import type { FreezeGate } from '../participants/freeze-gate.js';
 import type { ItemAccess } from './item-access.js';
 
 /** Who sends an operation. */
@@ -9,11 +9,11 @@ export interface Sender {
   /** What the operation does to an item, or asks of one; absent where its scenario names none. */
   readonly items?: ItemAccess;
   /** Whether the one who sent it is still there to see a reply. */
-  alive(): boolean;
+  isAlive(): boolean;
   /** Whether it stands still: no reply is seen until it moves again. */
-  readonly standstill: Standstill;
+  readonly gate: FreezeGate;
   /** Kills the actor: its memory and its connections are gone. */
   crash(): Promise<void>;
   /** The error that the actor saw, so that it can be recognised when the actor hands it on. */
-  saw(error: Error, operation: number): void;
+  onError(error: Error, operation: number): void;
 }

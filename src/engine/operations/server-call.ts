@@ -17,38 +17,38 @@ export interface Failure {
 }
 
 /** What a request did at its server. */
-export interface Effect {
+export interface ServerResult {
   /** What the server refused the request with; null when it was done. */
   readonly failure: Failure | null;
-  readonly result: OperationResult | null;
+  readonly summary: OperationResult | null;
   /** Whether the session's transaction is open after it. */
-  readonly open?: boolean;
+  readonly inTransaction?: boolean;
   /** It was done, and yet the server gives no answer. */
   readonly unanswered?: boolean;
   /** It waits for other sessions at the server, and nothing has come of it yet. Absent where it waits for none. */
-  readonly blocked?: Blocked;
+  readonly blocked?: LockWait;
   /**
    * What a client makes of the reply once it sees it: a value, or an error of its own. Moves what is the client's, such
    * as a fetch position. Called at most once.
    */
-  seen(): unknown;
+  receive(): unknown;
 }
 
 /**
  * What is done with the effect of a request that was blocked and has come to its end: tells of it at once, and answers what
  * its sender does then, in its own time.
  */
-export type Released = (effect: Effect) => () => Promise<void>;
+export type ReleaseHandler = (effect: ServerResult) => () => Promise<void>;
 
 /** A request that waits at its server for other sessions. */
-export interface Blocked {
+export interface LockWait {
   /** The names of the sessions that it waits for directly. */
   readonly by: readonly string[];
-  whenReleased(released: Released): void;
+  whenReleased(released: ReleaseHandler): void;
 }
 
 /** What a program sees when no reply comes: an error, or a value, beside which its client may keep an error to itself. */
-export type NoReply = { readonly error: Error } | { readonly value: unknown; readonly unseen?: Error };
+export type NoReply = { readonly error: Error } | { readonly value: unknown; readonly swallowed?: Error };
 
 /**
  * One request of one actor, ready to be sent to its server. Whatever the kind of operation, the engine knows only this:
@@ -64,17 +64,17 @@ export interface ServerCall {
   readonly values?: readonly SqlValue[];
   readonly sql?: SentSql;
   /** Whether the server is away: the request reaches nobody, and no reply comes. */
-  unreachable(): boolean;
+  isServerDown(): boolean;
   /** Why the client's own side refuses to send it; null when it can be sent. */
-  refusedLocally(): Error | null;
+  prepare(): Error | null;
   /** The request arrives and takes effect. */
-  apply(): Promise<Effect>;
+  apply(): Promise<ServerResult>;
   /** The request arrives and the server answers with an error of this code instead. */
-  refuse(code: string): Promise<Effect>;
+  refuse(code: string): Promise<ServerResult>;
   /** The connection is lost while this request is on its way; the server notices at once, or at `noticed`. */
-  lose(noticed: Arrival | undefined): Promise<void>;
+  loseConnection(noticed: Arrival | undefined): Promise<void>;
   /** Says that the request is under way, and later that it is not any more. */
-  underWay(sent: boolean): Promise<void>;
+  setInFlight(sent: boolean): Promise<void>;
   /** The error that a program sees for a refusal by the server. */
   errorFor(failure: Failure): Error;
   /** What a program sees when no reply comes. */

@@ -4,22 +4,22 @@ import type { Connection } from '../clients/connection.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import type { FaultPlan } from '../fault-plan.js';
-import { type ActorMemory, type Remembered, rememberedAs } from '../memory.js';
+import { type ActorMemory, type MemoryValue, rememberedAs } from '../memory.js';
 import type { ItemAccess } from '../operations/item-access.js';
-import type { Settled } from '../operations/send-with-fault.js';
-import type { Standstill } from './freeze-gate.js';
+import type { ClientResult } from '../operations/send-with-fault.js';
+import type { FreezeGate } from './freeze-gate.js';
 
 /** Everything that a crash wipes. */
 export interface Life {
   readonly memory: ActorMemory;
-  readonly sending: ProducerSession;
-  readonly reading: ConsumerSession | null;
+  readonly producer: ProducerSession;
+  readonly consumer: ConsumerSession | null;
   readonly connections: Map<string, Connection>;
   lastFetched: LogRecord | null;
   /** Sessions whose statement is under way: its answer has not come. */
   readonly waiting: Set<string>;
   /** Of the whole actor, and its consumer with it. */
-  readonly standstill: Standstill;
+  readonly gate: FreezeGate;
 }
 
 /** A step that an actor is taking. */
@@ -38,7 +38,7 @@ export interface StepInProgress {
 }
 
 /** What a request has come to changes what the actor remembers. */
-export function keep(doing: StepInProgress, settled: Settled): void {
+export function keep(doing: StepInProgress, settled: ClientResult): void {
   if (settled.kind !== 'value') return;
   const { step, life } = doing;
   if (step.action === 'fetch') life.lastFetched = (settled.value as LogRecord[]).at(-1) ?? life.lastFetched;
@@ -47,7 +47,7 @@ export function keep(doing: StepInProgress, settled: Settled): void {
 }
 
 /** Under the name that a step gives it: everything that the step comes to, and nothing that was there before. */
-export function remember(doing: StepInProgress, value: Remembered): void {
+export function remember(doing: StepInProgress, value: MemoryValue): void {
   const { as } = doing.step;
   if (as === null) return;
   if (doing.remembers) doing.life.memory.add(as, value);

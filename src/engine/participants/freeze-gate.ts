@@ -1,25 +1,25 @@
 /** Whether somebody stands still, and what has come for it meanwhile. */
-export class Standstill {
-  #still = false;
-  readonly #held: (() => Promise<void>)[] = [];
+export class FreezeGate {
+  #frozen = false;
+  readonly #pending: (() => Promise<void>)[] = [];
 
-  get still(): boolean {
-    return this.#still;
+  get frozen(): boolean {
+    return this.#frozen;
   }
 
-  begin(): void {
-    this.#still = true;
+  freeze(): void {
+    this.#frozen = true;
   }
 
   /** What comes is met at once, or when it moves again. */
-  async meet(arrival: () => Promise<void>): Promise<void> {
-    if (this.#still) this.#held.push(arrival);
-    else await arrival();
+  async deliver(handleReply: () => Promise<void>): Promise<void> {
+    if (this.#frozen) this.#pending.push(handleReply);
+    else await handleReply();
   }
 
   /** It moves again, or is gone for good: everything that has come is met, in the order in which it came. */
-  async end(): Promise<void> {
-    this.#still = false;
-    for (const arrival of this.#held.splice(0)) await this.meet(arrival);
+  async release(): Promise<void> {
+    this.#frozen = false;
+    for (const handleReply of this.#pending.splice(0)) await this.deliver(handleReply);
   }
 }

@@ -40,8 +40,8 @@ export type ProcessWorld = OperationWorld &
 
 /** What one life of a process has of the outside; null for what its program does not need. */
 export interface Clients {
-  readonly reading: ConsumerSession | null;
-  readonly sending: ProducerSession | null;
+  readonly consumer: ConsumerSession | null;
+  readonly producer: ProducerSession | null;
   /** Null until it has been opened. */
   connection: Connection | null;
   /** What a client has asked for and nobody has taken up. */
@@ -90,8 +90,8 @@ function sqlClient({ name, world, database }: Owner, life: Clients, send: Send):
   const sql = async (request: SqlRequest): Promise<SqlResult> => {
     const { connection: known } = life;
     // Whoever has lost a connection in the middle of a transaction has to begin anew; a statement alone may go anywhere.
-    const anew = request.name === 'begin' || (known !== null && !known.lostInTransaction && !isEnd(request));
-    if (known === null ? !isEnd(request) : known.lost && anew) {
+    const anew = request.name === 'begin' || (known !== null && !known.lostInTransaction && !endsTransaction(request));
+    if (known === null ? !endsTransaction(request) : known.lost && anew) {
       life.connection = world.connect(present(database, `database of ${name}`), name);
     }
     const connection = present(life.connection, 'connection');
@@ -100,38 +100,38 @@ function sqlClient({ name, world, database }: Owner, life: Clients, send: Send):
   return {
     begin: async () => void (await sql(transactionRequest('begin'))),
     query: (statement, text, parameters) =>
-      sql({ name: statement, statement: text, parameters, shown: [], source: null }),
+      sql({ name: statement, statement: text, parameters, tracedParameters: [], source: null }),
     commit: async () => void (await sql(transactionRequest('commit'))),
     rollback: async () => void (await sql(transactionRequest('rollback'))),
   };
 }
 
-function isEnd({ name }: SqlRequest): boolean {
+function endsTransaction({ name }: SqlRequest): boolean {
   return name === 'commit' || name === 'rollback';
 }
 
 function consumerClient({ name }: Owner, life: Clients, send: Send): ConsumerClient {
-  const reading = () => present(life.reading, `consumer of ${name}`);
+  const consumer = () => present(life.consumer, `consumer of ${name}`);
   return {
-    fetch: async () => (await send(fetchOne(reading()))) as ConsumedRecord | null,
-    commitOffset: async (_topic, partition, offset) => void (await send(commitOne(reading(), partition, offset))),
-    seek: (_topic, partition, offset) => ofClient(() => reading().seek(partition, offset)),
+    fetch: async () => (await send(fetchOne(consumer()))) as ConsumedRecord | null,
+    commitOffset: async (_topic, partition, offset) => void (await send(commitOne(consumer(), partition, offset))),
+    seek: (_topic, partition, offset) => withKafkaErrors(() => consumer().seek(partition, offset)),
   };
 }
 
 function producerClient({ name, world, topic }: Owner, life: Clients, send: Send): ProducerClient {
-  const sending = () => present(life.sending, `producer of ${name}`);
-  const deliver = async (event: string | null, place: () => Enqueued) =>
-    void (await send(new ProduceCall(world, sending(), event, place, false)));
-  const enqueue = (record: NewRecord) => sending().enqueue({ record, timestamp: null });
+  const producer = () => present(life.producer, `producer of ${name}`);
+  const deliver = async (event: string | null, getRecord: () => Enqueued) =>
+    void (await send(new ProduceCall(world, producer(), event, getRecord, false)));
+  const enqueue = (record: NewRecord) => producer().enqueue({ record, timestamp: null });
   return {
     get topic() {
       return present(topic, `topic of ${name}`);
     },
     send: (record) => deliver(eventIdOf(record.value), () => enqueue(record)),
     enqueue: (record) => {
-      const enqueued = ofClient(() => enqueue(record));
-      sending().tellQueued(name, enqueued);
+      const enqueued = withKafkaErrors(() => enqueue(record));
+      producer().recordQueued(name, enqueued);
       return { deliver: () => deliver(eventIdOf(record.value), () => enqueued) };
     },
   };
@@ -157,7 +157,7 @@ function clockOf(world: ProcessWorld): Clock {
 }
 
 /** What the client refuses a program is an error of the client. */
-function ofClient<T>(act: () => T): T {
+function withKafkaErrors<T>(act: () => T): T {
   try {
     return act();
   } catch (error) {

@@ -1,10 +1,10 @@
 import type { UnitEnd } from '../../programs/program.js';
-import type { Settled } from '../operations/send-with-fault.js';
+import type { ClientResult } from '../operations/send-with-fault.js';
 import type { ServerCall } from '../operations/server-call.js';
 
 /** What a program does next: it asks for an operation, or its unit of work is over. */
 export type Signal =
-  | { readonly kind: 'call'; readonly call: ServerCall; settle(settled: Settled): void }
+  | { readonly kind: 'call'; readonly call: ServerCall; settle(result: ClientResult): void }
   | { readonly kind: 'ended'; readonly end: UnitEnd }
   | { readonly kind: 'failed'; readonly error: unknown };
 
@@ -41,9 +41,9 @@ export class UnitOfWork {
       this.#push({
         kind: 'call',
         call,
-        settle: (settled) => {
-          if (settled.kind === 'value') resolve(settled.value);
-          else if (settled.kind === 'error') reject(settled.error);
+        settle: (result) => {
+          if (result.kind === 'value') resolve(result.value);
+          else if (result.kind === 'error') reject(result.error);
         },
       });
     });

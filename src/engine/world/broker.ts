@@ -4,7 +4,7 @@ import type { BrokerChange } from '../../scenario/scenario.js';
 export class Broker {
   #down = false;
   /** The error for records of an event, and for all records of a topic. */
-  readonly #refused = new Map<string, string>();
+  readonly #refusals = new Map<string, string>();
 
   get down(): boolean {
     return this.#down;
@@ -17,21 +17,21 @@ export class Broker {
         this.#down = change.kind === 'down';
         break;
       case 'refuse':
-        this.#refused.set(target(change), change.error);
+        this.#refusals.set(refusalKey(change), change.error);
         break;
       case 'accept':
-        this.#refused.delete(target(change));
+        this.#refusals.delete(refusalKey(change));
         break;
     }
   }
 
   /** The error that a record gets instead of being appended; null where it is taken. */
   refusalOf(topic: string, event: string | null): string | null {
-    const ofEvent = event === null ? undefined : this.#refused.get(target({ event, topic: null }));
-    return ofEvent ?? this.#refused.get(target({ event: null, topic })) ?? null;
+    const ofEvent = event === null ? undefined : this.#refusals.get(refusalKey({ event, topic: null }));
+    return ofEvent ?? this.#refusals.get(refusalKey({ event: null, topic })) ?? null;
   }
 }
 
-function target({ event, topic }: { readonly event: string | null; readonly topic: string | null }): string {
+function refusalKey({ event, topic }: { readonly event: string | null; readonly topic: string | null }): string {
   return JSON.stringify([event, topic]);
 }

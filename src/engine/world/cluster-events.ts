@@ -3,20 +3,23 @@ import type { ClusterEvent, GroupView } from '../../kafka/cluster-event.js';
 import type { TraceEvent } from '../../trace/event.js';
 
 /** What happened at the broker since it was asked last, in the words of the trace. A client bears the name of whoever runs it. */
-export function* clusterNews(cluster: Cluster, isKnown: (client: string) => boolean): Generator<TraceEvent> {
+export function* takeClusterEvents(
+  cluster: Cluster,
+  isParticipant: (client: string) => boolean,
+): Generator<TraceEvent> {
   // Who comes to a group that waits for its members, or leaves it, does not change its state.
   const outdated = new Set<string>();
   for (const event of cluster.takeEvents()) {
     if (event.kind === 'member-joined' || event.kind === 'member-removed') outdated.add(event.group);
     if (event.kind === 'group-changed') outdated.delete(event.group);
-    const news = newsOf(event, isKnown);
-    if (news) yield news;
+    const traceEvent = toTraceEvent(event, isParticipant);
+    if (traceEvent) yield traceEvent;
   }
-  for (const view of cluster.groups()) if (outdated.has(view.group)) yield groupChanged(view, isKnown);
+  for (const view of cluster.groups()) if (outdated.has(view.group)) yield groupChangedEvent(view, isParticipant);
 }
 
-function newsOf(event: ClusterEvent, isKnown: (client: string) => boolean): TraceEvent | null {
-  const processOf = (client: string) => (isKnown(client) ? client : null);
+function toTraceEvent(event: ClusterEvent, isParticipant: (client: string) => boolean): TraceEvent | null {
+  const processOf = (client: string) => (isParticipant(client) ? client : null);
   switch (event.kind) {
     case 'log-start-moved': {
       const { topic, partition, from, to, cause } = event;
@@ -29,7 +32,7 @@ function newsOf(event: ClusterEvent, isKnown: (client: string) => boolean): Trac
     case 'partitions-added':
       return { kind: 'partitions-added', topic: event.topic, partitions: event.to };
     case 'group-changed':
-      return groupChanged(event, isKnown);
+      return groupChangedEvent(event, isParticipant);
     case 'member-joined':
       return null;
     case 'member-removed': {
@@ -43,9 +46,9 @@ function newsOf(event: ClusterEvent, isKnown: (client: string) => boolean): Trac
   }
 }
 
-function groupChanged(
+function groupChangedEvent(
   { group, state, generation, members }: GroupView,
-  isKnown: (client: string) => boolean,
+  isParticipant: (client: string) => boolean,
 ): TraceEvent {
   return {
     kind: 'group-changed',
@@ -54,7 +57,7 @@ function groupChanged(
     generation,
     members: members.map(({ memberId, clientId, ...rest }) => ({
       memberId,
-      process: isKnown(clientId) ? clientId : null,
+      process: isParticipant(clientId) ? clientId : null,
       ...rest,
     })),
   };

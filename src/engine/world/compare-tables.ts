@@ -7,7 +7,10 @@ import type { WorldState } from '../../trace/world-state.js';
 export async function compareTables(database: Database, world: WorldState): Promise<void> {
   for (const { table, rows } of await committedTables(database)) {
     const traced = [...world.table(database.name, table).rows()].map(({ values }) => values);
-    assert(sorted(traced) === sorted(rows), `the trace and PostgreSQL differ about ${database.name}.${table}`);
+    assert(
+      toSortedText(traced) === toSortedText(rows),
+      `the trace and PostgreSQL differ about ${database.name}.${table}`,
+    );
   }
 }
 
@@ -21,7 +24,7 @@ async function committedTables(database: Database): Promise<readonly TableRows[]
   }
 }
 
-function sorted(rows: readonly Row[]): string {
+function toSortedText(rows: readonly Row[]): string {
   return rows
     .map((row) => JSON.stringify(row))
     .sort()

@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/time.js';
 import type { Arrival } from '../../model/fault.js';
 
-interface Item {
+interface Message {
   /** Whoever sent it. */
   readonly sender: string;
   readonly arrival: Arrival;
@@ -11,16 +11,16 @@ interface Item {
 }
 
 /** Requests and news that are still on their way, in the order in which they set out. */
-export class UnderWay {
-  #items: Item[] = [];
+export class InFlight {
+  #messages: Message[] = [];
 
   add(sender: string, arrival: Arrival, now: Instant, arrive: () => Promise<void>): void {
     const instant = arrival.at === 'after' ? now + arrival.milliseconds : null;
-    this.#items.push({ sender, arrival, instant, arrive });
+    this.#messages.push({ sender, arrival, instant, arrive });
   }
 
   get size(): number {
-    return this.#items.length;
+    return this.#messages.length;
   }
 
   /** Lets arrive what waited for the step called `label`. */
@@ -30,33 +30,33 @@ export class UnderWay {
 
   /** The earliest instant up to `limit` at which something arrives; null when there is none. */
   nextInstant(limit: Instant): Instant | null {
-    const instants = this.#items.flatMap(({ instant }) => (instant !== null && instant <= limit ? [instant] : []));
+    const instants = this.#messages.flatMap(({ instant }) => (instant !== null && instant <= limit ? [instant] : []));
     return instants.length > 0 ? Math.min(...instants) : null;
   }
 
   async arriveAt(instant: Instant): Promise<void> {
-    await this.#deliver((item) => item.instant !== null && item.instant <= instant);
+    await this.#deliver((message) => message.instant !== null && message.instant <= instant);
   }
 
   /** Whoever has something on its way, in the order in which it set out. */
   get senders(): readonly string[] {
-    return this.#items.map(({ sender }) => sender);
+    return this.#messages.map(({ sender }) => sender);
   }
 
   /** Lets arrive what `sender` has sent first of all that is still on its way. */
   async arriveFrom(sender: string): Promise<void> {
-    const first = this.#items.find((item) => item.sender === sender);
-    await this.#deliver((item) => item === first);
+    const first = this.#messages.find((message) => message.sender === sender);
+    await this.#deliver((message) => message === first);
   }
 
   /** Lets everything arrive. What sets out meanwhile arrives too. */
   async arriveAll(): Promise<void> {
-    while (this.#items.length > 0) await this.#deliver(() => true);
+    while (this.#messages.length > 0) await this.#deliver(() => true);
   }
 
-  async #deliver(arrives: (item: Item) => boolean): Promise<void> {
-    const now = this.#items.filter(arrives);
-    this.#items = this.#items.filter((item) => !now.includes(item));
-    for (const item of now) await item.arrive();
+  async #deliver(arrives: (message: Message) => boolean): Promise<void> {
+    const now = this.#messages.filter(arrives);
+    this.#messages = this.#messages.filter((message) => !now.includes(message));
+    for (const message of now) await message.arrive();
   }
 }

@@ -9,5 +9,5 @@ export interface KafkaWorld {
   readonly recorder: Recorder;
   now(): number;
   /** Tells the trace what the brokers and the clients have done of their own accord since it was asked last. */
-  tellCluster(): void;
+  recordKafkaEvents(): void;
 }

@@ -19,7 +19,7 @@ export class Replication {
 
   constructor(
     readonly now: () => Instant,
-    readonly tell: (committed: RowsCommitted) => void,
+    readonly onReplayed: (committed: RowsCommitted) => void,
   ) {}
 
   add(replica: Replica, spec: ReplicaSpec): void {
@@ -28,14 +28,14 @@ export class Replication {
   }
 
   /** Takes note that `database` has committed something. Answers the position of the commit where anybody repeats it. */
-  committed(database: string): Pick<RowsCommitted, 'position'> {
+  addCommit(database: string): Pick<RowsCommitted, 'position'> {
     const commits = this.#commits.get(database);
     return commits ? { position: commits.push(this.now()) } : {};
   }
 
   /** The earliest instant up to `limit` at which a replica repeats something of its own accord; null when there is none. */
   nextInstant(limit: Instant): Instant | null {
-    const due = [...this.#standbys.values()].flatMap((standby) => this.#dueOf(standby) ?? []);
+    const due = [...this.#standbys.values()].flatMap((standby) => this.#nextReplayOf(standby) ?? []);
     const next = Math.min(...due);
     return due.length > 0 && next <= limit ? next : null;
   }
@@ -44,12 +44,12 @@ export class Replication {
   async replayDue(): Promise<void> {
     for (;;) {
       const due = [...this.#standbys.values()].flatMap((standby) => {
-        const at = this.#dueOf(standby);
+        const at = this.#nextReplayOf(standby);
         return at !== null && at <= this.now() ? [{ standby, at }] : [];
       });
       const [first] = due.toSorted((one, other) => one.at - other.at);
       if (!first) return;
-      await this.#repeat(first.standby, 1);
+      await this.#replayCommits(first.standby, 1);
     }
   }
 
@@ -58,19 +58,19 @@ export class Replication {
     const standby = present(this.#standbys.get(name), `replica ${name}`);
     const left = this.#commitsOf(standby).length - standby.position;
     if (left === 0 || (commits ?? 0) > left) return false;
-    await this.#repeat(standby, commits ?? left);
+    await this.#replayCommits(standby, commits ?? left);
     return true;
   }
 
-  async #repeat(standby: Standby, count: number): Promise<void> {
+  async #replayCommits(standby: Standby, count: number): Promise<void> {
     for (const changes of await standby.replica.replay(count)) {
       const position = ++standby.position;
-      this.tell({ kind: 'rows-committed', database: standby.replica.name, changes, position });
+      this.onReplayed({ kind: 'rows-committed', database: standby.replica.name, changes, position });
     }
   }
 
   /** When a replica repeats its next commit; null where there is none, or where the steps say when. */
-  #dueOf(standby: Standby): Instant | null {
+  #nextReplayOf(standby: Standby): Instant | null {
     const at = this.#commitsOf(standby)[standby.position];
     const { lagMilliseconds } = standby.spec;
     return at === undefined || lagMilliseconds === null ? null : at + lagMilliseconds;

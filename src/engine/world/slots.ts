@@ -4,8 +4,8 @@ import type { SlotOperation } from '../../model/names.js';
 import type { Row } from '../../model/sql.js';
 import { type CommittedRows, type OutboxRow, SqlError } from '../../programs/ports.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
-import { failed } from '../clients/connection.js';
-import type { Effect, Failure, ServerCall } from '../operations/server-call.js';
+import { failureResult } from '../clients/connection.js';
+import type { Failure, ServerCall, ServerResult } from '../operations/server-call.js';
 import type { Recorder } from '../recorder.js';
 
 /** A logical replication slot: what its database has committed behind the confirmed position is kept for it. */
@@ -31,7 +31,7 @@ const outbox = 'outbox';
 export class Slots {
   readonly #slots = new Map<string, Slot>();
   readonly #commits = new Map<string, RowsCommitted[]>();
-  #seen = 0;
+  #scannedEvents = 0;
 
   constructor(readonly recorder: Recorder) {}
 
@@ -42,7 +42,7 @@ export class Slots {
 
   /** Makes the slot of `owner` anew: it begins with the next commit. */
   recreate(owner: string): void {
-    const { database } = this.of(owner);
+    const { database } = this.slotOf(owner);
     this.#slots.set(owner, { database, confirmed: this.#commitsOf(database).length });
   }
 
@@ -50,23 +50,25 @@ export class Slots {
   leftFor(owner: string): unknown {
     const slot = this.#slots.get(owner);
     if (!slot) return null;
-    const rows = this.after(slot.database, slot.confirmed, Number.POSITIVE_INFINITY).map((commit) => commit.rows);
+    const rows = this.commitsAfter(slot.database, slot.confirmed, Number.POSITIVE_INFINITY).map(
+      (commit) => commit.rows,
+    );
     return [slot.confirmed, rows];
   }
 
-  of(owner: string): Slot {
+  slotOf(owner: string): Slot {
     return present(this.#slots.get(owner), `slot of ${owner}`);
   }
 
   /** Whole transactions behind `position`: at least one where there is any, with at most `rows` rows of the outbox. */
-  after(database: string, position: number, rows: number): CommittedRows[] {
+  commitsAfter(database: string, position: number, rows: number): CommittedRows[] {
     const found: CommittedRows[] = [];
-    let left = rows;
+    let room = rows;
     for (const [index, commit] of this.#commitsOf(database).entries()) {
       if (index < position) continue;
       const inserted = this.#insertedBy(commit);
-      if (found.length > 0 && inserted.length > left) break;
-      left -= inserted.length;
+      if (found.length > 0 && inserted.length > room) break;
+      room -= inserted.length;
       found.push({ position: index + 1, rows: inserted });
     }
     return found;
@@ -81,8 +83,8 @@ export class Slots {
 
   #commitsOf(database: string): readonly RowsCommitted[] {
     const { events } = this.recorder;
-    for (; this.#seen < events.length; this.#seen++) {
-      const event = events[this.#seen];
+    for (; this.#scannedEvents < events.length; this.#scannedEvents++) {
+      const event = events[this.#scannedEvents];
       if (event?.kind !== 'rows-committed') continue;
       const commits = this.#commits.get(event.database);
       if (commits) commits.push(event);
@@ -107,35 +109,35 @@ abstract class SlotCall implements ServerCall {
     readonly stream: Stream,
   ) {}
 
-  abstract attempt(slot: Slot): Effect;
+  abstract execute(slot: Slot): ServerResult;
 
-  refusedLocally(): Error | null {
+  prepare(): Error | null {
     return null;
   }
 
-  unreachable(): boolean {
+  isServerDown(): boolean {
     return false;
   }
 
-  async apply(): Promise<Effect> {
-    const slot = this.world.slots.of(this.owner);
+  async apply(): Promise<ServerResult> {
+    const slot = this.world.slots.slotOf(this.owner);
     if (this.stream.slot !== slot) {
       this.stream.slot = slot;
       this.stream.position = slot.confirmed;
     }
-    return this.attempt(slot);
+    return this.execute(slot);
   }
 
-  async refuse(code: string): Promise<Effect> {
+  async refuse(code: string): Promise<ServerResult> {
     this.stream.slot = null;
-    return failed({ code, constraint: null, position: null, message: 'injected' });
+    return failureResult({ code, constraint: null, position: null, message: 'injected' });
   }
 
-  async lose(_noticed: Arrival | undefined): Promise<void> {
+  async loseConnection(_noticed: Arrival | undefined): Promise<void> {
     this.stream.slot = null;
   }
 
-  async underWay(): Promise<void> {}
+  async setInFlight(): Promise<void> {}
 
   errorFor({ code, message }: Failure): Error {
     return new SqlError(code, null, message);
@@ -159,13 +161,13 @@ export class ReadChangesCall extends SlotCall {
     super(world, owner, stream);
   }
 
-  attempt({ database }: Slot): Effect {
-    const found = this.world.slots.after(database, this.stream.position, this.rows);
+  execute({ database }: Slot): ServerResult {
+    const found = this.world.slots.commitsAfter(database, this.stream.position, this.rows);
     const position = found.at(-1)?.position ?? null;
     return {
       failure: null,
-      result: { kind: 'changes', transactions: found.length, position },
-      seen: () => {
+      summary: { kind: 'changes', transactions: found.length, position },
+      receive: () => {
         this.stream.position = position ?? this.stream.position;
         return found;
       },
@@ -186,8 +188,8 @@ export class ConfirmCall extends SlotCall {
     super(world, owner, stream);
   }
 
-  attempt(slot: Slot): Effect {
+  execute(slot: Slot): ServerResult {
     slot.confirmed = Math.max(slot.confirmed, this.position);
-    return { failure: null, result: { kind: 'position', position: slot.confirmed }, seen: () => undefined };
+    return { failure: null, summary: { kind: 'position', position: slot.confirmed }, receive: () => undefined };
   }
 }

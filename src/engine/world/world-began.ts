@@ -4,7 +4,7 @@ import type { DatabaseInfo, ProcessInfo, WorldBegan } from '../../trace/event.js
 import { variantOf } from '../variant.js';
 
 /** What a trace begins with: everything there is. */
-export function worldBegan(
+export function worldBeganEvent(
   scenario: Scenario,
   branch: BranchSpec,
   variant: string | undefined,
@@ -24,8 +24,8 @@ export function worldBegan(
   };
 }
 
-function processInfo(spec: ProcessSpec, wanted: string | undefined): ProcessInfo {
-  const { variant } = variantOf(spec, wanted);
+function processInfo(spec: ProcessSpec, override: string | undefined): ProcessInfo {
+  const { variant } = variantOf(spec, override);
   return {
     name: spec.name,
     program: spec.program,
