@@ -1,299 +1,170 @@
-import { present } from '../base/assert.js';
 import { turnIfDue } from '../base/event-loop.js';
-import { eventIdOf } from '../model/record.js';
 import type { SqlResult } from '../model/sql.js';
 import type { Database } from '../postgres/ports.js';
 import type { ActorAction, ActorSpec, GroupSpec, Step } from '../scenario/scenario.js';
-import type { Connection } from './clients/connection.js';
-import { ConsumerSession } from './clients/consumer-session.js';
+import type { ConsumerSession } from './clients/consumer-session.js';
 import { ProducerSession } from './clients/producer-session.js';
 import { expectsErrors } from './expectations/step-expectations.js';
 import type { FaultPlan } from './fault-plan.js';
-import {
-  ActorMemory,
-  evaluate,
-  evaluateNumber,
-  evaluateQueued,
-  evaluateRecords,
-  NoValue,
-  type Scope,
-} from './memory.js';
-import { readingCalls } from './operations/consumer-calls.js';
-import { EffectCall } from './operations/effect-call.js';
+import { ActorMemory, evaluateRecords, type MemoryValue, NoValue, type Scope } from './memory.js';
 import { evaluateItemAccess, type ItemAccess, missingColumn } from './operations/item-access.js';
-import { ProduceCall } from './operations/kafka-call.js';
-import { type ClientResult, type OperationWorld, sendWithFault } from './operations/send-with-fault.js';
-import type { Sender } from './operations/sender.js';
-import type { ServerCall } from './operations/server-call.js';
-import { SqlCall, type SqlWorld } from './operations/sql-call.js';
-import { keep, type Life, remember, type StepInProgress } from './participants/actor-life.js';
-import { FreezeGate } from './participants/freeze-gate.js';
-import type { LifeState } from './process.js';
+import { type ClientResult, sendWithFault } from './operations/send-with-fault.js';
+import type { ActorLife } from './participants/actor-life.js';
+import { type Life, type LifeState, Participant, type ParticipantWorld } from './participants/participant.js';
 import { sessionName } from './session-name.js';
-import type { KafkaWorld } from './world/kafka-world.js';
+import { type ActorRequest, runActorStep } from './steps/actor-steps.js';
+import { originOf, type StepOrigin, skipStep } from './steps/skip-step.js';
 
-export type ActorWorld = OperationWorld & KafkaWorld & SqlWorld;
+interface StepInProgress {
+  readonly step: Step & ActorAction;
+  readonly origin: StepOrigin;
+  readonly plan: FaultPlan;
+  readonly life: ActorLife;
+  /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
+  items: ItemAccess | undefined;
+  /** Whether a request of the current iteration has failed without a fault. */
+  failed: boolean;
+  /** Whether the step has already stored a value under its `as` name. */
+  hasStored: boolean;
+}
 
-/** Somebody without a program, whose every operation the scenario writes out. */
-export class Actor {
-  readonly name: string;
-  #life: Life | null = null;
+type Requests = Iterator<ActorRequest | null, void>;
 
+/**
+ * A participant without a program: the steps script each of its operations. steps/actor-steps.ts turns a step word into
+ * requests. This class sends them and handles the modifiers `each`, `as`, `concludes`, `writes` and `reads`.
+ */
+export class Actor extends Participant<ActorLife> {
   constructor(
-    readonly world: ActorWorld,
+    world: ParticipantWorld,
     readonly spec: ActorSpec,
-    /** The databases of its sessions, by the names of the sessions. */
-    readonly databases: ReadonlyMap<string, Database>,
-    readonly group: GroupSpec | null,
+    databases: ReadonlyMap<string, Database>,
+    group: GroupSpec | null,
   ) {
-    this.name = spec.name;
+    super(world, spec, databases, group);
   }
 
-  get state(): LifeState {
-    if (!this.#life) return 'dead';
-    if (this.#life.gate.frozen) return 'frozen';
-    return this.waiting ? 'waiting' : 'ready';
+  protected createLife({ consumer, connections, gate }: Life): ActorLife {
+    const memory = new ActorMemory(this.spec.memory);
+    const producer = new ProducerSession(this.world, this.spec.producer);
+    return { consumer, connections, gate, memory, producer, lastFetched: null, waitingSessions: new Set() };
   }
 
-  /** Whether it waits for a reply in some session, be it that it stands still besides. */
+  /** A group member waits for its `join` step. With fixed partitions, the first `fetch` is the first poll. */
+  protected startConsumer(consumer: ConsumerSession): void {
+    if (consumer.spec.partitions) consumer.subscribe();
+  }
+
   get waiting(): boolean {
-    return (this.#life?.waiting.size ?? 0) > 0;
+    return (this.life?.waitingSessions.size ?? 0) > 0;
   }
 
   waitsIn(session: string): boolean {
-    return this.#life?.waiting.has(session) ?? false;
+    return this.life?.waitingSessions.has(session) ?? false;
   }
 
-  /** Whether it can take a step: a statement needs a session that waits for no answer, everything else needs none. */
+  /** Like `state`, except that a pending reply holds up only SQL in the same session. */
   stateFor(action: ActorAction): LifeState {
-    if (!this.#life) return 'dead';
-    if (this.#life.gate.frozen) return 'frozen';
+    const { state } = this;
+    if (state !== 'waiting') return state;
     return action.action === 'sql' && this.waitsIn(action.session) ? 'waiting' : 'ready';
   }
 
-  /** Starts with what it remembers from the start, and with another producer session (rule P7). */
-  start(): void {
-    const { world, spec, group, name } = this;
-    const consumer = spec.reader && group ? new ConsumerSession(world, name, spec.reader, group) : null;
-    this.#life = {
-      memory: new ActorMemory(spec.memory),
-      producer: new ProducerSession(world, spec.producer),
-      consumer,
-      connections: new Map(),
-      lastFetched: null,
-      waiting: new Set(),
-      gate: new FreezeGate(),
-    };
-    world.recorder.emit({ kind: 'process', name, state: 'started' });
-    // A member joins when its scenario says so, and the first fetch is the first poll.
-    if (spec.reader?.partitions) consumer?.subscribe();
-  }
-
-  async end(state: 'crashed' | 'stopped'): Promise<void> {
-    const life = this.#life;
-    if (!life) return;
-    this.#life = null;
-    this.world.recorder.emit({ kind: 'process', name: this.name, state });
-    life.consumer?.end(state);
-    for (const connection of life.connections.values()) await connection.hangUp();
-    await life.gate.release();
-  }
-
-  /** The whole process stands still; its connections stay open. */
-  freeze(): void {
-    const life = this.#living();
-    life.gate.freeze();
-    life.consumer?.freeze();
-  }
-
-  async thaw(): Promise<void> {
-    const life = this.#living();
-    life.consumer?.thaw();
-    await life.gate.release();
-  }
-
-  /** The server ends one of its sessions. Returns whether there was one. */
-  async killSession(session: string): Promise<boolean> {
-    const connection = this.#life?.connections.get(session);
-    if (!connection || connection.closed) return false;
-    await connection.kill();
-    return true;
-  }
-
-  get consumer(): ConsumerSession | null {
-    return this.#life?.consumer ?? null;
-  }
-
   /**
-   * Does what a step says, once or for each of what it remembers; stops where it dies or has to wait, and goes on when
-   * the reply has come.
-   * @throws NoValue where an expression has no value.
+   * Returns early if the actor dies or a statement has to wait. A waiting step continues when the reply arrives.
+   * @throws NoValue if an expression has no value.
    */
-  async act(step: Step & ActorAction, plan: FaultPlan): Promise<void> {
-    const life = this.#living();
-    const { step: number } = this.world.recorder.watch.world;
-    const doing: StepInProgress = { step, plan, life, number, failed: false, remembers: false, items: undefined };
-    await this.#work(doing, this.#requests(doing));
+  async runStep(step: Step & ActorAction, plan: FaultPlan): Promise<void> {
+    const life = this.requireLife();
+    const origin = originOf(this.world.recorder, step);
+    const progress: StepInProgress = { step, origin, plan, life, items: undefined, failed: false, hasStored: false };
+    await this.#sendAll(progress, this.#requestsOf(progress));
   }
 
-  async #work(doing: StepInProgress, requests: Generator<ServerCall | null, void>): Promise<void> {
-    const { step, plan, life } = doing;
-    const resume = async (settled: ClientResult) => {
-      if (step.action === 'sql') life.waiting.delete(step.session);
-      if (this.#life !== life) return;
-      keep(doing, settled);
-      this.#tellUnjudged(doing, settled);
-      // A statement is waited for, a send is not; what comes late changes what the actor remembers when it comes.
-      if (step.action === 'sql') await this.#goOn(doing, requests);
-    };
+  /** Lazy, because an iteration of `each` may depend on the replies to earlier ones. */
+  *#requestsOf(progress: StepInProgress): Requests {
+    const { step, life } = progress;
+    const remember = (value: MemoryValue) => storeResult(progress, value);
+    for (const item of step.each === null ? [null] : life.memory.itemsOf(step.each)) {
+      const scope: Scope = { memory: life.memory, item, lastFetched: life.lastFetched };
+      progress.failed = false;
+      progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
+      yield* runActorStep(step.action, step, { world: this.world, life, scope, remember });
+      // After an unexpected error the actor concludes nothing.
+      if (!progress.failed || expectsErrors(step)) conclude(progress, scope);
+    }
+  }
+
+  async #sendAll(progress: StepInProgress, requests: Requests): Promise<void> {
+    const { step, plan, life } = progress;
     for (let next = requests.next(); !next.done; next = requests.next()) {
       await turnIfDue();
-      if (!next.value) continue;
-      const faults = plan.unfired().length;
-      const settled = await sendWithFault(this.world, this.#sender(life, doing.items), next.value, plan, resume);
-      if (settled.kind === 'dead') return;
-      if (settled.kind === 'waiting' && step.action === 'sql') return void life.waiting.add(step.session);
-      // An error that a fault has brought about is as it should be.
-      if (settled.kind === 'error' && plan.unfired().length === faults) doing.failed = true;
-      keep(doing, settled);
-      this.#tellUnjudged(doing, settled);
+      const request = next.value;
+      if (!request) continue;
+      const unfiredBefore = plan.unfired().length;
+      const sender = this.createSender(life, { unit: 0, items: progress.items });
+      const result = await sendWithFault(this.world, sender, request.call, plan, async (late) => {
+        if (step.action === 'sql') life.waitingSessions.delete(step.session);
+        if (this.life !== life) return;
+        this.#handleResult(progress, request, late);
+        if (step.action === 'sql') await this.#resume(progress, requests);
+      });
+      if (result.kind === 'dead') return;
+      // Only SQL is synchronous. After any other request the step continues without the reply.
+      if (result.kind === 'waiting' && step.action === 'sql') return void life.waitingSessions.add(step.session);
+      // An error caused by a fault is expected.
+      if (result.kind === 'error' && plan.unfired().length === unfiredBefore) progress.failed = true;
+      this.#handleResult(progress, request, result);
     }
   }
 
-  /** Says why what a step writes or reads of an item cannot be judged. */
-  #tellUnjudged({ step, life, items, number }: StepInProgress, settled: ClientResult): void {
-    if (!items || settled.kind !== 'value' || step.action !== 'sql') return;
-    const { recorder } = this.world;
-    const of = number === recorder.watch.world.step ? {} : { of: { step: number, line: step.line } };
-    const name = sessionName(this.name, step.session);
-    if (life.connections.get(step.session)?.inTransaction) {
-      recorder.emit({ kind: 'step-skipped', why: 'item-in-transaction', subject: name, ...of });
-    } else if (items.reads) {
-      const { columns, rows } = settled.value as SqlResult;
-      const column = missingColumn(items.reads, columns);
-      const holds = { what: 'rows', count: rows.length, columns } as const;
-      if (column !== null) recorder.emit({ kind: 'step-skipped', why: 'no-column', subject: column, holds, ...of });
-    }
-  }
-
-  /** A late reply lets it go on within another step, which is not to blame for what is missing then. */
-  async #goOn(doing: StepInProgress, requests: Generator<ServerCall | null, void>): Promise<void> {
+  /** Continues during a later step. A missing value is reported for the original step. */
+  async #resume(progress: StepInProgress, requests: Requests): Promise<void> {
     try {
-      await this.#work(doing, requests);
+      await this.#sendAll(progress, requests);
     } catch (error) {
       if (!(error instanceof NoValue)) throw error;
-      const of = { step: doing.number, line: doing.step.line };
-      this.world.recorder.emit({ ...error.skipped, of });
+      this.world.recorder.emit({ ...error.skipped, of: progress.origin });
     }
   }
 
-  /** Everything that a step asks for, one request after the other, and what the actor concludes in between. */
-  *#requests(doing: StepInProgress): Generator<ServerCall | null, void> {
-    const { step, life } = doing;
-    const items = step.each === null ? [null] : life.memory.itemsOf(step.each);
-    for (const item of items) {
-      const scope: Scope = { memory: life.memory, item, lastFetched: life.lastFetched };
-      doing.failed = false;
-      doing.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
-      yield* this.#calls(doing, scope);
-      // What failed against all expectation has led to nothing.
-      if (!doing.failed || expectsErrors(step)) this.#conclude(step, life, scope);
+  #handleResult(progress: StepInProgress, request: ActorRequest, result: ClientResult): void {
+    if (result.kind !== 'value') return;
+    request.onReply?.(result.value);
+    this.#validateItemAccess(progress, result.value);
+  }
+
+  /** Records a skip if the invariants cannot use the step's `writes` or `reads`. */
+  #validateItemAccess({ step, life, items, origin }: StepInProgress, reply: unknown): void {
+    if (!items || step.action !== 'sql') return;
+    const { recorder } = this.world;
+    if (life.connections.latest(step.session)?.inTransaction) {
+      skipStep(recorder, { why: 'item-in-transaction', subject: sessionName(this.name, step.session) }, origin);
+    } else if (items.reads) {
+      const { columns, rows } = reply as SqlResult;
+      const column = missingColumn(items.reads, columns);
+      const holds = { what: 'rows', count: rows.length, columns } as const;
+      if (column !== null) skipStep(recorder, { why: 'no-column', subject: column, holds }, origin);
     }
   }
+}
 
-  /** The requests of a step, ready to be sent. Null stands between many changes of the client's own state. */
-  *#calls(doing: StepInProgress, scope: Scope): Generator<ServerCall | null> {
-    const { step, life } = doing;
-    switch (step.action) {
-      case 'sql': {
-        const { statement, session } = step;
-        const parameters = statement.parameters.map((parameter) => evaluate(parameter, scope, 'postgres'));
-        const tracedParameters = statement.parameters.map((parameter) => evaluate(parameter, scope));
-        const name = step.operation;
-        const connection = this.#connection(life, session, name);
-        yield new SqlCall(this.world, connection, {
-          name,
-          statement: statement.text,
-          parameters,
-          tracedParameters,
-          source: statement.source,
-        });
-        break;
-      }
-      case 'produce':
-        for (let number = 1; number <= step.count; number++) {
-          const prepared = life.producer.prepare(step.record, number, step.count, scope);
-          const event = eventIdOf(prepared.record.value);
-          yield new ProduceCall(this.world, life.producer, event, () => life.producer.enqueue(prepared), false);
-        }
-        break;
-      case 'enqueue':
-        for (let number = 1; number <= step.count; number++) {
-          const enqueued = life.producer.enqueue(life.producer.prepare(step.record, number, step.count, scope));
-          life.producer.recordQueued(this.name, enqueued);
-          remember(doing, { kind: 'queued', enqueued: [enqueued] });
-          // The event loop may turn here.
-          yield null;
-        }
-        break;
-      case 'ack':
-        for (const enqueued of evaluateQueued(step.name, step.each, scope)) {
-          life.producer.client.checkInFlight(enqueued);
-          yield new ProduceCall(this.world, life.producer, eventIdOf(enqueued.record.value), () => enqueued, true);
-        }
-        break;
-      case 'nack':
-        for (const enqueued of evaluateQueued(step.name, step.each, scope)) {
-          life.producer.giveUp(this.name, enqueued, step.error);
-        }
-        break;
-      case 'effect':
-        yield new EffectCall(this.world, this.name, step.effect, evaluate(step.event, scope));
-        break;
-      case 'seek':
-        present(life.consumer, 'consumer').seek(step.partition, evaluateNumber(step.offset, scope));
-        break;
-      default:
-        yield* readingCalls(present(life.consumer, 'consumer'), step, scope);
-    }
-  }
+/** The first result of a step replaces the value under its `as` name. Later results are appended. */
+function storeResult(progress: StepInProgress, value: MemoryValue): void {
+  const { step, life } = progress;
+  if (step.as === null) return;
+  if (progress.hasStored) life.memory.add(step.as, value);
+  else life.memory.set(step.as, value);
+  progress.hasStored = true;
+}
 
-  /**
-   * The connection of a session. One that the client has lost is opened anew, except while a transaction was open in it:
-   * its statements would then go on outside of any, so that they fail until the next BEGIN.
-   */
-  #connection(life: Life, session: string, operation: string): Connection {
-    const known = life.connections.get(session);
-    if (known && !(known.lost && (operation === 'begin' || !known.lostInTransaction))) return known;
-    const database = present(this.databases.get(session), `session ${session}`);
-    const connection = this.world.connect(database, this.name, sessionName(this.name, session));
-    life.connections.set(session, connection);
-    return connection;
-  }
-
-  #conclude({ concludes }: Step & ActorAction, life: Life, scope: Scope): void {
-    if (!concludes) return;
-    const [item] = scope.item?.kind === 'records' ? scope.item.records : [];
-    const records = concludes.record ? evaluateRecords(concludes.record, scope) : [item ?? life.lastFetched];
-    for (const record of records) {
-      if (!record || !life.consumer) throw new NoValue('concludes');
-      life.consumer.conclude(record, concludes.outcome);
-    }
-  }
-
-  #living(): Life {
-    return present(this.#life, `life of ${this.name}`);
-  }
-
-  #sender(life: Life, items: ItemAccess | undefined): Sender {
-    return {
-      ...(items ? { items } : {}),
-      name: this.name,
-      unit: 0,
-      isAlive: () => this.#life === life,
-      gate: life.gate,
-      crash: () => this.end('crashed'),
-      onError: () => {},
-    };
+function conclude({ step, life }: StepInProgress, scope: Scope): void {
+  const { concludes } = step;
+  if (!concludes) return;
+  const [item] = scope.item?.kind === 'records' ? scope.item.records : [];
+  const records = concludes.record ? evaluateRecords(concludes.record, scope) : [item ?? life.lastFetched];
+  for (const record of records) {
+    if (!record || !life.consumer) throw new NoValue('concludes');
+    life.consumer.conclude(record, concludes.outcome);
   }
 }

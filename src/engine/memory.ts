@@ -2,7 +2,7 @@ import { present } from '../base/assert.js';
 import { lastHeader } from '../kafka/headers.js';
 import type { Enqueued } from '../kafka/producer.js';
 import { eventIdOf, type LogRecord } from '../model/record.js';
-import type { Row, SqlResult } from '../model/sql.js';
+import type { Row } from '../model/sql.js';
 import { isJson, type Payload } from '../scenario/grammar/values.js';
 import { eachName, type Reference, referenceText, type Template, type ValueTemplate } from '../scenario/template.js';
 import type { Holds, StepSkipped } from '../trace/skip-event.js';
@@ -15,7 +15,7 @@ export type MemoryValue =
       readonly columns: readonly string[];
       readonly rows: readonly Row[];
       /** What PostgreSQL gave where `rows` shows its transaction ids and OIDs numbered anew. */
-      readonly own: readonly Row[];
+      readonly rawRows: readonly Row[];
     }
   | { readonly kind: 'records'; readonly records: readonly LogRecord[] }
   | { readonly kind: 'queued'; readonly enqueued: readonly Enqueued[] };
@@ -84,7 +84,7 @@ function concatenate(parts: readonly MemoryValue[]): MemoryValue {
     return { ...last, enqueued: parts.flatMap((part) => ('enqueued' in part ? part.enqueued : [])) };
   if (last.kind === 'value') return last;
   const results = parts.filter((part) => part.kind === 'rows');
-  return { ...last, rows: results.flatMap(({ rows }) => rows), own: results.flatMap(({ own }) => own) };
+  return { ...last, rows: results.flatMap(({ rows }) => rows), rawRows: results.flatMap(({ rawRows }) => rawRows) };
 }
 
 /** Everything that a list holds, each as a list of one; null for what is no list. */
@@ -99,17 +99,6 @@ function splitItems(value: MemoryValue | undefined): MemoryValue[] | null {
     default:
       return null;
   }
-}
-
-/** What the answer to an actor's request is to its memory; null where there is nothing to remember. */
-export function rememberedAs(action: string, answer: unknown): MemoryValue | null {
-  if (action === 'sql') {
-    const { columns, rows, own = rows } = answer as SqlResult;
-    return { kind: 'rows', columns, rows, own };
-  }
-  if (action === 'fetch') return { kind: 'records', records: answer as LogRecord[] };
-  const sent = (action === 'produce' || action === 'ack') && answer;
-  return sent ? { kind: 'records', records: [sent as LogRecord] } : null;
 }
 
 /** What the expressions of one operation mean: the actor's memory, and the row or record that it is at. */
@@ -200,7 +189,7 @@ function resolve(
 }
 
 function rowOf(value: Extract<MemoryValue, { kind: 'rows' }>, index: number): MemoryValue {
-  return { ...value, rows: value.rows.slice(index, index + 1), own: value.own.slice(index, index + 1) };
+  return { ...value, rows: value.rows.slice(index, index + 1), rawRows: value.rawRows.slice(index, index + 1) };
 }
 
 function scalarOf(value: MemoryValue, path: readonly string[], recipient: Recipient): string | null | undefined {
@@ -208,7 +197,7 @@ function scalarOf(value: MemoryValue, path: readonly string[], recipient: Recipi
     case 'value':
       return path.length === 0 ? value.value : undefined;
     case 'rows': {
-      const [row, ...others] = recipient === 'postgres' ? value.own : value.rows;
+      const [row, ...others] = recipient === 'postgres' ? value.rawRows : value.rows;
       if (!row || others.length > 0 || path.length > 1) return undefined;
       const [column] = path;
       // A result of a single value needs no further words.

@@ -12,6 +12,7 @@ import { Connection } from './clients/connection.js';
 import type { ConsumerSession } from './clients/consumer-session.js';
 import { createDatabase } from './databases.js';
 import { askInvariant } from './expectations/custom-invariants.js';
+import type { ProcessWorld } from './participants/process-ports.js';
 import { Process } from './process.js';
 import type { Recorder } from './recorder.js';
 import { variantOf } from './variant.js';
@@ -34,7 +35,7 @@ export interface WorldOptions {
 }
 
 /** The stores, the clock, and everybody who acts, at the beginning of a scenario. */
-export class World {
+export class World implements ProcessWorld {
   readonly cluster: Cluster;
   readonly broker = new Broker();
   readonly underWay = new InFlight();
@@ -219,7 +220,7 @@ export class World {
   }
 
   #openConnections(): Connection[] {
-    for (const connection of this.#connections) if (connection.closed) this.#connections.delete(connection);
+    for (const connection of this.#connections) if (connection.sessionEnded) this.#connections.delete(connection);
     return [...this.#connections].filter(({ inTransaction }) => inTransaction);
   }
 

@@ -2,168 +2,207 @@ import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange, SqlValue } from '../../model/sql.js';
 import type { Database, Executed, Resumed, Session } from '../../postgres/ports.js';
-import type { Failure, ReleaseHandler, ServerResult } from '../operations/server-call.js';
+import { type Failure, failureResult, type ReleaseHandler, type ServerResult } from '../operations/server-call.js';
 import type { LockWaits } from '../world/lock-waits.js';
 import { SessionTimeouts, type Timeout } from './session-timeouts.js';
 
-/** A statement of a connection, as far as the connection knows it. */
+/** What a connection needs from a statement that waits for a lock. */
 interface Statement {
-  /** What it has come to after it had waited. */
   handleAnswer(resumed: Resumed): ServerResult;
-  /** Whether the client takes itself to be in a transaction when this is the last that its session takes. */
   leavesTransactionOpen(): boolean;
 }
 
-/** One connection to a database, as both ends see it. */
-export class Connection {
-  readonly session: Session;
-  /** The client has lost it, and nothing can be sent any more; in the middle of a transaction, or between two. */
-  #lost: 'in-transaction' | 'idle' | null = null;
-  /** The server has a transaction open in it. */
-  inTransaction = false;
-  #requestsUnderWay = 0;
-  #closeLater = false;
-  #closed = false;
-  #killed: Failure | null = null;
-  readonly #timeouts: SessionTimeouts;
-  /** Whether a transaction was open when the server ended it. */
-  #wasInTransaction = false;
-  /** The statement that waits for another session, and what is done when it goes on. */
-  #blocked: { readonly call: Statement; readonly release: ReleaseHandler } | null = null;
-  /** What it had written when it was asked last; null once it has done anything since. */
-  #uncommitted: readonly RowChange[] | null = [];
-
-  constructor(
-    readonly database: Database,
-    readonly owner: string,
-    name: string,
-    readonly releases: LockWaits,
-  ) {
-    this.session = database.session(name);
-    this.#timeouts = new SessionTimeouts(this.session);
-  }
-
-  execute(statement: string, parameters: readonly SqlValue[], now: Instant): Promise<Executed> {
-    return this.#timeouts.execute(statement, parameters, now);
-  }
-
-  /** The first time limit of PostgreSQL that is over unless something comes before; null where the session has none. */
-  get timeout(): Timeout | null {
-    return this.#closed ? null : this.#timeouts.next(this.blocked);
-  }
-
-  /** A time limit is over: the server cancels the statement that waits, or ends the session. */
-  async timeOut({ ends, failure }: Timeout): Promise<void> {
-    if (ends === 'session') await this.kill(failure);
-    else this.releases.addResumed(await this.session.cancel(failure.code, failure.message));
-  }
-
-  get closed(): boolean {
-    return this.#closed;
-  }
-
-  get lost(): boolean {
-    return this.#lost !== null;
-  }
-
-  get lostInTransaction(): boolean {
-    return this.#lost === 'in-transaction';
-  }
-
-  /** Whether its statement waits for another session. */
-  get blocked(): boolean {
-    return this.#blocked !== null;
-  }
-
-  block(call: Statement, release: ReleaseHandler): void {
-    this.#blocked = { call, release };
-    this.releases.addWaiter(this);
-  }
-
-  /** The statement that waited has come to its end. Returns what its sender does then. */
-  release(resumed: Resumed): () => Promise<void> {
-    const { call, release } = present(this.#blocked, `blocked statement of ${this.session.name}`);
-    this.#blocked = null;
-    return release(call.handleAnswer(resumed));
-  }
-
-  /** It has answered something, by which what it has written may have changed. */
-  statementEnded(now: Instant): void {
-    this.#timeouts.statementEnded(now);
-    this.#uncommitted = null;
-  }
-
-  /**
-   * The rows that it has written and not committed. It is asked for them only after something of its own: a question is a
-   * query like others, which a transaction above READ COMMITTED may not survive once somebody else has committed.
-   */
-  async uncommitted(): Promise<readonly RowChange[]> {
-    this.#uncommitted ??= this.blocked ? [] : await this.session.uncommitted();
-    return this.#uncommitted;
-  }
-
-  /** The client finds that it is gone, in the middle of what it takes for a transaction or not. */
-  lose(inTransaction: boolean): void {
-    this.#lost ??= inTransaction ? 'in-transaction' : 'idle';
-  }
-
-  /** What the client is told of the end with its next request, where the server has ended it; null where it has not. */
-  get killed(): Failure | null {
-    return this.#killed;
-  }
-
-  /** Whether the client takes a transaction for open. */
-  get clientInTransaction(): boolean {
-    return this.inTransaction || this.#wasInTransaction;
-  }
-
-  /** The client ends it. A connection that it has lost before is beyond its reach: the server has to notice by itself. */
-  async hangUp(): Promise<void> {
-    if (!this.lost) await this.close();
-  }
-
-  /** Ends the session at the server, which rolls back what is open. A request under way still takes effect before. */
-  async close(): Promise<void> {
-    this.lose(this.inTransaction);
-    this.#closeLater = this.#requestsUnderWay > 0;
-    if (!this.#closeLater) await this.#end();
-  }
-
-  /** The server ends the session (`pg_terminate_backend`). The client learns of it with its next request. */
-  async kill(failure: Failure = sessionKilled): Promise<void> {
-    this.#killed = this.#closed ? null : failure;
-    this.#wasInTransaction = this.inTransaction;
-    const blocked = this.#blocked;
-    await this.#end();
-    // Whoever waits for an answer gets this one at once.
-    if (!blocked) return;
-    this.lose(blocked.call.leavesTransactionOpen());
-    this.releases.addContinuation(blocked.release(failureResult(failure)));
-  }
-
-  async requestUnderWay(sent: boolean): Promise<void> {
-    this.#requestsUnderWay += sent ? 1 : -1;
-    if (this.#closeLater && this.#requestsUnderWay === 0) await this.close();
-  }
-
-  async #end(): Promise<void> {
-    if (this.#closed) return;
-    this.#closed = true;
-    this.inTransaction = false;
-    this.#blocked = null;
-    this.releases.addResumed(await this.session.close());
-  }
+/** The server's side of a connection. It exists until the session ends. */
+interface Backend {
+  inTransaction: boolean;
+  /** Delayed requests that have not reached the server yet. */
+  requestsInFlight: number;
+  blocked: { readonly statement: Statement; readonly onRelease: ReleaseHandler } | null;
+  /** A cache; null if a statement has ended since it was filled. */
+  uncommitted: readonly RowChange[] | null;
 }
 
-/** What a client sees of a session that the server has ended. */
-const sessionKilled: Failure = {
+/** Why the server ended a session, and whether a transaction was open in it. */
+interface Kill {
+  readonly failure: Failure;
+  readonly inTransaction: boolean;
+}
+
+/**
+ * Client and server learn at different times that a connection is gone:
+ *
+ *     client first:  open -> lost -> (closing ->) closed
+ *     server first:  open -> killed -> closed
+ */
+type State =
+  | { readonly kind: 'open'; readonly backend: Backend }
+  /** The client can send nothing more. The server has not noticed, so the session keeps its locks. */
+  | { readonly kind: 'lost'; readonly backend: Backend; readonly lostInTransaction: boolean }
+  /** The session ends as soon as the requests in flight have arrived. */
+  | { readonly kind: 'closing'; readonly backend: Backend; readonly lostInTransaction: boolean }
+  /** The server has ended the session. The client finds out with its next request. */
+  | { readonly kind: 'killed'; readonly kill: Kill }
+  | { readonly kind: 'closed'; readonly kill: Kill | null; readonly lostInTransaction: boolean };
+
+const adminShutdown: Failure = {
   code: '57P01',
   constraint: null,
   position: null,
   message: 'the server has ended the session',
 };
 
-/** The server refuses. */
-export function failureResult(failure: Failure): ServerResult {
-  return { failure, summary: null, receive: () => undefined };
+/** One database connection, as the client and the server see it. */
+export class Connection {
+  readonly session: Session;
+  readonly #timeouts: SessionTimeouts;
+  #state: State = {
+    kind: 'open',
+    backend: { inTransaction: false, requestsInFlight: 0, blocked: null, uncommitted: [] },
+  };
+
+  constructor(
+    readonly database: Database,
+    readonly owner: string,
+    name: string,
+    readonly lockWaits: LockWaits,
+  ) {
+    this.session = database.session(name);
+    this.#timeouts = new SessionTimeouts(this.session);
+  }
+
+  get #backend(): Backend | null {
+    return 'backend' in this.#state ? this.#state.backend : null;
+  }
+
+  get #kill(): Kill | null {
+    return 'kill' in this.#state ? this.#state.kill : null;
+  }
+
+  /** Whether the session has ended at the server. */
+  get sessionEnded(): boolean {
+    return this.#backend === null;
+  }
+
+  /** Whether the client knows that the connection is gone. */
+  get lost(): boolean {
+    return this.#state.kind !== 'open' && this.#state.kind !== 'killed';
+  }
+
+  get lostInTransaction(): boolean {
+    return 'lostInTransaction' in this.#state && this.#state.lostInTransaction;
+  }
+
+  /** The error with which the server ended the session, if it did. */
+  get killed(): Failure | null {
+    return this.#kill?.failure ?? null;
+  }
+
+  /** Whether a transaction is open at the server. */
+  get inTransaction(): boolean {
+    return this.#backend?.inTransaction ?? false;
+  }
+
+  set inTransaction(isOpen: boolean) {
+    if (this.#backend) this.#backend.inTransaction = isOpen;
+  }
+
+  /** Whether the client believes that a transaction is open. A kill does not change that belief. */
+  get clientInTransaction(): boolean {
+    return this.#kill?.inTransaction ?? this.inTransaction;
+  }
+
+  /** Whether a statement waits for a lock. */
+  get blocked(): boolean {
+    return Boolean(this.#backend?.blocked);
+  }
+
+  /** The timeout that expires first if nothing else happens. */
+  get timeout(): Timeout | null {
+    return this.sessionEnded ? null : this.#timeouts.next(this.blocked);
+  }
+
+  execute(statement: string, parameters: readonly SqlValue[], now: Instant): Promise<Executed> {
+    return this.#timeouts.execute(statement, parameters, now);
+  }
+
+  statementEnded(now: Instant): void {
+    this.#timeouts.statementEnded(now);
+    if (this.#backend) this.#backend.uncommitted = null;
+  }
+
+  /** Registers a statement that waits for a lock. If the session has ended meanwhile, so has the statement. */
+  block(statement: Statement, onRelease: ReleaseHandler): void {
+    if (!this.#backend) return;
+    this.#backend.blocked = { statement, onRelease };
+    this.lockWaits.addWaiter(this);
+  }
+
+  /** Records the result of the blocked statement. Returns the continuation of its sender. */
+  release(resumed: Resumed): () => Promise<void> {
+    const backend = present(this.#backend, `backend of ${this.session.name}`);
+    const { statement, onRelease } = present(backend.blocked, `blocked statement of ${this.session.name}`);
+    backend.blocked = null;
+    return onRelease(statement.handleAnswer(resumed));
+  }
+
+  /**
+   * The session's uncommitted changes. They are queried again only after the session has run a statement: above READ
+   * COMMITTED, an extra query can abort the transaction once another session has committed.
+   */
+  async uncommitted(): Promise<readonly RowChange[]> {
+    const backend = this.#backend;
+    if (!backend) return [];
+    backend.uncommitted ??= backend.blocked ? [] : await this.session.uncommitted();
+    return backend.uncommitted;
+  }
+
+  /** Call with true when a request is delayed, and with false when it has arrived. */
+  async setInFlight(isInFlight: boolean): Promise<void> {
+    if (this.#backend) this.#backend.requestsInFlight += isInFlight ? 1 : -1;
+    if (this.#state.kind === 'closing') await this.close();
+  }
+
+  /** The client finds out that the connection is gone. Only the first call counts. */
+  lose(lostInTransaction: boolean): void {
+    const state = this.#state;
+    if (state.kind === 'open') this.#state = { kind: 'lost', backend: state.backend, lostInTransaction };
+    else if (state.kind === 'killed') this.#state = { kind: 'closed', kill: state.kill, lostInTransaction };
+  }
+
+  /** The client disconnects. It cannot close a connection that it has lost: the server must notice that loss itself. */
+  async disconnect(): Promise<void> {
+    if (!this.lost) await this.close();
+  }
+
+  /** Ends the session and rolls back its transaction. Requests in flight are executed first. */
+  async close(): Promise<void> {
+    this.lose(this.inTransaction);
+    const backend = this.#backend;
+    if (!backend) return;
+    const { lostInTransaction } = this;
+    if (backend.requestsInFlight > 0) this.#state = { kind: 'closing', backend, lostInTransaction };
+    else await this.#endSession({ kind: 'closed', kill: null, lostInTransaction });
+  }
+
+  /** The server ends the session, as `pg_terminate_backend` does. */
+  async kill(failure: Failure = adminShutdown): Promise<void> {
+    const { inTransaction, blocked } = present(this.#backend, `backend of ${this.session.name}`);
+    const { lost, lostInTransaction } = this;
+    const kill = { failure, inTransaction };
+    await this.#endSession(lost ? { kind: 'closed', kill, lostInTransaction } : { kind: 'killed', kill });
+    if (!blocked) return;
+    // A client that waits for a reply gets the error at once.
+    this.lose(blocked.statement.leavesTransactionOpen());
+    this.lockWaits.addContinuation(blocked.onRelease(failureResult(failure)));
+  }
+
+  async timeOut({ ends, failure }: Timeout): Promise<void> {
+    if (ends === 'session') await this.kill(failure);
+    else this.lockWaits.addResumed(await this.session.cancel(failure.code, failure.message));
+  }
+
+  async #endSession(next: State & { readonly kind: 'killed' | 'closed' }): Promise<void> {
+    this.#state = next;
+    this.lockWaits.addResumed(await this.session.close());
+  }
 }

@@ -4,36 +4,10 @@ import { KafkaRefusal } from '../../kafka/errors.js';
 import { pollException } from '../../kafka/seen-errors.js';
 import { eventIdOf, type LogRecord } from '../../model/record.js';
 import { type ConsumedRecord, KafkaError } from '../../programs/ports.js';
-import type { ActorAction } from '../../scenario/scenario.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
-import { evaluateNumber, type Scope } from '../memory.js';
-import { failureOf, injectedFailure, KafkaCall, successResult } from './kafka-call.js';
-import type { NoReply, ServerCall, ServerResult } from './server-call.js';
-
-/** A step that a consumer takes by asking the broker. */
-export type ReadingAction = ActorAction & { readonly action: 'fetch' | 'commit-offset' | 'join' | 'leave' };
-
-/** The requests of a step. @throws NoValue */
-export function* readingCalls(consumer: ConsumerSession, step: ReadingAction, scope: Scope): Generator<ServerCall> {
-  switch (step.action) {
-    case 'fetch':
-      yield new FetchCall(consumer, step.max ?? consumer.client.config['max.poll.records'], step.partition, 'many');
-      break;
-    case 'commit-offset':
-      for (const { partition, offset } of step.offsets) {
-        const [to, next] = [evaluateNumber(partition, scope), evaluateNumber(offset, scope)];
-        yield new CommitOffsetCall(consumer, to, next, step.metadata, step.async);
-      }
-      break;
-    case 'join':
-      yield new JoinCall(consumer);
-      break;
-    case 'leave':
-      yield new LeaveCall(consumer);
-      break;
-  }
-}
+import { failureOf, injectedFailure, KafkaCall } from './kafka-call.js';
+import { type NoReply, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
 /** What a program asks for: one record. */
 export function fetchOne(consumer: ConsumerSession): ServerCall {
@@ -46,7 +20,7 @@ export function commitOne(consumer: ConsumerSession, partition: number, offset: 
 }
 
 /** Takes the next records of the consumer's partitions. Positions move when the client sees the records. */
-class FetchCall extends KafkaCall {
+export class FetchCall extends KafkaCall {
   readonly name = 'fetch';
 
   constructor(
@@ -110,7 +84,7 @@ class FetchCall extends KafkaCall {
 }
 
 /** Overwrites what the group has committed. */
-class CommitOffsetCall extends KafkaCall {
+export class CommitOffsetCall extends KafkaCall {
   readonly name = 'commit-offset';
   #sent: SentCommit | null = null;
 
@@ -189,7 +163,7 @@ const silentPollTimeout: NoReply = {
 };
 
 /** Asks the group for partitions. The answer comes with a later poll, when all members have joined. */
-class JoinCall extends KafkaCall {
+export class JoinCall extends KafkaCall {
   readonly name = 'join';
 
   constructor(readonly consumer: ConsumerSession) {
@@ -220,7 +194,7 @@ class JoinCall extends KafkaCall {
 }
 
 /** Gives the membership up; the group gives the partitions to those who stay. */
-class LeaveCall extends KafkaCall {
+export class LeaveCall extends KafkaCall {
   readonly name = 'leave';
   #arrived = false;
 

@@ -32,7 +32,7 @@ export function itemAccessResult(
   { writes, reads }: ItemAccess,
   client: ClientView,
   server: ServerView,
-  result: ServerResult | undefined,
+  result: ServerResult | null,
 ): { readonly writes?: ItemWritten; readonly reads?: ItemRead } {
   if (!result || result.failure || result.inTransaction || server !== 'done') return {};
   const { summary } = result;

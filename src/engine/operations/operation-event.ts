@@ -8,21 +8,21 @@ import type { ServerCall, ServerResult } from './server-call.js';
 /** When a request took effect: with its step, late, or once another session let it. */
 export type ResultTiming = 'at-once' | 'late' | 'after-waiting';
 
-/** One operation as the trace has it. */
+export interface SentOperation {
+  readonly id: number;
+  readonly sender: Sender;
+  readonly call: ServerCall;
+  readonly fault: Fault | null;
+}
+
 export function operationEvent(
-  operation: {
-    readonly id: number;
-    readonly sender: Sender;
-    readonly call: ServerCall;
-    readonly fault: Fault | null;
-    readonly client: ClientView;
-    readonly server: ServerView;
-    readonly timing: ResultTiming;
-  },
-  result: ServerResult | undefined,
+  { id, sender, call, fault }: SentOperation,
+  timing: ResultTiming,
+  client: ClientView,
+  result: ServerResult | null,
   error: Error | undefined,
 ): OperationDone {
-  const { id, sender, call, fault, client, server, timing } = operation;
+  const server = serverViewOf(result, client);
   const code = error && 'code' in error ? String(error.code) : result?.failure?.code;
   const exception = result?.failure ? result.failure.exception : exceptionOf(error);
   return {
@@ -57,4 +57,11 @@ export function operationEvent(
 /** The exception of an error for which no answer of a server stands, where it has another name than the error. */
 function exceptionOf(error: Error | undefined): string | null | undefined {
   return error instanceof KafkaError && error.exception !== error.code ? error.exception : undefined;
+}
+
+function serverViewOf(result: ServerResult | null, client: ClientView): ServerView {
+  if (!result) return client === 'waiting' ? 'pending' : 'nothing';
+  if (result.blocked) return 'blocked';
+  if (result.failure?.sent === false) return 'nothing';
+  return result.failure ? 'refused' : 'done';
 }

@@ -1,14 +1,13 @@
-import type { Fault } from '../../model/fault.js';
-import type { ClientView, ServerView } from '../../trace/event.js';
+import type { ClientView } from '../../trace/event.js';
 import type { FaultPlan } from '../fault-plan.js';
 import type { Recorder } from '../recorder.js';
 import type { InFlight } from '../world/in-flight.js';
 import type { LockWaits } from '../world/lock-waits.js';
-import { operationEvent, type ResultTiming } from './operation-event.js';
+import { operationEvent, type ResultTiming, type SentOperation } from './operation-event.js';
 import type { Sender } from './sender.js';
-import type { ServerCall, ServerResult } from './server-call.js';
+import type { NoReply, ServerCall, ServerResult } from './server-call.js';
 
-/** What the sender gets. `dead` gets nothing any more; `waiting` gets its reply through `resume` when it arrives. */
+/** What the sender gets from an operation. After `waiting`, the final result comes through `resume`. */
 export type ClientResult =
   | { readonly kind: 'value'; readonly value: unknown }
   | { readonly kind: 'error'; readonly error: Error }
@@ -22,233 +21,166 @@ export interface OperationWorld {
   now(): number;
 }
 
+interface PendingOperation extends SentOperation {
+  readonly world: OperationWorld;
+  resume(result: ClientResult): Promise<void>;
+}
+
 /**
- * The life of one operation: sent, effect at the server, reply seen. The only place that knows what a fault does, for
- * every kind of operation alike.
+ * Runs one operation: the client sends the request, the server executes it, the client receives the reply. A fault from
+ * `plan` interrupts or delays that sequence. Every fault is implemented here, once for all kinds of operation.
  */
 export async function sendWithFault(
   world: OperationWorld,
   sender: Sender,
   call: ServerCall,
   plan: FaultPlan,
-  resume: (settled: ClientResult) => Promise<void>,
+  resume: (result: ClientResult) => Promise<void>,
 ): Promise<ClientResult> {
   const id = world.recorder.nextOperation();
-  const report = (
-    fault: Fault | null,
-    client: ClientView,
-    server: ServerView,
-    effect?: ServerResult,
-    seen?: Error,
-    timing: ResultTiming = 'at-once',
-  ) => {
-    world.recorder.emit(operationEvent({ id, sender, call, fault, client, server, timing }, effect, seen));
-    if (effect?.failure) world.recorder.serverWords.set(id, effect.failure.message);
-    if (seen) sender.onError(seen, id);
-    // What this request has let go on has done so with it.
-    world.releases.recordResults();
-  };
-
-  const refused = call.prepare();
-  if (refused) {
-    report(null, 'not-sent', 'nothing', undefined, refused);
-    return { kind: 'error', error: refused };
+  const clientError = call.prepare();
+  const fault = clientError ? null : plan.take(call.name);
+  const operation: PendingOperation = { world, id, sender, call, fault, resume };
+  if (clientError) {
+    record(operation, 'at-once', 'not-sent', null, clientError);
+    return { kind: 'error', error: clientError };
   }
-
-  const fault = plan.take(call.name);
-  // Nothing comes of a request to a server that is away; whoever dies before sending asks nothing of it.
+  // With crash-before nothing is sent, and a delayed request may find the server up again.
   if (call.isServerDown() && fault?.kind !== 'crash-before' && fault?.kind !== 'delay') {
-    return reachesNobody(sender, call, fault?.kind === 'crash-after', (...told) => report(fault, ...told));
+    await call.loseConnection(undefined);
+    if (fault?.kind === 'crash-after') return crashSender(operation, null, errorOf(call.noReply()));
+    return receiveNothing(operation, 'at-once', null);
   }
   switch (fault?.kind) {
     case 'crash-before':
-      report(fault, 'crashed', 'nothing');
-      await sender.crash();
-      return { kind: 'dead' };
-    case 'crash-after': {
-      const effect = await call.apply();
-      report(fault, 'crashed', serverView(effect), effect);
-      await sender.crash();
-      return { kind: 'dead' };
-    }
+      return crashSender(operation, null);
+    case 'crash-after':
+      return crashSender(operation, await call.apply());
     case 'lost-request':
     case 'lost-reply': {
-      const effect = fault.kind === 'lost-reply' ? await call.apply() : undefined;
-      // What the server does with it before it notices reaches nobody.
-      effect?.blocked?.whenReleased((done) => {
-        report(fault, 'no-reply', serverView(done), done, undefined, 'after-waiting');
+      const result = fault.kind === 'lost-reply' ? await call.apply() : null;
+      // A blocked statement may still finish before the server notices the loss. Only the trace shows its result.
+      result?.blocked?.whenReleased((finalResult) => {
+        record(operation, 'after-waiting', 'no-reply', finalResult);
         return async () => {};
       });
-      if (!fault.connection || effect?.blocked) await call.loseConnection(fault.noticed);
-      const { settled, error } = silence(call);
-      report(fault, 'no-reply', effect ? serverView(effect) : 'nothing', effect, error);
-      return settled;
+      if (!fault.connection || result?.blocked) await call.loseConnection(fault.noticed);
+      return receiveNothing(operation, 'at-once', result);
     }
     case 'error':
-      return answered(call, await call.refuse(fault.code), (...told) => report(fault, ...told));
+      return receiveReply(operation, 'at-once', await call.refuse(fault.code));
     case 'delay':
-      report(fault, 'waiting', 'pending');
+      record(operation, 'at-once', 'waiting', null);
       await call.setInFlight(true);
-      world.underWay.add(sender.name, fault.until, world.now(), () =>
-        arriveLate(sender, call, resume, (client, server, effect, seen, timing = 'late') =>
-          report(fault, client, server, effect, seen, timing),
-        ),
-      );
+      world.underWay.add(sender.name, fault.until, world.now(), () => deliverLateRequest(operation));
       return { kind: 'waiting' };
     case 'late-reply': {
-      const effect = await call.apply();
-      if (effect.blocked) return wait(sender, call, resume, effect, (...told) => report(fault, ...told));
-      report(fault, 'waiting', serverView(effect), effect);
-      const told = (client: ClientView, seen?: Error) =>
-        report(fault, client, serverView(effect), effect, seen, 'late');
-      world.underWay.add(sender.name, fault.until, world.now(), () =>
-        replyLate(sender, resume, told, () => reply(call, effect, told)),
-      );
+      const result = await call.apply();
+      if (result.blocked) return waitForLock(operation, 'at-once', result);
+      record(operation, 'at-once', 'waiting', result);
+      world.underWay.add(sender.name, fault.until, world.now(), () => deliverLateReply(operation, 'late', result));
       return { kind: 'waiting' };
     }
     case undefined: {
-      const effect = await call.apply();
-      if (effect.blocked) return wait(sender, call, resume, effect, (...told) => report(null, ...told));
-      return answered(call, effect, (...told) => report(null, ...told));
+      const result = await call.apply();
+      return result.blocked ? waitForLock(operation, 'at-once', result) : receiveReply(operation, 'at-once', result);
     }
   }
 }
 
-/** The reply comes at once. */
-function answered(call: ServerCall, effect: ServerResult, report: Report): ClientResult {
-  return reply(call, effect, (client, seen) => report(client, serverView(effect), effect, seen));
-}
-
-/** Nobody is there to answer, and who dies after sending dies all the same. */
-async function reachesNobody(
-  sender: Sender,
-  call: ServerCall,
-  crashes: boolean,
-  report: Report,
+async function crashSender(
+  operation: PendingOperation,
+  result: ServerResult | null,
+  error?: Error,
 ): Promise<ClientResult> {
-  await call.loseConnection(undefined);
-  const { settled, error } = silence(call);
-  report(crashes ? 'crashed' : 'no-reply', 'nothing', undefined, error);
-  if (!crashes) return settled;
-  await sender.crash();
+  record(operation, 'at-once', 'crashed', result, error);
+  await operation.sender.crash();
   return { kind: 'dead' };
 }
 
-/** Tells what the client knows and what the server has, and how that came about. */
-type Report = (
-  client: ClientView,
-  server: ServerView,
-  effect?: ServerResult,
-  seen?: Error,
-  timing?: ResultTiming,
-) => void;
-
-/** The request waits at its server for other sessions. Its sender goes on when it has the reply. */
-function wait(
-  sender: Sender,
-  call: ServerCall,
-  resume: (settled: ClientResult) => Promise<void>,
-  effect: ServerResult,
-  report: Report,
-): ClientResult {
-  report('waiting', 'blocked', effect);
-  effect.blocked?.whenReleased((done) => {
-    const told = (client: ClientView, seen?: Error) => report(client, serverView(done), done, seen, 'after-waiting');
+function waitForLock(operation: PendingOperation, timing: ResultTiming, result: ServerResult): ClientResult {
+  const { sender, resume } = operation;
+  record(operation, timing, 'waiting', result);
+  result.blocked?.whenReleased((finalResult) => {
     if (sender.isAlive() && !sender.gate.frozen) {
-      const settled = reply(call, done, told);
-      return () => resume(settled);
+      const received = receiveReply(operation, 'after-waiting', finalResult);
+      return () => resume(received);
     }
-    // The server has done it; whoever stands still knows nothing of that yet.
-    if (sender.gate.frozen) told('waiting');
-    return () => replyLate(sender, resume, told, () => reply(call, done, told));
+    // The server is done, but a frozen sender does not know yet.
+    if (sender.gate.frozen) record(operation, 'after-waiting', 'waiting', finalResult);
+    return () => deliverLateReply(operation, 'after-waiting', finalResult);
   });
   return { kind: 'waiting' };
 }
 
-/** A delayed request arrives; its sender may have died meanwhile, and the server may be away by now. */
-async function arriveLate(
-  sender: Sender,
-  call: ServerCall,
-  resume: (settled: ClientResult) => Promise<void>,
-  report: Report,
-): Promise<void> {
+/** By now the sender may be dead or frozen, and the server may be down. */
+async function deliverLateRequest(operation: PendingOperation): Promise<void> {
+  const { sender, call, resume } = operation;
   if (call.isServerDown()) {
     await call.loseConnection(undefined);
     await call.setInFlight(false);
-    await replyLate(
-      sender,
-      resume,
-      () => report('crashed', 'nothing', undefined, silence(call).error),
-      () => {
-        const { settled, error } = silence(call);
-        report('no-reply', 'nothing', undefined, error);
-        return settled;
-      },
-    );
-    return;
+    return sender.gate.deliver(async () => {
+      if (sender.isAlive()) await resume(receiveNothing(operation, 'late', null));
+      else record(operation, 'late', 'crashed', null, errorOf(call.noReply()));
+    });
   }
-  const effect = await call.apply();
-  if (effect.blocked) {
-    await call.setInFlight(false);
-    wait(sender, call, resume, effect, (client, server, done, seen, timing = 'late') =>
-      report(client, server, done, seen, timing),
-    );
-    return;
-  }
-  const told = (client: ClientView, seen?: Error) => report(client, serverView(effect), effect, seen);
-  // The server has done it; whoever stands still knows nothing of that yet.
-  if (sender.gate.frozen) told('waiting');
+  const result = await call.apply();
+  // The server is done, but a frozen sender does not know yet.
+  if (!result.blocked && sender.gate.frozen) record(operation, 'late', 'waiting', result);
   await call.setInFlight(false);
-  await replyLate(sender, resume, told, () => reply(call, effect, told));
+  if (result.blocked) waitForLock(operation, 'late', result);
+  else await deliverLateReply(operation, 'late', result);
 }
 
-/** A reply comes at last. It is seen by whoever lives, and not before it moves again. */
-function replyLate(
-  sender: Sender,
-  resume: (settled: ClientResult) => Promise<void>,
-  swallowed: (client: 'crashed') => void,
-  seen: () => ClientResult,
-): Promise<void> {
+/** A frozen sender receives the reply when it thaws. A dead one never does. */
+function deliverLateReply(operation: PendingOperation, timing: ResultTiming, result: ServerResult): Promise<void> {
+  const { sender, resume } = operation;
   return sender.gate.deliver(async () => {
-    if (sender.isAlive()) await resume(seen());
-    else swallowed('crashed');
+    if (sender.isAlive()) await resume(receiveReply(operation, timing, result));
+    else record(operation, timing, 'crashed', result);
   });
 }
 
-/** No reply comes, and the sender makes of that what its client makes of it. */
-function silence(call: ServerCall): { readonly settled: ClientResult; readonly error?: Error } {
-  const seen = call.noReply();
-  if ('error' in seen) return { settled: { kind: 'error', error: seen.error }, error: seen.error };
-  return { settled: { kind: 'value', value: seen.value }, ...(seen.swallowed ? { error: seen.swallowed } : {}) };
-}
-
-/** The sender sees what the server answered, as far as its client hands it on. */
-function reply(
-  call: ServerCall,
-  effect: ServerResult,
-  report: (client: ClientView, seen?: Error) => void,
-): ClientResult {
-  if (effect.failure && effect.failure.exception !== null) {
-    const error = call.errorFor(effect.failure);
-    report(effect.failure.sent === false ? 'not-sent' : 'error', error);
+/** Turns the server's result into the value or error that the client library gives the application. */
+function receiveReply(operation: PendingOperation, timing: ResultTiming, result: ServerResult): ClientResult {
+  const { failure } = result;
+  if (failure && failure.exception !== null) {
+    const error = operation.call.errorFor(failure);
+    record(operation, timing, failure.sent === false ? 'not-sent' : 'error', result, error);
     return { kind: 'error', error };
   }
-  if (effect.unanswered) {
-    const { settled, error } = silence(call);
-    report('no-reply', error);
-    return settled;
-  }
-  const value = effect.receive();
+  if (result.unanswered) return receiveNothing(operation, timing, result);
+  const value = result.receive();
   if (value instanceof Error) {
-    report('error', value);
+    record(operation, timing, 'error', result, value);
     return { kind: 'error', error: value };
   }
-  report('ok');
+  record(operation, timing, 'ok', result);
   return { kind: 'value', value };
 }
 
-function serverView(effect: ServerResult): ServerView {
-  if (effect.blocked) return 'blocked';
-  if (effect.failure?.sent === false) return 'nothing';
-  return effect.failure ? 'refused' : 'done';
+function receiveNothing(operation: PendingOperation, timing: ResultTiming, result: ServerResult | null): ClientResult {
+  const noReply = operation.call.noReply();
+  record(operation, timing, 'no-reply', result, errorOf(noReply));
+  return 'error' in noReply ? { kind: 'error', error: noReply.error } : { kind: 'value', value: noReply.value };
+}
+
+function errorOf(noReply: NoReply): Error | undefined {
+  return 'error' in noReply ? noReply.error : noReply.swallowed;
+}
+
+/** Adds the operation's current state to the trace. `result` is null if the request has not reached the server. */
+function record(
+  operation: PendingOperation,
+  timing: ResultTiming,
+  client: ClientView,
+  result: ServerResult | null,
+  error?: Error,
+): void {
+  const { world, sender, id } = operation;
+  world.recorder.emit(operationEvent(operation, timing, client, result, error));
+  if (result?.failure) world.recorder.serverWords.set(id, result.failure.message);
+  if (error) sender.onError?.(error, id);
+  // Statements that this request unblocked follow it directly in the trace.
+  world.releases.recordResults();
 }

@@ -74,9 +74,18 @@ export interface ServerCall {
   /** The connection is lost while this request is on its way; the server notices at once, or at `noticed`. */
   loseConnection(noticed: Arrival | undefined): Promise<void>;
   /** Says that the request is under way, and later that it is not any more. */
-  setInFlight(sent: boolean): Promise<void>;
+  setInFlight(isInFlight: boolean): Promise<void>;
   /** The error that a program sees for a refusal by the server. */
   errorFor(failure: Failure): Error;
   /** What a program sees when no reply comes. */
   noReply(): NoReply;
+}
+
+/** What was done, where the client makes nothing of the reply but that it came. */
+export function successResult(result: OperationResult, seen: () => unknown = () => undefined): ServerResult {
+  return { failure: null, summary: result, receive: seen };
+}
+
+export function failureResult(failure: Failure): ServerResult {
+  return { failure, summary: null, receive: () => undefined };
 }

@@ -3,12 +3,10 @@ import type { SqlOperation } from '../../model/names.js';
 import { closesSession, type SentSql, type SqlResult, type SqlValue, textOffset } from '../../model/sql.js';
 import type { Database, Executed, Resumed } from '../../postgres/ports.js';
 import { SqlError } from '../../programs/ports.js';
-import { type Connection, failureResult } from '../clients/connection.js';
-import type { Recorder } from '../recorder.js';
-import type { InFlight } from '../world/in-flight.js';
-import type { LockWaits } from '../world/lock-waits.js';
+import type { Connection } from '../clients/connection.js';
 import type { Replication } from '../world/replication.js';
-import type { Failure, ReleaseHandler, ServerCall, ServerResult } from './server-call.js';
+import type { OperationWorld } from './send-with-fault.js';
+import { type Failure, failureResult, type ReleaseHandler, type ServerCall, type ServerResult } from './server-call.js';
 
 /** A statement with its values. BEGIN, COMMIT and ROLLBACK are statements too; `name` says which operation it is. */
 export interface SqlRequest {
@@ -30,12 +28,8 @@ export function transactionRequest(name: 'begin' | 'commit' | 'rollback'): SqlRe
 }
 
 /** What a connection needs of the world. */
-export interface SqlWorld {
-  readonly recorder: Recorder;
-  readonly underWay: InFlight;
-  readonly releases: LockWaits;
+export interface SqlWorld extends OperationWorld {
   readonly replication: Replication;
-  now(): number;
   /** Opens a connection, and remembers it for as long as its server has a transaction open in it. */
   connect(database: Database, owner: string, session?: string): Connection;
 }
@@ -108,8 +102,8 @@ export class SqlCall implements ServerCall {
     else await this.connection.close();
   }
 
-  setInFlight(sent: boolean): Promise<void> {
-    return this.connection.requestUnderWay(sent);
+  setInFlight(isInFlight: boolean): Promise<void> {
+    return this.connection.setInFlight(isInFlight);
   }
 
   errorFor(failure: Failure): Error {
@@ -129,7 +123,7 @@ export class SqlCall implements ServerCall {
       return failureResult(connection.killed);
     }
     // A server that has noticed the loss has closed the session: what arrives now reaches nobody.
-    if (!connection.closed) return null;
+    if (!connection.sessionEnded) return null;
     return failureResult({ code: '08003', constraint: null, position: null, message: 'the session has ended' });
   }
 

@@ -3,7 +3,6 @@ import { KafkaRefusal } from '../../kafka/errors.js';
 import type { Enqueued } from '../../kafka/producer.js';
 import { eventIdOf, type NewRecord } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
-import type { Database } from '../../postgres/ports.js';
 import {
   type ChangeStream,
   type Clock,
@@ -16,34 +15,27 @@ import {
   type Request,
   type SqlClient,
 } from '../../programs/ports.js';
-import type { Connection } from '../clients/connection.js';
-import type { ConsumerSession } from '../clients/consumer-session.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import { commitOne, fetchOne } from '../operations/consumer-calls.js';
 import { EffectCall } from '../operations/effect-call.js';
-import { ProduceCall } from '../operations/kafka-call.js';
-import type { OperationWorld } from '../operations/send-with-fault.js';
+import { ProduceCall } from '../operations/produce-call.js';
 import type { ServerCall } from '../operations/server-call.js';
-import { SqlCall, type SqlRequest, type SqlWorld, transactionRequest } from '../operations/sql-call.js';
-import type { KafkaWorld } from '../world/kafka-world.js';
-import { ConfirmCall, ReadChangesCall, type Slots, type Stream } from '../world/slots.js';
+import { ConfirmCall, ReadChangesCall } from '../operations/slot-calls.js';
+import { SqlCall, type SqlRequest, transactionRequest } from '../operations/sql-call.js';
+import type { Slots, Stream } from '../world/slots.js';
+import type { Life, ParticipantWorld } from './participant.js';
 
 /** What processes need of the world. */
-export type ProcessWorld = OperationWorld &
-  KafkaWorld &
-  SqlWorld & {
-    /** Lets time pass for everybody. */
-    advance(milliseconds: number): Promise<void>;
-    newId(): string;
-    readonly slots: Slots;
-  };
+export interface ProcessWorld extends ParticipantWorld {
+  /** Lets time pass for everybody. */
+  advance(milliseconds: number): Promise<void>;
+  newId(): string;
+  readonly slots: Slots;
+}
 
 /** What one life of a process has of the outside; null for what its program does not need. */
-export interface Clients {
-  readonly consumer: ConsumerSession | null;
+export interface Clients extends Life {
   readonly producer: ProducerSession | null;
-  /** Null until it has been opened. */
-  connection: Connection | null;
   /** What a client has asked for and nobody has taken up. */
   request: Request | null;
   readonly stream: Stream;
@@ -56,7 +48,6 @@ export interface Owner {
   readonly name: string;
   readonly world: ProcessWorld;
   readonly topic: string | null;
-  readonly database: Database | null;
 }
 
 type Send = (call: ServerCall) => Promise<unknown>;
@@ -86,15 +77,12 @@ export function portsOf(owner: Owner, life: Clients, send: Send): Omit<Ports, 'c
   };
 }
 
-function sqlClient({ name, world, database }: Owner, life: Clients, send: Send): SqlClient {
+function sqlClient({ world }: Owner, { connections }: Clients, send: Send): SqlClient {
   const sql = async (request: SqlRequest): Promise<SqlResult> => {
-    const { connection: known } = life;
-    // Whoever has lost a connection in the middle of a transaction has to begin anew; a statement alone may go anywhere.
-    const anew = request.name === 'begin' || (known !== null && !known.lostInTransaction && !endsTransaction(request));
-    if (known === null ? !endsTransaction(request) : known.lost && anew) {
-      life.connection = world.connect(present(database, `database of ${name}`), name);
-    }
-    const connection = present(life.connection, 'connection');
+    // A program's COMMIT or ROLLBACK belongs to the connection of its BEGIN, so it never reconnects.
+    const connection = endsTransaction(request)
+      ? present(connections.latest(), 'connection')
+      : connections.acquire(request.name);
     return (await send(new SqlCall(world, connection, request))) as SqlResult;
   };
   return {

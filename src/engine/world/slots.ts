@@ -1,15 +1,11 @@
 import { present } from '../../base/assert.js';
-import type { Arrival } from '../../model/fault.js';
-import type { SlotOperation } from '../../model/names.js';
 import type { Row } from '../../model/sql.js';
-import { type CommittedRows, type OutboxRow, SqlError } from '../../programs/ports.js';
+import type { CommittedRows, OutboxRow } from '../../programs/ports.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
-import { failureResult } from '../clients/connection.js';
-import type { Failure, ServerCall, ServerResult } from '../operations/server-call.js';
 import type { Recorder } from '../recorder.js';
 
 /** A logical replication slot: what its database has committed behind the confirmed position is kept for it. */
-interface Slot {
+export interface Slot {
   readonly database: string;
   confirmed: number;
 }
@@ -96,100 +92,4 @@ export class Slots {
 
 function byColumn(columns: readonly string[], row: Row): OutboxRow {
   return Object.fromEntries(columns.map((column, index) => [column, row[index] ?? null]));
-}
-
-/** A request over the connection that streams from a slot. */
-abstract class SlotCall implements ServerCall {
-  abstract readonly name: SlotOperation;
-  readonly subject = null;
-
-  constructor(
-    readonly world: { readonly slots: Slots },
-    readonly owner: string,
-    readonly stream: Stream,
-  ) {}
-
-  abstract execute(slot: Slot): ServerResult;
-
-  prepare(): Error | null {
-    return null;
-  }
-
-  isServerDown(): boolean {
-    return false;
-  }
-
-  async apply(): Promise<ServerResult> {
-    const slot = this.world.slots.slotOf(this.owner);
-    if (this.stream.slot !== slot) {
-      this.stream.slot = slot;
-      this.stream.position = slot.confirmed;
-    }
-    return this.execute(slot);
-  }
-
-  async refuse(code: string): Promise<ServerResult> {
-    this.stream.slot = null;
-    return failureResult({ code, constraint: null, position: null, message: 'injected' });
-  }
-
-  async loseConnection(_noticed: Arrival | undefined): Promise<void> {
-    this.stream.slot = null;
-  }
-
-  async setInFlight(): Promise<void> {}
-
-  errorFor({ code, message }: Failure): Error {
-    return new SqlError(code, null, message);
-  }
-
-  noReply(): { readonly error: Error } {
-    return { error: new SqlError('08006', null, 'the connection was lost before the reply came') };
-  }
-}
-
-/** Takes the next transactions from the stream. */
-export class ReadChangesCall extends SlotCall {
-  readonly name = 'read-changes';
-
-  constructor(
-    world: { readonly slots: Slots },
-    owner: string,
-    stream: Stream,
-    readonly rows: number,
-  ) {
-    super(world, owner, stream);
-  }
-
-  execute({ database }: Slot): ServerResult {
-    const found = this.world.slots.commitsAfter(database, this.stream.position, this.rows);
-    const position = found.at(-1)?.position ?? null;
-    return {
-      failure: null,
-      summary: { kind: 'changes', transactions: found.length, position },
-      receive: () => {
-        this.stream.position = position ?? this.stream.position;
-        return found;
-      },
-    };
-  }
-}
-
-/** Tells the server how far everything is done with: it keeps nothing before that any more, and never goes back. */
-export class ConfirmCall extends SlotCall {
-  readonly name = 'confirm';
-
-  constructor(
-    world: { readonly slots: Slots },
-    owner: string,
-    stream: Stream,
-    readonly position: number,
-  ) {
-    super(world, owner, stream);
-  }
-
-  execute(slot: Slot): ServerResult {
-    slot.confirmed = Math.max(slot.confirmed, this.position);
-    return { failure: null, summary: { kind: 'position', position: slot.confirmed }, receive: () => undefined };
-  }
 }

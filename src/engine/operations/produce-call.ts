@@ -1,0 +1,109 @@
+import { present } from '../../base/assert.js';
+import { KafkaRefusal } from '../../kafka/errors.js';
+import type { Acknowledgement, Enqueued } from '../../kafka/producer.js';
+import { produceException } from '../../kafka/seen-errors.js';
+import type { LogRecord } from '../../model/record.js';
+import type { SqlValue } from '../../model/sql.js';
+import type { ProducerSession } from '../clients/producer-session.js';
+import type { KafkaWorld } from '../world/kafka-world.js';
+import { failureOf, injectedFailure, KafkaCall } from './kafka-call.js';
+import { type ServerResult, successResult } from './server-call.js';
+
+/** Sends a record; each arrival at the broker appends. */
+export class ProduceCall extends KafkaCall {
+  readonly name = 'produce';
+  #enqueued: Enqueued | null = null;
+
+  constructor(
+    world: KafkaWorld,
+    readonly producer: ProducerSession,
+    override readonly subject: string | null,
+    /** Gives the record that the producer has placed. */
+    readonly enqueue: () => Enqueued,
+    /** Whether the record stays with the producer, to be sent again, where no answer comes; else it is given up. */
+    readonly staysQueued: boolean,
+  ) {
+    super(world);
+  }
+
+  get values(): readonly SqlValue[] {
+    return this.subject === null ? [] : [this.subject];
+  }
+
+  override prepare(): Error | null {
+    try {
+      this.#enqueued = this.enqueue();
+      this.producer.client.checkUsable();
+      return null;
+    } catch (error) {
+      if (error instanceof KafkaRefusal) return this.errorFor(failureOf(error));
+      throw error;
+    }
+  }
+
+  execute(): ServerResult {
+    const { world, producer, subject: event } = this;
+    const enqueued = this.#record();
+    const refusal = world.broker.refusalOf(enqueued.record.topic, event);
+    if (refusal !== null) {
+      producer.client.refused(enqueued, refusal);
+      if (producer.client.config.acks === '0') return this.#resultWithoutAck();
+      return injectedFailure(refusal, this.#exceptionFor(refusal));
+    }
+    const ack = this.#append(enqueued);
+    this.#recordAppend(ack, event);
+    const { appended, offset } = ack;
+    if (ack.refusal) return this.#resultWithoutAck();
+    const reported = appended && { ...appended, offset: offset ?? appended.offset };
+    const record = reported && { topic: reported.topic, partition: reported.partition, offset: reported.offset, event };
+    // With acks=all there is no answer until the followers have the record.
+    return {
+      ...successResult({ kind: 'record', record }, () => reported),
+      unanswered: appended !== null && offset === null,
+    };
+  }
+
+  /** What is refused for good, or waits for a follower that does not come, is given up with its number. */
+  #append(enqueued: Enqueued): Acknowledgement {
+    const { client } = this.producer;
+    try {
+      const ack = client.ack(enqueued, this.world.now());
+      if (ack.offset === null && !this.staysQueued) client.nack(enqueued);
+      return ack;
+    } catch (error) {
+      if (!this.staysQueued) client.nack(enqueued);
+      throw error;
+    }
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    const { client } = this.producer;
+    client.refused(this.#record(), code);
+    if (client.config.acks === '0') return injectedFailure(code, null, this.#resultWithoutAck());
+    return injectedFailure(code, this.#exceptionFor(code));
+  }
+
+  /** A producer with acks=0 waits for no answer, and takes a refused record for sent: its offset is -1, as that of any other. */
+  #resultWithoutAck(): ServerResult {
+    const { record, createTime } = this.#record();
+    const { topic, partition } = record;
+    const sent: LogRecord = { ...record, offset: -1, timestamp: createTime ?? this.world.now() };
+    return successResult({ kind: 'record', record: { topic, partition, offset: -1, event: this.subject } }, () => sent);
+  }
+
+  #exceptionFor(code: string): string {
+    return produceException(code, this.producer.client.config.retries);
+  }
+
+  override async loseConnection(): Promise<void> {
+    if (!this.staysQueued) this.producer.client.nack(this.#record());
+  }
+
+  #record(): Enqueued {
+    return present(this.#enqueued, 'enqueued record');
+  }
+
+  #recordAppend({ appended, duplicate }: Acknowledgement, event: string | null): void {
+    if (appended && !duplicate) this.world.recorder.emit({ kind: 'record-appended', record: appended, event });
+  }
+}

@@ -1,0 +1,101 @@
+import type { Arrival } from '../../model/fault.js';
+import type { SlotOperation } from '../../model/names.js';
+import { SqlError } from '../../programs/ports.js';
+import type { Slot, Slots, Stream } from '../world/slots.js';
+import { type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.js';
+
+/** A request over the connection that streams from a slot. */
+abstract class SlotCall implements ServerCall {
+  abstract readonly name: SlotOperation;
+  readonly subject = null;
+
+  constructor(
+    readonly world: { readonly slots: Slots },
+    readonly owner: string,
+    readonly stream: Stream,
+  ) {}
+
+  abstract execute(slot: Slot): ServerResult;
+
+  prepare(): Error | null {
+    return null;
+  }
+
+  isServerDown(): boolean {
+    return false;
+  }
+
+  async apply(): Promise<ServerResult> {
+    const slot = this.world.slots.slotOf(this.owner);
+    if (this.stream.slot !== slot) {
+      this.stream.slot = slot;
+      this.stream.position = slot.confirmed;
+    }
+    return this.execute(slot);
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    this.stream.slot = null;
+    return failureResult({ code, constraint: null, position: null, message: 'injected' });
+  }
+
+  async loseConnection(_noticed: Arrival | undefined): Promise<void> {
+    this.stream.slot = null;
+  }
+
+  async setInFlight(): Promise<void> {}
+
+  errorFor({ code, message }: Failure): Error {
+    return new SqlError(code, null, message);
+  }
+
+  noReply(): { readonly error: Error } {
+    return { error: new SqlError('08006', null, 'the connection was lost before the reply came') };
+  }
+}
+
+/** Takes the next transactions from the stream. */
+export class ReadChangesCall extends SlotCall {
+  readonly name = 'read-changes';
+
+  constructor(
+    world: { readonly slots: Slots },
+    owner: string,
+    stream: Stream,
+    readonly rows: number,
+  ) {
+    super(world, owner, stream);
+  }
+
+  execute({ database }: Slot): ServerResult {
+    const found = this.world.slots.commitsAfter(database, this.stream.position, this.rows);
+    const position = found.at(-1)?.position ?? null;
+    return {
+      failure: null,
+      summary: { kind: 'changes', transactions: found.length, position },
+      receive: () => {
+        this.stream.position = position ?? this.stream.position;
+        return found;
+      },
+    };
+  }
+}
+
+/** Tells the server how far everything is done with: it keeps nothing before that any more, and never goes back. */
+export class ConfirmCall extends SlotCall {
+  readonly name = 'confirm';
+
+  constructor(
+    world: { readonly slots: Slots },
+    owner: string,
+    stream: Stream,
+    readonly position: number,
+  ) {
+    super(world, owner, stream);
+  }
+
+  execute(slot: Slot): ServerResult {
+    slot.confirmed = Math.max(slot.confirmed, this.position);
+    return { failure: null, summary: { kind: 'position', position: slot.confirmed }, receive: () => undefined };
+  }
+}

@@ -1,0 +1,140 @@
+import { present } from '../../base/assert.js';
+import type { ActorStep } from '../../model/names.js';
+import { eventIdOf, type LogRecord } from '../../model/record.js';
+import type { SqlResult } from '../../model/sql.js';
+import type { ActorAction, Step } from '../../scenario/scenario.js';
+import type { ConsumerSession } from '../clients/consumer-session.js';
+import { evaluate, evaluateNumber, evaluateQueued, type MemoryValue, type Scope } from '../memory.js';
+import { CommitOffsetCall, FetchCall, JoinCall, LeaveCall } from '../operations/consumer-calls.js';
+import { EffectCall } from '../operations/effect-call.js';
+import { ProduceCall } from '../operations/produce-call.js';
+import type { ServerCall } from '../operations/server-call.js';
+import { SqlCall, type SqlRequest } from '../operations/sql-call.js';
+import type { ActorLife } from '../participants/actor-life.js';
+import type { ParticipantWorld } from '../participants/participant.js';
+
+export interface ActorRequest {
+  readonly call: ServerCall;
+  /** Called if the request succeeds, possibly during a later step. */
+  onReply?(reply: unknown): void;
+}
+
+interface Context {
+  readonly world: ParticipantWorld;
+  readonly life: ActorLife;
+  readonly scope: Scope;
+  /** Stores a result under the step's `as` name, if it has one. */
+  remember(value: MemoryValue): void;
+}
+
+/** The actor sends each request before it takes the next. Null sends nothing and lets the event loop run. */
+type Requests = Iterable<ActorRequest | null>;
+
+/** One function for each word of `ACTOR_STEPS`. With `each`, it runs once per row or record. */
+const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, context: Context) => Requests } = {
+  *sql({ statement, session, operation }, { world, life, scope, remember }) {
+    const request: SqlRequest = {
+      name: operation,
+      statement: statement.text,
+      parameters: statement.parameters.map((parameter) => evaluate(parameter, scope, 'postgres')),
+      tracedParameters: statement.parameters.map((parameter) => evaluate(parameter, scope)),
+      source: statement.source,
+    };
+    yield {
+      call: new SqlCall(world, life.connections.acquire(operation, session), request),
+      onReply: ({ columns, rows, own: rawRows = rows }: SqlResult) =>
+        remember({ kind: 'rows', columns, rows, rawRows }),
+    };
+  },
+
+  *produce({ record, count }, context) {
+    const { producer } = context.life;
+    for (let number = 1; number <= count; number++) {
+      const prepared = producer.prepare(record, number, count, context.scope);
+      const event = eventIdOf(prepared.record.value);
+      const call = new ProduceCall(context.world, producer, event, () => producer.enqueue(prepared), false);
+      yield produceRequest(call, context);
+    }
+  },
+
+  *enqueue({ actor, record, count }, { life: { producer }, scope, remember }) {
+    for (let number = 1; number <= count; number++) {
+      const enqueued = producer.enqueue(producer.prepare(record, number, count, scope));
+      producer.recordQueued(actor, enqueued);
+      remember({ kind: 'queued', enqueued: [enqueued] });
+      yield null;
+    }
+  },
+
+  *ack({ name, each }, context) {
+    const { producer } = context.life;
+    for (const enqueued of evaluateQueued(name, each, context.scope)) {
+      producer.client.checkInFlight(enqueued);
+      const call = new ProduceCall(context.world, producer, eventIdOf(enqueued.record.value), () => enqueued, true);
+      yield produceRequest(call, context);
+    }
+  },
+
+  nack({ actor, name, each, error }, { life, scope }) {
+    for (const enqueued of evaluateQueued(name, each, scope)) life.producer.giveUp(actor, enqueued, error);
+    return [];
+  },
+
+  *fetch({ max, partition }, { life, remember }) {
+    const consumer = consumerOf(life);
+    yield {
+      call: new FetchCall(consumer, max ?? consumer.client.config['max.poll.records'], partition, 'many'),
+      onReply(records: LogRecord[]) {
+        life.lastFetched = records.at(-1) ?? life.lastFetched;
+        remember({ kind: 'records', records });
+      },
+    };
+  },
+
+  *'commit-offset'({ offsets, metadata, async }, { life, scope }) {
+    for (const entry of offsets) {
+      const partition = evaluateNumber(entry.partition, scope);
+      const offset = evaluateNumber(entry.offset, scope);
+      yield { call: new CommitOffsetCall(consumerOf(life), partition, offset, metadata, async) };
+    }
+  },
+
+  seek({ partition, offset }, { life, scope }) {
+    consumerOf(life).seek(partition, evaluateNumber(offset, scope));
+    return [];
+  },
+
+  *join(_step, { life }) {
+    yield { call: new JoinCall(consumerOf(life)) };
+  },
+
+  *leave(_step, { life }) {
+    yield { call: new LeaveCall(consumerOf(life)) };
+  },
+
+  *effect({ actor, effect, event }, { world, scope }) {
+    yield { call: new EffectCall(world, actor, effect, evaluate(event, scope)) };
+  },
+};
+
+export function isActorStep(step: Step): step is Step & ActorAction {
+  return Object.hasOwn(actorSteps, step.action);
+}
+
+/** `word` repeats `step.action` so that TypeScript can match the step to its function. */
+export function runActorStep<W extends ActorStep>(word: W, step: Step & { action: W }, context: Context): Requests {
+  return actorSteps[word](step, context);
+}
+
+function produceRequest(call: ProduceCall, { remember }: Context): ActorRequest {
+  return {
+    call,
+    onReply(record: LogRecord | null) {
+      if (record) remember({ kind: 'records', records: [record] });
+    },
+  };
+}
+
+function consumerOf({ consumer }: ActorLife): ConsumerSession {
+  return present(consumer, 'consumer');
+}

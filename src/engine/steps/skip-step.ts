@@ -1,0 +1,17 @@
+import type { Step } from '../../scenario/scenario.js';
+import type { StepSkipped } from '../../trace/skip-event.js';
+import type { Recorder } from '../recorder.js';
+
+/** The step that started some work. After a late reply, that work continues during another step. */
+export type StepOrigin = NonNullable<StepSkipped['of']>;
+
+/** Call while `step` is the current step. */
+export function originOf(recorder: Recorder, step: Step): StepOrigin {
+  return { step: recorder.watch.world.step, line: step.line };
+}
+
+/** Records that a step could not be carried out, which makes the run inconclusive. */
+export function skipStep(recorder: Recorder, reason: Omit<StepSkipped, 'kind' | 'of'>, origin?: StepOrigin): void {
+  const isLate = origin !== undefined && origin.step !== recorder.watch.world.step;
+  recorder.emit({ kind: 'step-skipped', ...reason, ...(isLate ? { of: origin } : {}) });
+}
