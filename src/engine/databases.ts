@@ -15,14 +15,13 @@ import type { Replication } from './world/replication.js';
 export interface CreatedDatabase {
   readonly database: Database;
   readonly info: DatabaseInfo;
-  /** What is in it from the start. */
+  /** The initial rows. */
   readonly rows: RowsCommitted;
 }
 
 /**
- * Makes a database from what the scenario says of it.
- * @throws ScenarioFailed where PostgreSQL does not take it, or where a role is given to what is not there.
- * @throws SetupStopped where it takes more than it may.
+ * @throws ScenarioFailed if PostgreSQL rejects the definition, or a role names a missing table or column.
+ * @throws SetupStopped if the definition exceeds a limit or crashes PostgreSQL.
  */
 export async function createDatabase(
   spec: DatabaseSpec,
@@ -44,7 +43,7 @@ export async function createDatabase(
   return { database, info: { name: spec.name, tables: info }, rows: initialRows(database) };
 }
 
-/** It holds what its primary holds, and no check looks at the same rows twice. */
+/** A replica's tables get no roles, so that invariants do not count the primary's rows twice. */
 async function createReplica(
   name: string,
   spec: ReplicaSpec,
@@ -65,7 +64,7 @@ function initialRows({ name, initial }: Database): RowsCommitted {
   return { kind: 'rows-committed', database: name, changes };
 }
 
-/** The name and the SQL of each database of a scenario; null where one is a replica. */
+/** The name and SQL of each database; null if the scenario has a replica. */
 export function definitionsOf(
   { databases, processes }: Scenario,
   variant: string | undefined,
@@ -74,7 +73,7 @@ export function definitionsOf(
   return databases.map((spec) => [spec.name, withRows(spec, schemaOf(spec, processes, variant).sql)]);
 }
 
-/** A variant may bring its own schema to the database that its process uses, and add tables of its own to any. */
+/** The variants that use a database may replace its built-in schema, and may add tables to any schema. */
 export function schemaOf(
   { name, schema, bindings }: DatabaseSpec,
   processes: readonly ProcessSpec[],
@@ -105,7 +104,7 @@ async function runDefinition(spec: DatabaseSpec, schema: string, server: Databas
   try {
     return await server.createDatabase(spec.name, definition);
   } catch (error) {
-    // What breaks PostgreSQL is the author's only where the statements are.
+    // If built-in SQL alone crashes PostgreSQL, that is our bug and not an error in the scenario.
     const hasUserSql = spec.schema.kind === 'own' || spec.rows.length > 0;
     if (error instanceof LimitExceeded || (error instanceof EngineBroken && hasUserSql)) {
       throw new SetupStopped(`databases: ${spec.name}`, spec.line, error);
@@ -114,7 +113,7 @@ async function runDefinition(spec: DatabaseSpec, schema: string, server: Databas
   }
 }
 
-/** Says where in the scenario the statement stands that PostgreSQL did not take. */
+/** Locates the rejected statement in the scenario. */
 function toScenarioFailed(
   spec: DatabaseSpec,
   schema: string,
@@ -130,16 +129,16 @@ function toScenarioFailed(
   }
   if (problem.kind !== 'error') return new ScenarioFailed(subject, line, problem, null);
   const { message, position } = problem.failure;
-  // A row has been written as a statement by us; its author knows the row.
+  // The INSERT for a seed row is generated, so showing it would not help the author.
   if (statement === null || row) return new ScenarioFailed(subject, line, { kind: 'postgres', message }, null);
   const text = definition.slice(statement.start, statement.end);
-  // PostgreSQL counts from the beginning of all that it was given.
+  // PostgreSQL's position counts from the start of the whole definition.
   const before = [...definition.slice(0, statement.start)].length;
   const pointed = { text, position: position === null ? null : position - before };
   return new ScenarioFailed(subject, line, { kind: 'postgres', message }, pointed);
 }
 
-/** The file that the schema comes from, and the line in it that PostgreSQL points at; nothing for SQL in the scenario. */
+/** The schema file and the line of the error; empty for inline SQL. */
 function fileLocation(
   { schema }: DatabaseSpec,
   definition: string,
@@ -153,7 +152,7 @@ function fileLocation(
   return `: ${schema.from}:${definition.slice(0, offset).split('\n').length}`;
 }
 
-/** The row whose statement begins at `offset` of the definition. */
+/** The seed row whose INSERT starts at `offset` in the definition. */
 function rowAt(rows: readonly SeedRows[], schema: string, offset: number): SeedRows | undefined {
   let end = schema.length;
   if (offset <= end) return undefined;

@@ -16,8 +16,9 @@ import type { Recorder } from './recorder.js';
 type Comparison = Omit<Expectation, 'kind' | 'met'>;
 
 /**
- * Writes into the trace how each thing that the scenario says compares with what is. Outcomes, rows and offsets are said
- * of the scenario's own variant; another one that `violates` names has an announcement of its own, and only that.
+ * Compares the scenario's expectations with the run and records each comparison in the trace. Expected outcomes, rows
+ * and offsets describe the scenario's default variant. If the final `violates` lists another variant by name, a run of
+ * that variant is checked only against its expected violations.
  */
 export class Judge {
   readonly #checksAll: boolean;
@@ -33,7 +34,7 @@ export class Judge {
     this.#finalViolations = end;
   }
 
-  /** Compares one thing that is said of the scenario's own variant. */
+  /** Does nothing for a variant that is checked only against `violates`. */
   compare(line: number, subject: string, expected: readonly string[], found: readonly string[]): void {
     if (this.#checksAll) this.#emit({ line, subject, expected, found });
   }
@@ -44,7 +45,7 @@ export class Judge {
       const stored = world.databases.get(database)?.get(table);
       const found = [...(stored?.rows() ?? [])].map(({ values }) => values);
       const [expectedLines, foundLines] = printRows(rows, stored?.info.columns ?? [], found, 'any-order');
-      // A table that is not there is not an empty one.
+      // A missing table must not pass as an empty one.
       this.compare(line, `${database}.${table}`, expectedLines, stored ? foundLines : ['-']);
     }
     for (const expected of offsets) {
@@ -87,7 +88,7 @@ export class Judge {
   }
 
   #checkViolations(violations: Announcement): void {
-    // A variant with an announcement of its own is held in the middle only to what names it.
+    // For a variant listed in the final `violates`, an earlier `violates` applies only if it lists the variant too.
     if (!this.#checksAll && violations !== this.#finalViolations && !this.#namesVariant(violations)) return;
     const expected = announcedFor(violations, this.variant);
     const found = this.recorder.watch.verdicts().filter(({ verdict }) => verdict === 'violated');

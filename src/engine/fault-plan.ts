@@ -11,7 +11,7 @@ export class FaultPlan {
     this.#unfired = [...faults];
   }
 
-  /** The fault of the operation that is being sent now, if it has one. */
+  /** Counts an operation that is being sent and returns its fault, if any. */
   take(operation: Operation): Fault | null {
     const occurrence = (this.#sentCounts.get(operation) ?? 0) + 1;
     this.#sentCounts.set(operation, occurrence);
@@ -21,7 +21,6 @@ export class FaultPlan {
     return index < 0 ? null : (this.#unfired.splice(index, 1)[0]?.fault ?? null);
   }
 
-  /** Faults that no operation has met. */
   unfired(): readonly PlannedFault[] {
     return this.#unfired;
   }

@@ -14,17 +14,17 @@ export type MemoryValue =
       readonly kind: 'rows';
       readonly columns: readonly string[];
       readonly rows: readonly Row[];
-      /** What PostgreSQL gave where `rows` shows its transaction ids and OIDs numbered anew. */
+      /** `rows` with PostgreSQL's real transaction ids and OIDs, before they were renumbered for display. */
       readonly rawRows: readonly Row[];
     }
   | { readonly kind: 'records'; readonly records: readonly LogRecord[] }
   | { readonly kind: 'queued'; readonly enqueued: readonly Enqueued[] };
 
-/** A step refers to something that is not there: a row of an empty result, a column that no result has. */
+/** An expression refers to something missing, such as a row of an empty result or an unknown column. */
 export class NoValue extends Error {
   override readonly name = 'NoValue';
 
-  /** `expression` as the scenario writes it; `holds` what its name stands for. */
+  /** `expression` is the scenario's text. `holds` describes the value stored under its name. */
   constructor(
     readonly expression: string,
     readonly holds: Holds | null = null,
@@ -32,17 +32,17 @@ export class NoValue extends Error {
     super(`${expression} has no value`);
   }
 
-  /** How the trace tells of it. */
+  /** The trace event for this error. */
   get skipped(): StepSkipped {
     const holds = this.holds ? { holds: this.holds } : {};
     return { kind: 'step-skipped', why: 'no-value', subject: this.expression, ...holds };
   }
 }
 
-/** What an actor remembers. A crash wipes it. */
+/** An actor's variables, set by `memory` and `as` and read by `${...}` expressions. A crash wipes them. */
 export class ActorMemory {
   readonly #values = new Map<string, MemoryValue>();
-  /** Joined with the value when it is read: a step may add 100,000 records, one by one. */
+  /** Appended parts, concatenated on the next read: a step may add 100,000 records one by one. */
   readonly #added = new Map<string, MemoryValue[]>();
 
   constructor(initial: Readonly<Record<string, string | null>>) {
@@ -54,7 +54,7 @@ export class ActorMemory {
     this.#added.delete(name);
   }
 
-  /** Adds rows or records to those of the same kind that are under `name`. */
+  /** Appends rows or records. Replaces a value of another kind. */
   add(name: string, value: MemoryValue): void {
     if (this.#values.get(name)?.kind !== value.kind) this.set(name, value);
     else if (this.#added.has(name)) this.#added.get(name)?.push(value);
@@ -67,7 +67,7 @@ export class ActorMemory {
     return this.#values.get(name);
   }
 
-  /** The rows or records under `name`, each by itself. */
+  /** The rows or records that `each` iterates over. */
   itemsOf(name: string): MemoryValue[] {
     const items = splitItems(this.get(name));
     if (items) return items;
@@ -75,7 +75,7 @@ export class ActorMemory {
   }
 }
 
-/** Parts of one kind as one. */
+/** All parts must be of the same kind. */
 function concatenate(parts: readonly MemoryValue[]): MemoryValue {
   const last = present(parts.at(-1), 'last part');
   if (last.kind === 'records')
@@ -87,7 +87,7 @@ function concatenate(parts: readonly MemoryValue[]): MemoryValue {
   return { ...last, rows: results.flatMap(({ rows }) => rows), rawRows: results.flatMap(({ rawRows }) => rawRows) };
 }
 
-/** Everything that a list holds, each as a list of one; null for what is no list. */
+/** Splits a list into lists of one item; null if the value is not a list. */
 function splitItems(value: MemoryValue | undefined): MemoryValue[] | null {
   switch (value?.kind) {
     case 'rows':
@@ -101,15 +101,15 @@ function splitItems(value: MemoryValue | undefined): MemoryValue[] | null {
   }
 }
 
-/** What the expressions of one operation mean: the actor's memory, and the row or record that it is at. */
+/** The values that expressions can refer to. `item` is the current row or record of `each`. */
 export interface Scope {
   readonly memory: ActorMemory;
   readonly item: MemoryValue | null;
-  /** The record that the actor fetched last; an expression without a name is its event, or that of the record it is at. */
+  /** A reference without a name means the event of the current `each` record, or else of this record. */
   readonly lastFetched: LogRecord | null;
 }
 
-/** Whom a value goes to: PostgreSQL knows its ids as it gave them, everybody else as they are shown. */
+/** PostgreSQL needs its real transaction ids and OIDs back. Everything else gets the renumbered ones. */
 type Recipient = 'other' | 'postgres';
 
 /** @throws NoValue */
@@ -121,7 +121,7 @@ export function evaluate(template: ValueTemplate, scope: Scope, recipient: Recip
   return template.map((part) => (typeof part === 'string' ? part : (found(part) ?? ''))).join('');
 }
 
-/** @throws NoValue also for what is no whole number. */
+/** @throws NoValue if the value is missing or not an integer. */
 export function evaluateNumber(template: Template, scope: Scope): number {
   const value = evaluate(template, scope);
   if (value !== null && /^-?\d{1,15}$/.test(value)) return Number(value);
@@ -136,7 +136,10 @@ export function evaluatePayload(payload: Payload, scope: Scope): string | null {
     .join('');
 }
 
-/** The records that a template stands for: all that an actor remembers under a name, or one of them. @throws NoValue */
+/**
+ * The records that a template refers to: a whole variable or one of its items.
+ * @throws NoValue
+ */
 export function evaluateRecords(template: Template, scope: Scope): readonly LogRecord[] {
   const [only] = template;
   if (template.length === 1 && only !== undefined && typeof only !== 'string') {
@@ -149,8 +152,8 @@ export function evaluateRecords(template: Template, scope: Scope): readonly LogR
 }
 
 /**
- * The queued records under a name, or one of them: `sent`, `sent.0`, `sent.last`. Within `each`, the item itself.
- * @throws NoValue where they have died with an earlier life.
+ * The queued records that `sent`, `sent.0` or `sent.last` refers to. Within `each`, the name means the current item.
+ * @throws NoValue if they are missing, for example after a crash.
  */
 export function evaluateQueued(name: string, each: string | null, scope: Scope): readonly Enqueued[] {
   const [first = '', ...path] = (name === each ? eachName : name).split('.');
@@ -176,7 +179,7 @@ function describeContents({ name }: Reference, { memory, item }: Scope): Holds |
   return value?.kind === 'records' ? { what: 'records', count: value.records.length, columns: recordParts } : null;
 }
 
-/** Goes to the one row or record that a reference means; what is left of the path names a part of it. */
+/** Resolves the name and an optional index. `rest` is the remaining path, which selects a column or field. */
 function resolve(
   { name, path }: Reference,
   { memory, item }: Scope,
@@ -200,7 +203,7 @@ function scalarOf(value: MemoryValue, path: readonly string[], recipient: Recipi
       const [row, ...others] = recipient === 'postgres' ? value.rawRows : value.rows;
       if (!row || others.length > 0 || path.length > 1) return undefined;
       const [column] = path;
-      // A result of a single value needs no further words.
+      // A single column does not have to be named.
       if (column === undefined) return row.length === 1 ? row[0] : undefined;
       const index = value.columns.indexOf(column);
       return index < 0 ? undefined : row[index];
@@ -216,7 +219,7 @@ function scalarOf(value: MemoryValue, path: readonly string[], recipient: Recipi
 
 const recordParts = ['topic', 'partition', 'offset', 'next', 'key', 'event', 'value', 'headers'] as const;
 
-/** A part of a record: `topic`, `partition`, `offset`, `next`, `key`, `event`, `value`, `value.member`, `headers.name`. */
+/** Reads one of `recordParts`, `value.<member>` or `headers.<name>`. */
 function partOf(record: LogRecord, [part = '', ...rest]: readonly string[]): string | null | undefined {
   if (part === 'value' && rest.length > 0) return memberOf(record.value, rest);
   if (part === 'headers') return lastHeader(record.headers, rest.join('.'));
@@ -228,7 +231,7 @@ function partOf(record: LogRecord, [part = '', ...rest]: readonly string[]): str
     case 'offset':
       return String(record[part]);
     case 'next':
-      // What a consumer commits once it is done with the record.
+      // The offset to commit after handling the record.
       return String(record.offset + 1);
     case 'key':
     case 'value':

@@ -15,13 +15,13 @@ import { StepExecutor } from './step-executor.js';
 import { subjectOf } from './step-subject.js';
 import type { World } from './world.js';
 
-/** A step needs what the engine cannot give. */
+/** The PostgreSQL engine does not support something that a step needs. */
 export class StepRefused extends Error {
   override readonly name = 'StepRefused';
 
   constructor(
     readonly step: number,
-    /** The line of the scenario; null after its steps. */
+    /** The line in the scenario; null after the last step. */
     readonly line: number | null,
     readonly refusal: EngineRefusal,
   ) {
@@ -29,21 +29,21 @@ export class StepRefused extends Error {
   }
 }
 
-/** A step that has begun, and whose faults may still fire. */
+/** A step that has not been checked yet. While it waits for a reply, its faults may still fire. */
 interface OpenStep {
   readonly number: number;
   readonly step: Step;
   readonly plan: FaultPlan;
-  /** Where its events begin in the trace. */
+  /** The index of its first event in the trace. */
   readonly firstEvent: number;
 }
 
-/** Takes a scenario's steps, one after another. */
+/** Plays a scenario's steps in order and checks their expectations. */
 export class Player {
   readonly #executor: StepExecutor;
   #step = 0;
   #open: OpenStep[] = [];
-  /** The step that has begun and not ended; null between two. */
+  /** Null between steps. */
   #current: StepBegan | null = null;
 
   constructor(
@@ -80,13 +80,13 @@ export class Player {
   }
 
   /**
-   * Lets everything that is still on its way arrive. With `drain` the faults have ended: whoever lives works until idle,
-   * then everything restarts once and works until nobody has anything left to do.
+   * Delivers everything still in flight. With `drain`, every process then finishes its work, restarts once and runs
+   * until idle, without further faults.
    */
   async finish(drain: boolean): Promise<void> {
     const { world } = this;
     if (!drain && world.underWay.size === 0) {
-      // Steps whose reply nobody will ever see are over, too: whoever sent them stands still, or waits for another session.
+      // Also check the steps that will never get a reply because their sender is frozen or blocked.
       await this.#checkFinishedSteps(() => true);
       return;
     }
@@ -102,7 +102,7 @@ export class Player {
     await this.#end();
   }
 
-  /** PostgreSQL has been given up: says where, and ends the step that it was in the middle of. */
+  /** Records why and where PostgreSQL became unusable, and ends the current step. */
   stop(error: LimitExceeded | EngineBroken | ServerUnavailable): void {
     const { recorder } = this.world;
     const isLimit = error instanceof LimitExceeded;
@@ -113,12 +113,12 @@ export class Player {
       why: isLimit ? error.limit : error instanceof ServerUnavailable ? 'server-gone' : 'broken',
       limit: isLimit ? error.value : null,
     });
-    // Nobody can be asked for what is not committed.
+    // Uncommitted rows can no longer be queried.
     if (this.#current) recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: [] });
     this.#current = null;
   }
 
-  /** Whether a step is not over yet, because its process or its session waits for a delayed reply. */
+  /** Whether the step's process or session still waits for a reply. */
   #isWaiting(step: Step): boolean {
     if (step.action !== 'run' && step.action !== 'sql') return false;
     const actor = this.world.actor(step.actor);
@@ -126,7 +126,7 @@ export class Player {
     return actor.waiting;
   }
 
-  /** Says of steps that are over which of their faults never fired, and how they compare with what is expected. */
+  /** Records the unfired faults of finished steps and checks their expectations. */
   async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
     const { recorder } = this.world;
     for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
@@ -134,7 +134,7 @@ export class Player {
         recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence });
       }
       const events = recorder.events.slice(firstEvent);
-      // What a delayed reply has changed is asked for when it has come, and not at the end of the step that sent it.
+      // Query the invariants only now, so that they see the changes of a delayed request.
       const queried = !step.expect?.state.violates || (await this.world.askInvariants());
       checkStep(this.checker, queried ? step : withoutViolates(step), events);
       recorder.notes.push(...errorNotes(step, number, events, recorder.serverWords));
@@ -142,7 +142,7 @@ export class Player {
     this.#open = this.#open.filter((open) => !isFinished(open));
   }
 
-  /** Says at which step the engine refused something, and why a step could not be taken. */
+  /** Adds the step's position to an EngineRefusal. Records a missing value or a Kafka refusal as a skip. */
   async #runGuarded(line: number | null, act: () => Promise<void>): Promise<void> {
     try {
       await act();
@@ -167,7 +167,7 @@ export class Player {
   }
 }
 
-/** What nobody could ask is not compared. */
+/** `violates` cannot be checked if the invariant queries did not run. */
 function withoutViolates(step: Step): Step {
   const { expect } = step;
   return expect ? { ...step, expect: { ...expect, state: { ...expect.state, violates: null } } } : step;

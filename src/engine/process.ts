@@ -19,13 +19,13 @@ import { type Signal, UnitOfWork } from './participants/unit-of-work.js';
 interface ProcessLife extends Clients {
   readonly memory: unknown;
   unit: UnitOfWork | null;
-  /** The operation before which the program has been made to pause. */
+  /** The request that the paused program sends next. */
   pausedCall: (Signal & { readonly kind: 'call' }) | null;
-  /** An operation is under way and the program stands still until it arrives. */
+  /** Whether the program waits for the reply to a delayed or blocked request. */
   waiting: boolean;
-  /** Where its run is to pause, and how many operations of that name it has come to. */
+  /** Where to pause, and how many operations of that name the program has reached so far. */
   pause: { readonly until: Pause; seen: number } | null;
-  /** What the process was in the middle of besides its unit of work, to be taken up again when the reply has come. */
+  /** See `whenResumed`. */
   onResumed: ((end: RunEnd) => Promise<void>) | null;
 }
 
@@ -33,16 +33,16 @@ export interface VolatileState extends Pick<ProcessLife, 'memory' | 'stream' | '
   readonly connection: Connection | null;
 }
 
-/** Before which operation a run pauses: before a certain one, or before whatever comes next. */
+/** Pause before a given operation, or before the next one of any kind. */
 export type Pause = Exclude<Until, 'idle'> | 'next';
 
-/** What letting a program work comes to. */
+/** Why `runUnit` returned. */
 export type RunEnd = UnitEnd | 'dead' | 'waiting' | 'paused';
 
-/** A virtual process: a program, its memory and its connections, and the way to let it work. */
+/** A participant that runs a program, one unit of work at a time. */
 export class Process extends Participant<ProcessLife> {
   #lastUnit = 0;
-  /** Which operation gave an error, so that an error handed on can be traced back to it. */
+  /** The id of the operation that caused each error, for errors that the program passes to `conclude`. */
   readonly #errorSources = new WeakMap<object, number>();
 
   constructor(
@@ -86,7 +86,7 @@ export class Process extends Participant<ProcessLife> {
     present(this.requireLife().consumer, `consumer of ${this.name}`).seek(partition, offset);
   }
 
-  /** The operation that it has been made to pause before; null where it has none in hand. */
+  /** The request that the process sends next; null unless it is paused. */
   get next(): ServerCall | null {
     return this.life?.pausedCall?.call ?? null;
   }
@@ -96,19 +96,19 @@ export class Process extends Participant<ProcessLife> {
     return this.#lastUnit;
   }
 
-  /** What its program keeps between units of work, and what it has of the outside; null for whoever is dead. */
+  /** The program's memory and the state of its clients, for inspection; null if the process is dead. */
   get belongings(): VolatileState | null {
     if (!this.life) return null;
     const { memory, connections, stream, request, ids } = this.life;
     return { memory, connection: connections.latest(), stream, request, ids };
   }
 
-  /** A client asks something of it; null asks nothing. */
+  /** Hands the process an incoming request. Null keeps the pending one. */
   ask(request: Request | null): void {
     if (request) this.requireLife().request = request;
   }
 
-  /** Lets the program work until its unit is over, until it dies or has to wait, or before the operation `until`. */
+  /** Runs the program until its unit of work ends, it dies, it has to wait, or it reaches the operation `until`. */
   async runUnit(plan: FaultPlan, until: Pause | null): Promise<RunEnd> {
     const life = this.requireLife();
     const { variant, knobs } = this.program;
@@ -128,10 +128,10 @@ export class Process extends Participant<ProcessLife> {
         life.consumer?.waitInPoll();
         return signal.end;
       }
-      // An operation that it has paused before already is not what a second pause means.
+      // Never pause twice before the same request.
       const wasPaused = life.pausedCall !== null;
       life.pausedCall = null;
-      if (!wasPaused && pause && countCall(pause, signal.call)) {
+      if (!wasPaused && pause && reachesPause(pause, signal.call)) {
         life.pausedCall = signal;
         return 'paused';
       }
@@ -152,7 +152,7 @@ export class Process extends Participant<ProcessLife> {
     }
   }
 
-  /** A delayed reply has come: the program goes on. */
+  /** Continues the program after a late reply. */
   async #resume(
     life: ProcessLife,
     unit: UnitOfWork,
@@ -170,7 +170,7 @@ export class Process extends Participant<ProcessLife> {
     else await onResumed(end);
   }
 
-  /** Has `goOn` called once the process waits no more and its run has ended; a crash forgets it. */
+  /** Calls `onResumed` once the waiting program has continued and its run has ended. A crash drops the callback. */
   whenResumed(onResumed: (end: RunEnd) => Promise<void>): void {
     this.requireLife().onResumed = onResumed;
   }
@@ -192,8 +192,8 @@ export class Process extends Participant<ProcessLife> {
   }
 }
 
-/** Takes note that a program has come to `call`. */
-function countCall(pause: NonNullable<ProcessLife['pause']>, { name }: ServerCall): boolean {
+/** Counts a request and returns whether to pause before it. */
+function reachesPause(pause: NonNullable<ProcessLife['pause']>, { name }: ServerCall): boolean {
   const { until } = pause;
   return until === 'next' || (name === until.operation && ++pause.seen === until.occurrence);
 }

@@ -16,17 +16,17 @@ import { World } from './world.js';
 export interface JudgedInvariant {
   readonly name: string;
   readonly verdict: InvariantVerdict;
-  /** False for an invariant that a program claims, where no program of the run does: it then says nothing. */
+  /** False if the invariant applies only to programs that claim it, and no program in this run does. */
   readonly applies: boolean;
   /**
-   * Whether the run says nothing as long as this is not exercised. A variant that is there to violate something has shown
-   * its bug when it does; how far it came with the rest says nothing.
+   * Whether the run is inconclusive unless this invariant is exercised. A deliberately wrong variant only has to
+   * exercise the invariants that it is expected to violate.
    */
   readonly needed: boolean;
-  /** Whether the scenario announces that it is violated. */
+  /** Whether the scenario expects a violation. */
   readonly announced: boolean;
   readonly evidence: readonly Evidence[];
-  /** How many more pieces there are. */
+  /** How many pieces of evidence were left out. */
   readonly furtherEvidence: number;
 }
 
@@ -37,29 +37,28 @@ export interface Run {
   readonly branch: BranchSpec;
   readonly variant: string | null;
   readonly trace: readonly TraceEvent[];
-  /** What the stores hold at the end. */
+  /** The final state of the databases and Kafka. */
   readonly world: WorldState;
   readonly invariants: readonly JudgedInvariant[];
   readonly verdict: RunVerdict;
-  /** What PostgreSQL said of errors that the scenario does not expect. */
   readonly notes: readonly ErrorNote[];
 }
 
 export interface RunOptions {
-  /** Takes the place of the variant that the scenario gives its processes. */
+  /** Overrides the variant of the scenario's processes. */
   readonly variant?: string | undefined;
-  /** Shown the world when all steps have been taken, and before everything that is on its way arrives. */
+  /** Called after the last step, before the messages still in flight are delivered. */
   readonly visit?: ((world: World) => void) | undefined;
   readonly onStatement?: (statement: Statement) => void;
-  /** Told of each event as it happens, with what the stores hold then. */
+  /** Called for each event, with the state after it. */
   readonly onEvent?: (event: TraceEvent, world: WorldState) => void;
 }
 
 /**
- * Plays one branch of `scenario` on `server`, which is reset before.
- * @throws StepRefused where the scenario needs what the engine cannot give.
- * @throws ScenarioFailed where PostgreSQL does not take what the scenario defines.
- * @throws SetupStopped where that takes more than it may.
+ * Resets `server` and plays one branch of `scenario` on it.
+ * @throws StepRefused if the PostgreSQL engine does not support a step.
+ * @throws ScenarioFailed if PostgreSQL rejects a schema, a seed row or an invariant query.
+ * @throws SetupStopped if creating a database exceeds a limit or crashes PostgreSQL.
  */
 export async function runBranch(
   scenario: Scenario,
@@ -99,8 +98,8 @@ export async function runBranch(
 }
 
 /**
- * Returns whether it came to the end, and could there be judged by the scenario's own invariants; `stopped` where
- * PostgreSQL had to be given up on the way.
+ * Returns `invariants-skipped` if an open transaction prevented the final invariant queries, and `stopped` if
+ * PostgreSQL became unusable.
  */
 async function playToTheEnd(
   { databases }: Scenario,
@@ -116,7 +115,7 @@ async function playToTheEnd(
     await world.verify();
     return (await world.askInvariants()) ? 'complete' : 'invariants-skipped';
   } catch (error) {
-    // Statements of ours that break PostgreSQL are a bug.
+    // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
     const hasUserSql =
       ownInvariants.length > 0 ||
       databases.some(({ schema }) => schema.kind === 'own') ||
@@ -131,18 +130,18 @@ async function playToTheEnd(
   }
 }
 
-/** What can be said of an invariant in the middle of a run. */
+/** In a run that stopped early, only a violation that later events cannot repair counts. */
 function partialVerdict<V extends NamedVerdict>(invariant: V): V {
   if (invariant.verdict === 'violated' && isViolationFinal(invariant.name)) return invariant;
   return { ...invariant, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 };
 }
 
-/** Whether there was anything to judge a run by. */
+/** Whether the run had any invariant or expectation to check. */
 export function isJudged(trace: readonly TraceEvent[], invariants: readonly JudgedInvariant[]): boolean {
   return invariants.length > 0 || trace.some(({ kind }) => kind === 'expectation');
 }
 
-/** Something not as announced weighs more than something that never happened. */
+/** An unexpected result takes precedence over an inconclusive one. */
 function runVerdict(trace: readonly TraceEvent[], invariants: readonly JudgedInvariant[]): RunVerdict {
   const unmet = trace.some((event) => event.kind === 'expectation' && !event.met);
   if (

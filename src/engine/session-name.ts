@@ -1,4 +1,4 @@
-/** What a database calls a session of an actor. Only an actor with several sessions gives them names of their own. */
+/** The full name of a session. The default session, '', has the name of its participant. */
 export function sessionName(actor: string, session: string): string {
   return session === '' ? actor : `${actor}.${session}`;
 }

@@ -2,10 +2,10 @@ import { programOf } from '../programs/registry.js';
 import { otherVariant, type SetVariant, setVariant } from '../programs/variant-of.js';
 import type { ProcessSpec } from '../scenario/scenario.js';
 
-/** What processes run, by the variant wanted for the whole run: a world asks for it again and again. */
+/** The explorer builds many worlds from the same specs. */
 const cache = new WeakMap<ProcessSpec, Map<string | undefined, SetVariant>>();
 
-/** What a process runs: the variant wanted for the whole run, if its program has it, else its own. */
+/** The variant that a process runs: `override` if its program has that variant, otherwise the scenario's. */
 export function variantOf(spec: ProcessSpec, override: string | undefined): SetVariant {
   const byOverride = cache.get(spec) ?? new Map<string | undefined, SetVariant>();
   cache.set(spec, byOverride);

@@ -28,13 +28,13 @@ import { worldBeganEvent } from './world/world-began.js';
 export interface WorldOptions {
   readonly scenario: Scenario;
   readonly branch: BranchSpec;
-  /** Takes the place of the variant that the scenario gives its processes. */
+  /** Overrides the variant of the scenario's processes. */
   readonly variant: string | undefined;
   readonly server: DatabaseServer;
   readonly recorder: Recorder;
 }
 
-/** The stores, the clock, and everybody who acts, at the beginning of a scenario. */
+/** Everything that steps act on: the databases, Kafka, the virtual clock and the participants. */
 export class World implements ProcessWorld {
   readonly cluster: Cluster;
   readonly broker = new Broker();
@@ -56,7 +56,7 @@ export class World implements ProcessWorld {
     this.slots = new Slots(options.recorder);
   }
 
-  /** @throws ScenarioFailed where PostgreSQL does not take what the scenario defines. */
+  /** @throws ScenarioFailed if PostgreSQL rejects a database definition. */
   static async create(options: WorldOptions): Promise<World> {
     const world = new World(options);
     await world.#build();
@@ -71,7 +71,7 @@ export class World implements ProcessWorld {
     return this.#clock;
   }
 
-  /** Moves the clock; what is due on the way, at the broker or under way to somebody, comes at its own instant. */
+  /** Advances the clock, stopping at each replica replay, delayed message, session timeout and Kafka timer. */
   async advance(milliseconds: number): Promise<void> {
     const end = this.#clock + milliseconds;
     for (;;) {
@@ -88,11 +88,11 @@ export class World implements ProcessWorld {
       await this.#fireTimeouts();
     }
     this.#setClock(end);
-    // Heartbeats up to here have been sent, whatever their answers will be from now on.
+    // Send the heartbeats due by now, before a later step changes the replies that they would get.
     this.cluster.tick(end);
   }
 
-  /** When the next time limit of a session is over, if that is not after `limit`. */
+  /** When the next session timeout expires; null if none does by `limit`. */
   #nextTimeout(limit: Instant): Instant | null {
     const instants = [...this.#connections].flatMap(({ timeout }) => timeout?.instant ?? []);
     const next = Math.min(...instants);
@@ -111,12 +111,11 @@ export class World implements ProcessWorld {
     }
   }
 
-  /** How many ids have been minted. */
   get idsGiven(): number {
     return this.#ids;
   }
 
-  /** A UUID of version 4 in form, the same in every run. */
+  /** A deterministic id in the format of a version 4 UUID. */
   newId(): string {
     const id = (++this.#ids).toString(16).padStart(12, '0');
     return `00000000-0000-4000-8000-${id}`;
@@ -132,7 +131,7 @@ export class World implements ProcessWorld {
     return connection;
   }
 
-  /** What sessions have written and not committed. */
+  /** The uncommitted changes of every open transaction. */
   async uncommitted(): Promise<StepEnded['uncommitted']> {
     const open: StepEnded['uncommitted'][number][] = [];
     for (const connection of this.#openConnections()) {
@@ -142,18 +141,18 @@ export class World implements ProcessWorld {
     return open;
   }
 
-  /** Who has a transaction open, or stands still until a reply comes. */
+  /** The participants that have an open transaction or wait for a reply. */
   unfinished(): string[] {
     const waiting = [...this.processes.values(), ...this.#actors.values()].filter(({ waiting }) => waiting);
     return [...new Set([...this.#openConnections().map(({ owner }) => owner), ...waiting.map(({ name }) => name)])];
   }
 
-  /** The sessions whose statement waits for another session. */
+  /** The sessions that wait for a lock. */
   blocked(): string[] {
     return [...this.#connections].filter(({ blocked }) => blocked).map(({ session }) => session.name);
   }
 
-  /** Asks the queries of the scenario's own invariants. Returns false where a transaction is open: then nothing can be asked. */
+  /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
   async askInvariants(): Promise<boolean> {
     const { ownInvariants } = this.options.branch;
     const [open] = this.#openConnections();
@@ -168,7 +167,7 @@ export class World implements ProcessWorld {
     return true;
   }
 
-  /** Asks PostgreSQL whether the trace tells the truth about every table. Both sides are ours; a difference is a bug. */
+  /** Asserts that the trace and PostgreSQL agree on every table. */
   async verify(): Promise<void> {
     for (const database of this.#databases.values()) {
       await compareTables(database, this.recorder.watch.world);
@@ -179,7 +178,7 @@ export class World implements ProcessWorld {
     const consumers = this.#consumers();
     const isParticipant = (name: string) => this.processes.has(name) || this.#actors.has(name);
     const events = [...takeClusterEvents(this.cluster, isParticipant)];
-    // Who goes is the cause of what the others give up, and that comes before the new generation that it makes possible.
+    // Keep cause before consequence: a member leaves, the others revoke their partitions, a new generation starts.
     for (const consumer of consumers) consumer.recordEventsUpTo('membership-lost');
     while (events[0]?.kind === 'member-removed') this.recorder.emit(present(events.shift(), 'cluster event'));
     for (const consumer of consumers) consumer.recordEventsUpTo('partitions-revoked');
@@ -187,7 +186,7 @@ export class World implements ProcessWorld {
     for (const consumer of consumers) consumer.recordEvents();
   }
 
-  /** Makes the living members of `group` join anew, as after a change of what they ask for; those in `without` miss it. */
+  /** Makes the active members of `group` rejoin, as after a subscription change. Those in `without` do not. */
   rebalance(group: string, without: readonly string[]): void {
     const members = this.#consumers().filter(
       ({ group: { name }, owner, frozen, hasFailed }) =>
@@ -200,7 +199,7 @@ export class World implements ProcessWorld {
     this.recordKafkaEvents();
   }
 
-  /** Lets as much time pass as the groups need until every process that is a member has its partitions. */
+  /** Advances the clock until every process in a consumer group has its assignment, up to a limit. */
   async settleGroups(): Promise<void> {
     const limit = this.#clock + limits.settlingMilliseconds;
     const members = () =>

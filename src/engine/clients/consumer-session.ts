@@ -7,23 +7,22 @@ import type { GroupSpec, ReaderSpec } from '../../scenario/scenario.js';
 import type { Concluded } from '../../trace/event.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
-/** What a conclusion hangs on: the identity of the record. */
 type ConcludedRecord = Pick<LogRecord, 'topic' | 'partition' | 'offset' | 'value'>;
 
-/** The consumer of one life of a process or an actor, and what the trace is told of it. */
+/** The Kafka consumer of one life of a participant. Wraps the client and copies its events into the trace. */
 export class ConsumerSession {
-  /** The partition that answers a fetch first, if it has a record; null lets the partitions take turns. */
+  /** The partition that a fetch reads first if it has records; null for round robin. */
   firstPartition: number | null = null;
   #client: Consumer;
   #started = false;
   #frozen = false;
   #hasFailed = false;
-  /** What the consumer has done and the trace has not been told yet. */
+  /** Events taken from the client that are not in the trace yet. */
   readonly #pendingEvents: ConsumerEvent[] = [];
 
   constructor(
     readonly world: KafkaWorld,
-    /** Whose it is. */
+    /** The participant's name. */
     readonly owner: string,
     readonly spec: ReaderSpec,
     readonly group: GroupSpec,
@@ -35,7 +34,7 @@ export class ConsumerSession {
     return this.#client;
   }
 
-  /** Takes its own partitions, or subscribes, and does not poll yet. */
+  /** Subscribes, or assigns the fixed partitions. Polls only if `poll` is given. */
   subscribe(poll: (now: Instant) => void = () => {}): void {
     const now = this.world.now();
     if (!this.#started) this.client.start(now);
@@ -45,27 +44,30 @@ export class ConsumerSession {
     this.recordEvents();
   }
 
-  /** Begins and polls; a member asks its group for partitions, and waits for them. */
+  /** Subscribes and polls. A group member joins its group and waits for an assignment. */
   start(): void {
     this.subscribe((now) => (this.spec.partitions ? this.client.poll(now) : this.client.pollAndWait(now)));
   }
 
-  /** Polls for records. @throws KafkaRefusal after which the consumer does nothing more before the next fetch. */
+  /** @throws KafkaRefusal The consumer then stays inactive until the next fetch. */
   poll(): void {
     this.#hasFailed = true;
     this.client.poll(this.world.now());
     this.#hasFailed = false;
   }
 
-  /** Whether the last fetch ended in an exception of poll. */
+  /** Whether the last poll threw. */
   get hasFailed(): boolean {
     return this.#hasFailed;
   }
 
-  /** A crash says nothing to the broker. A consumer that stops leaves its group; `unheard` says that the group does not learn of it. */
+  /**
+   * Ends the client and replaces it with a new one. A crashed consumer sends nothing to the broker, and a stopped one
+   * leaves its group. With `leave-lost` it stops, but the group does not find out.
+   */
   end(state: 'crashed' | 'stopped' | 'leave-lost'): void {
     const now = this.world.now();
-    // Whoever stands still cannot stop in an orderly way.
+    // A frozen consumer cannot shut down cleanly.
     if (state === 'crashed' || this.#frozen) this.client.die(now);
     else this.client.close(now, state === 'stopped');
     this.recordEvents();
@@ -97,13 +99,13 @@ export class ConsumerSession {
     this.client.waitInPoll();
   }
 
-  /** @throws KafkaRefusal where the partition is not assigned, or the offset is negative. */
+  /** @throws KafkaRefusal if the partition is not assigned or the offset is negative. */
   seek(partition: number, offset: number): void {
     this.client.seek(partition, offset);
     this.recordEvents();
   }
 
-  /** Says what its owner makes of a record. */
+  /** Adds the participant's outcome for a record to the trace. */
   conclude(
     record: ConcludedRecord,
     outcome: Outcome,
@@ -123,20 +125,19 @@ export class ConsumerSession {
 
   #createClient(): Consumer {
     const { world, spec, group, owner } = this;
-    // Programs and actors commit what they have handled themselves, unless a scenario switches auto-commit on.
+    // Participants commit offsets explicitly unless the scenario enables auto-commit.
     const config = { 'client.id': owner, 'enable.auto.commit': false, ...spec.config };
     const { name, topic, reset } = group;
     return new Consumer(world.cluster, { group: name, topic, partitions: spec.partitions, reset, config });
   }
 
-  /** Tells the trace what the consumer has done of its own accord up to where it gave up its place, or its partitions. */
+  /** Records the client's events up to and including the last one of `lastKind`. The rest stay pending. */
   recordEventsUpTo(lastKind: 'membership-lost' | 'partitions-revoked'): void {
     this.#pendingEvents.push(...this.client.takeEvents());
     const last = this.#pendingEvents.findLastIndex(({ kind }) => kind === lastKind);
     this.#emit(this.#pendingEvents.splice(0, last + 1));
   }
 
-  /** Tells the trace what the consumer has done of its own accord. */
   recordEvents(): void {
     this.#emit([...this.#pendingEvents.splice(0), ...this.client.takeEvents()]);
   }
@@ -153,7 +154,7 @@ export class ConsumerSession {
           recorder.emit({ kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned' });
           break;
         case 'partitions-revoked':
-          // Eager: whatever is given up, everything is (rule G6).
+          // An eager rebalance always revokes all partitions (rule G6).
           recorder.emit({
             ...{ kind: 'assignment-changed', ...source, partitions: [] },
             cause: event.lost ? 'lost' : 'revoked',

@@ -6,13 +6,12 @@ import type { ConfigValues, RecordTemplate } from '../../scenario/scenario.js';
 import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../memory.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
-/** A record that is ready to be handed to the producer. */
 export interface PreparedRecord {
   readonly record: NewRecord;
   readonly timestamp: Instant | null;
 }
 
-/** The producer of one life of an actor. */
+/** The Kafka producer of one life of a participant. */
 export class ProducerSession {
   #client: Producer | null = null;
 
@@ -20,7 +19,7 @@ export class ProducerSession {
     readonly world: KafkaWorld,
     readonly config: ConfigValues,
   ) {
-    // Settings that a client refuses are told with the first send.
+    // Conflicting settings fail on the first send, not at the start.
     if (idempotenceConflict(config) === null) this.#client = new Producer(world.cluster, config);
   }
 
@@ -31,7 +30,7 @@ export class ProducerSession {
   }
 
   /**
-   * Makes the record number `number` of `count`, from 1.
+   * Builds record `number` of `count` from the template, counting from 1.
    * @throws NoValue
    */
   prepare(template: RecordTemplate, number: number, count: number, scope: Scope): PreparedRecord {
@@ -47,20 +46,19 @@ export class ProducerSession {
   }
 
   /**
-   * Hands a record to the producer, which places it.
+   * Puts a record into the producer's buffer. The producer picks the partition.
    * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, ConfigException
    */
   enqueue({ record, timestamp }: PreparedRecord): Enqueued {
     return this.client.enqueue(record, timestamp);
   }
 
-  /** Says that the producer has taken a record over without sending it. */
   recordQueued(actor: string, { record }: Enqueued): void {
     const { topic, partition, key, value } = record;
     this.world.recorder.emit({ kind: 'record-queued', actor, topic, partition, key, event: eventIdOf(value) });
   }
 
-  /** The delivery report of a record that the producer gives up: the client learns of `error`, the broker of nothing. */
+  /** Fails a buffered record: the delivery report carries `error`, and nothing reaches the broker. */
   giveUp(actor: string, enqueued: Enqueued, error: string): void {
     this.client.refused(enqueued, error);
     const { recorder } = this.world;
@@ -83,7 +81,7 @@ export class ProducerSession {
   }
 }
 
-/** The record with `-number` behind its key and its event id, so that many differ and spread over the partitions. */
+/** Appends `-number` to the key and the event id, so that the records differ and spread over the partitions. */
 function withNumberSuffix(record: NewRecord, number: number): NewRecord {
   const id = eventIdOf(record.value);
   const value =

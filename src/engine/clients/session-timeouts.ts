@@ -4,7 +4,7 @@ import type { Executed, Session } from '../../postgres/ports.js';
 import { describeStatement } from '../../postgres/sql/statement.js';
 import type { Failure } from '../operations/server-call.js';
 
-/** What PostgreSQL does when one of its time limits is over: it cancels the statement that waits, or ends the session. */
+/** When a timeout expires, PostgreSQL cancels the statement or ends the session. */
 const timeoutActions = {
   statement_timeout: { ends: 'statement', code: '57014', message: 'canceling statement due to statement timeout' },
   lock_timeout: { ends: 'statement', code: '55P03', message: 'canceling statement due to lock timeout' },
@@ -21,12 +21,12 @@ const timeoutActions = {
 } as const;
 export type TimeoutSetting = keyof typeof timeoutActions;
 
-/** Those that can end a statement come first: of two that are over at once, PostgreSQL reports the earlier of these. */
+/** In order of priority: if two expire at the same instant, PostgreSQL reports the one listed first. */
 const settings = Object.keys(timeoutActions) as TimeoutSetting[];
 
 type Limits = Partial<Record<TimeoutSetting, number>>;
 
-/** A time limit that is over at `instant`. */
+/** A timeout that expires at `instant`. */
 export interface Timeout {
   readonly setting: TimeoutSetting;
   readonly instant: Instant;
@@ -34,7 +34,7 @@ export interface Timeout {
   readonly failure: Failure;
 }
 
-/** Shows or sets a time limit, as far as its words tell. */
+/** Matches statements that may read or set a timeout. */
 const mentionsTimeout = /(?:lock|statement|transaction|session)_timeout\b|\bpg_settings\b|\bshow\s+all\b/i;
 
 const millisecondsPerUnit: Readonly<Record<string, number>> = {
@@ -46,15 +46,16 @@ const millisecondsPerUnit: Readonly<Record<string, number>> = {
 };
 
 /**
- * The time limits that a transaction has set for itself (`SET LOCAL lock_timeout = '2s'`). The clock of a scenario is virtual, so
- * PostgreSQL gets them only for as long as a statement may look at them, and the scenario's clock decides when one is over.
+ * Runs a transaction's timeouts (`SET LOCAL lock_timeout = '2s'`) on the scenario's virtual clock. PostgreSQL would
+ * measure real time, so this class keeps the values and sets them to 0 on the server. It restores them only for a
+ * statement that may read or change them.
  */
 export class SessionTimeouts {
   #limits: Limits = {};
   readonly #savepoints: { readonly name: string; readonly limits: Limits }[] = [];
   #inTransaction = false;
   #transactionStart: Instant = 0;
-  /** Since when the session has waited or idled. */
+  /** When the session became blocked or idle. */
   #lastActivity: Instant = 0;
 
   constructor(readonly session: Session) {}
@@ -76,12 +77,11 @@ export class SessionTimeouts {
     return executed;
   }
 
-  /** Its statement has ended, maybe after a wait. */
   statementEnded(now: Instant): void {
     this.#lastActivity = now;
   }
 
-  /** The first time limit that is over unless the session is asked before, or unless what it waits for comes. */
+  /** The timeout that expires first if the session stays blocked or idle. */
   next(isBlocked: boolean): Timeout | null {
     if (!this.#inTransaction && !isBlocked) return null;
     const inactive = isBlocked ? 'idle_in_transaction_session_timeout' : 'statement_timeout, lock_timeout';
@@ -102,7 +102,7 @@ export class SessionTimeouts {
     this.#savepoints.length = 0;
   }
 
-  /** What is set behind a savepoint goes when the transaction goes back to it; another transaction begins without limits. */
+  /** ROLLBACK TO undoes the timeouts set after the savepoint. A chained transaction starts without timeouts. */
   #trackSavepoints(statement: string, now: Instant): void {
     if (Object.keys(this.#limits).length === 0 && this.#savepoints.length === 0 && !/savepoint/i.test(statement))
       return;
@@ -125,7 +125,10 @@ export class SessionTimeouts {
     }
   }
 
-  /** SHOW takes no snapshot, so that the transaction is as it was. Not every server has each of them. */
+  /**
+   * SHOW takes no snapshot, so it does not affect the transaction. Reads only the settings in use, because older
+   * servers lack some.
+   */
   async #readFromServer(statement: string): Promise<Limits> {
     const limits: Limits = {};
     for (const setting of settings) {

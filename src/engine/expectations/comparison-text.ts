@@ -1,12 +1,12 @@
 import type { Row, SqlValue } from '../../model/sql.js';
 import type { ExpectedRecord, ExpectedRow } from '../../scenario/expectation.js';
 
-/** What was expected and what was found, line by line, printed so that equal things are equal texts. */
+/** Expected and actual values, printed so that equal values give equal lines. */
 export type ComparisonLines = [expected: string[], found: string[]];
 
 /**
- * Rows as a scenario writes them. A table has no order, so that `any-order` sorts them; a result has one. Where an
- * expected row names columns, only those of the row that it meets are compared.
+ * Prints rows in the scenario's notation. Use `any-order` for a table and `in-order` for a query result. If an expected
+ * row names columns, only these are compared.
  */
 export function printRows(
   expected: readonly ExpectedRow[],
@@ -24,8 +24,8 @@ export function printRows(
 }
 
 /**
- * For each of `count` found rows the expected one that it meets, so that as many as possible meet one; the others stand
- * beside what is left over, in order.
+ * Returns, for each of the `count` actual rows, the index of its expected row. This is a maximum bipartite matching by
+ * augmenting paths. Rows without a match are paired with the remaining expected rows in order.
  */
 function matchRows(
   expectedLines: readonly string[],
@@ -54,12 +54,12 @@ function printAs(row: ExpectedRow, pattern: ExpectedRow, columns: readonly strin
   return printNamed(namedColumns(pattern).map((name) => [name, value(name)]));
 }
 
-/** The columns that an expected row names, in the order of the alphabet; none where it gives all values in order. */
+/** Sorted; empty for a row written as a list. */
 function namedColumns(row: ExpectedRow): string[] {
   return isList(row) ? [] : Object.keys(row).sort();
 }
 
-/** Records by what is expected of each; further ones by everything that is expected of any, which tells them apart. */
+/** Prints only the fields that each expected record names. Surplus records show the fields that any of them names. */
 export function printRecords(
   expected: readonly ExpectedRecord[],
   found: readonly Required<ExpectedRecord>[],
@@ -72,7 +72,6 @@ export function printRecords(
   ];
 }
 
-/** Names in the order of the alphabet; `-` where there are none. */
 export function printNames(names: readonly string[]): string[] {
   return names.length === 0 ? ['-'] : [...names].sort();
 }

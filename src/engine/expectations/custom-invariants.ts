@@ -4,13 +4,13 @@ import type { OwnInvariant } from '../../scenario/scenario.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
 import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
 
-/** The SQLSTATE of what a read-only transaction refuses. */
+/** SQLSTATE read_only_sql_transaction. */
 const readOnly = '25006';
 
 /**
- * Asks the query of an invariant of the scenario's own. Asking changes nothing: what a rolled back transaction would leave
- * all the same, such as the next value of a sequence, a read-only one refuses.
- * @throws ScenarioFailed where PostgreSQL does not take the query, or where it answers no rows.
+ * Runs the query of an invariant that the scenario defines. The transaction is read-only because a rollback does not
+ * undo everything, for example `nextval()`.
+ * @throws ScenarioFailed if PostgreSQL rejects the statement, or if it is not a query.
  */
 export async function askInvariant(invariant: OwnInvariant, database: Database): Promise<QueryAnswered> {
   const session = database.session(`invariant ${invariant.name}`);
@@ -24,7 +24,7 @@ export async function askInvariant(invariant: OwnInvariant, database: Database):
     throw toError(code === readOnly ? { kind: 'changes-something', message } : { kind: 'postgres', message }, position);
   }
   assert(answer.kind === 'done', 'an invariant query is blocked although no transaction is open');
-  // COMMIT, SET and their like are no questions; a SELECT may well name no column.
+  // COMMIT, SET and the like are not queries. A SELECT without columns is one.
   const { columns, rows, tag } = answer.result;
   if (transaction !== 'open' || (columns.length === 0 && !tag.startsWith('SELECT')))
     throw toError({ kind: 'no-query' }, null);

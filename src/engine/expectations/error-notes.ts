@@ -4,7 +4,7 @@ import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { ErrorNote } from '../recorder.js';
 import { operationsOf, unexpectedErrors } from './step-expectations.js';
 
-/** The notes on a step that is over; what is said again and again, as with `each`, is noted once. */
+/** Notes on the unexpected SQL errors of a finished step. A repeated message, as with `each`, gives one note. */
 export function errorNotes(
   step: Step,
   number: number,
@@ -24,6 +24,6 @@ export function errorNotes(
 function failedOperations(step: Step, events: readonly TraceEvent[]): readonly OperationDone[] {
   const operations = operationsOf(step, events);
   if (step.action !== 'run') return unexpectedErrors(step, operations);
-  // What a program makes of an error is the lesson, except where its statements do not fit the tables.
+  // Programs handle their errors. Class 42 is the exception: the program's SQL does not fit the schema.
   return operations.filter(({ fault, error }) => fault === null && error?.code.startsWith('42'));
 }

@@ -8,8 +8,8 @@ import type { Judge } from '../expectations.js';
 import { printRecords, printRows } from './comparison-text.js';
 
 /**
- * Compares what a step came to with what the scenario says of it. `events` is everything since the step began: a delayed
- * reply belongs to the step that sent the request.
+ * Checks a finished step against its `expect`. `events` holds everything since the step began, because a late reply
+ * belongs to the step that sent the request.
  */
 export function checkStep(checker: Judge, step: Step, events: readonly TraceEvent[]): void {
   const operations = operationsOf(step, events);
@@ -55,10 +55,7 @@ function checkResults(
   }
 }
 
-/**
- * What each operation of the step ended in. Of a program's operations only the one that failed is told of: the others are
- * its own affair.
- */
+/** Compares the error code of every operation. For a `run` step, only the program's first error counts. */
 function checkExpectedErrors(
   checker: Judge,
   step: Step,
@@ -73,25 +70,24 @@ function checkExpectedErrors(
   checker.compare(line, 'error', expected, found);
 }
 
-/** An operation that a scenario writes out is meant to succeed unless it says otherwise or a fault is injected. */
+/** An actor's operation must succeed unless the step expects an error or injects a fault. */
 function checkUnexpectedErrors(checker: Judge, step: Step, operations: readonly OperationDone[]): void {
   for (const { error } of unexpectedErrors(step, operations)) {
     checker.compare(step.line, 'error', ['-'], [error?.code ?? '-']);
   }
 }
 
-/** The operations that failed although nothing says that they should. */
 export function unexpectedErrors(step: Step, operations: readonly OperationDone[]): readonly OperationDone[] {
   if (!('actor' in step) || step.action === 'run' || step.action === 'nack' || expectsErrors(step)) return [];
   return operations.filter(({ fault, error, client }) => error && fault === null && client !== 'ok');
 }
 
-/** Whether a step says itself how its operations end. */
+/** Whether the step's `expect` replaces the default that every operation succeeds. */
 export function expectsErrors({ expect }: Step): boolean {
   return Boolean(expect?.error || expect?.client);
 }
 
-/** The operations of a step, each as it ended: one that was delayed by what arrived. */
+/** The latest event of each operation of the step. A delayed or blocked operation has several. */
 export function operationsOf(step: Step, events: readonly TraceEvent[]): OperationDone[] {
   const byId = new Map<number, OperationDone>();
   let withinStep = true;
@@ -108,7 +104,7 @@ function recordsOf({ result }: OperationDone): readonly RecordRef[] {
   return result?.kind === 'record' && result.record ? [result.record] : [];
 }
 
-/** All there is to say of a record, from the log; what the log has dropped meanwhile is said no more. */
+/** Adds key, value and timestamp from the log, unless the record has been deleted since. */
 function describeRecord({ topic, partition, offset, event }: RecordRef, world: WorldState): Required<ExpectedRecord> {
   const record = world.partition(topic, partition).at(offset)?.record;
   return {
@@ -122,7 +118,6 @@ function describeRecord({ topic, partition, offset, event }: RecordRef, world: W
   };
 }
 
-/** The outcome that the step's actor reached last within the step. */
 function lastOutcome(step: Step, events: readonly TraceEvent[]): string | null {
   const concluded = events.findLast(
     (event) => event.kind === 'concluded' && 'actor' in step && event.process === step.actor,

@@ -4,8 +4,8 @@ import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { Judge } from '../expectations.js';
 
 /**
- * Compares who waits, and who has gone on because of a step, with what the scenario says of it: at once, since that is known
- * when the step has been taken. `events` is what happened in it.
+ * Checks `expect.blocked` and `expect.resumed`. Unlike other expectations, these do not wait for the step's reply.
+ * `events` holds the events of this step only.
  */
 export function checkWaits(checker: Judge, step: Step, events: readonly TraceEvent[]): void {
   if (!step.expect) return;
@@ -21,7 +21,7 @@ export function checkWaits(checker: Judge, step: Step, events: readonly TraceEve
   }
   if (resumed) {
     const expectedSessions = resumed.value;
-    // What is not said of a session is not compared.
+    // If the scenario only names a session, its result is not compared.
     const isNamedOnly = (session: string) =>
       expectedSessions.some((each) => each.session === session && each.rows === null);
     const found = operations.flatMap((operation) => {
@@ -34,7 +34,6 @@ export function checkWaits(checker: Judge, step: Step, events: readonly TraceEve
   }
 }
 
-/** The rows that a statement has touched or answered, or the error that it has ended in. */
 function rowCountOrError({ result, error }: OperationDone): string {
   if (error) return error.code;
   const rows = result?.kind === 'sql' ? rowCountOf(result.tag) : null;

@@ -9,26 +9,26 @@ import type { ConsumerSession } from '../clients/consumer-session.js';
 import { failureOf, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type NoReply, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
-/** What a program asks for: one record. */
+/** Programs fetch one record at a time. */
 export function fetchOne(consumer: ConsumerSession): ServerCall {
   return new FetchCall(consumer, 1, null, 'one');
 }
 
-/** What a program commits: one offset, waiting for the answer. */
+/** Programs commit one offset at a time, synchronously. */
 export function commitOne(consumer: ConsumerSession, partition: number, offset: number): ServerCall {
   return new CommitOffsetCall(consumer, partition, offset, '', false);
 }
 
-/** Takes the next records of the consumer's partitions. Positions move when the client sees the records. */
+/** Fetches the next records. The consumer's positions advance only when it receives the reply. */
 export class FetchCall extends KafkaCall {
   readonly name = 'fetch';
 
   constructor(
     readonly consumer: ConsumerSession,
     readonly max: number,
-    /** Null: whichever has something. */
+    /** Null for any assigned partition. */
     readonly partition: number | null,
-    /** A program takes one record at a time, and gets it with the log start that every response carries. */
+    /** An actor gets a list. A program gets one record, with the log start offset from the fetch response. */
     readonly shape: 'one' | 'many',
   ) {
     super(consumer.world);
@@ -60,7 +60,7 @@ export class FetchCall extends KafkaCall {
     return this.#resultFor(records);
   }
 
-  /** A fetch without a reply is an empty poll: the client asks again with the next one. */
+  /** A fetch without a reply is an empty poll. The next poll retries. */
   override noReply(): NoReply {
     return { value: this.shape === 'one' ? null : [] };
   }
@@ -83,7 +83,7 @@ export class FetchCall extends KafkaCall {
   }
 }
 
-/** Overwrites what the group has committed. */
+/** Overwrites the group's committed offset. */
 export class CommitOffsetCall extends KafkaCall {
   readonly name = 'commit-offset';
   #sent: SentCommit | null = null;
@@ -99,8 +99,8 @@ export class CommitOffsetCall extends KafkaCall {
   }
 
   /**
-   * A commit without waiting is on its way from here on: later ones of its consumer come after it (rule C10). Whoever
-   * knows that it is out of its group sends nothing, and so no fault can meet it.
+   * An async commit is in flight from now on, and the consumer's later commits queue behind it (rule C10). A consumer
+   * that knows it is no longer a member sends nothing, so no fault can hit its commit.
    */
   override prepare(): Error | null {
     const { client } = this.consumer;
@@ -120,8 +120,8 @@ export class CommitOffsetCall extends KafkaCall {
   }
 
   /**
-   * The client makes of the error what it makes of any such answer. One that a synchronous commit would try again after
-   * stands for all its attempts within `default.api.timeout.ms`: it ends in a TimeoutException, though the clock stands still.
+   * The client handles an injected error like a real one. For a sync commit, a retriable error stands for all retries
+   * within `default.api.timeout.ms`: the commit throws TimeoutException, although the clock does not advance.
    */
   async refuse(code: string): Promise<ServerResult> {
     await this.loseConnection();
@@ -140,7 +140,7 @@ export class CommitOffsetCall extends KafkaCall {
     const now = world.now();
     const previous = this.async ? client.deliver(this.#sentCommit(), now) : client.sendCommit(this.#sentCommit(), now);
     this.consumer.recordEvents();
-    // A commit without waiting may have come before, with a later one of its consumer, and been overwritten since.
+    // A later commit of this consumer may already have flushed this async commit and overwritten it.
     if (world.cluster.committed(group.name, group.topic, partition) === offset) {
       world.recorder.emit({
         kind: 'offset-committed',
@@ -156,13 +156,13 @@ export class CommitOffsetCall extends KafkaCall {
   }
 }
 
-/** No answer comes in time. The application is not told, and a scenario may still name the error. */
+/** The application does not see this timeout, but a scenario can still expect it. */
 const silentPollTimeout: NoReply = {
   value: undefined,
   swallowed: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', null),
 };
 
-/** Asks the group for partitions. The answer comes with a later poll, when all members have joined. */
+/** Joins the group. The assignment arrives with a later poll, once all members have joined. */
 export class JoinCall extends KafkaCall {
   readonly name = 'join';
 
@@ -175,7 +175,7 @@ export class JoinCall extends KafkaCall {
     return successResult({ kind: 'membership', group: this.consumer.group.name });
   }
 
-  /** Poll throws, or goes on trying. Either way the consumer has subscribed, and joins with its next attempt. */
+  /** The poll throws or keeps retrying. Either way the consumer is subscribed and joins on its next attempt. */
   async refuse(code: string): Promise<ServerResult> {
     const exception = pollException('join', code);
     this.consumer.subscribe();
@@ -193,7 +193,7 @@ export class JoinCall extends KafkaCall {
   }
 }
 
-/** Gives the membership up; the group gives the partitions to those who stay. */
+/** Leaves the group, which reassigns the partitions to the remaining members. */
 export class LeaveCall extends KafkaCall {
   readonly name = 'leave';
   #arrived = false;
@@ -208,7 +208,7 @@ export class LeaveCall extends KafkaCall {
     return successResult({ kind: 'membership', group: this.consumer.group.name });
   }
 
-  /** The client is out all the same, and the group learns of it when the session runs out. */
+  /** The client closes anyway. The group notices when the session times out. */
   async refuse(code: string): Promise<ServerResult> {
     this.consumer.end('leave-lost');
     return injectedFailure(code, pollException('leave', code));

@@ -3,7 +3,7 @@ import { EffectError } from '../../programs/ports.js';
 import type { Recorder } from '../recorder.js';
 import type { Failure, ServerCall, ServerResult } from './server-call.js';
 
-/** Something done outside the databases: a mail, a charge. It happens when the request arrives, and stays. */
+/** A call to an outside system, such as a mail or a charge. It happens on arrival and cannot be rolled back. */
 export class EffectCall implements ServerCall {
   readonly name = 'effect';
 

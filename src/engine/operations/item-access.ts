@@ -4,13 +4,13 @@ import type { ClientView, OperationResult, ServerView } from '../../trace/event.
 import { evaluate, type Scope } from '../memory.js';
 import type { ServerResult } from './server-call.js';
 
-/** What a request does to an item, and what it asks of one, as its scenario says. */
+/** The evaluated `writes` and `reads` of a step, for the invariants read-your-writes and monotonic-reads. */
 export interface ItemAccess {
   readonly writes: ItemWritten | null;
   readonly reads: { readonly item: string; readonly key: string | null; readonly value: string | null } | null;
 }
 
-/** @throws NoValue where an expression has none. */
+/** @throws NoValue */
 export function evaluateItemAccess(
   { writes, reads }: { readonly writes: WritesItem | null; readonly reads: ReadsItem | null },
   scope: Scope,
@@ -25,8 +25,8 @@ export function evaluateItemAccess(
 }
 
 /**
- * What has become of it: what is written once the server has committed it, what is read once the client has seen the
- * answer. In an open transaction neither is judged: nobody else can see the one, and the other may be meant to be old.
+ * A write counts once the server has committed it, a read once the client has the reply. Neither counts in an open
+ * transaction: other sessions cannot see the write, and the read may use an old snapshot on purpose.
  */
 export function itemAccessResult(
   { writes, reads }: ItemAccess,
@@ -36,7 +36,7 @@ export function itemAccessResult(
 ): { readonly writes?: ItemWritten; readonly reads?: ItemRead } {
   if (!result || result.failure || result.inTransaction || server !== 'done') return {};
   const { summary } = result;
-  // COMMIT of an aborted transaction is answered ROLLBACK.
+  // COMMIT of an aborted transaction returns the tag ROLLBACK.
   const isWritten = writes && !(summary?.kind === 'sql' && summary.tag === 'ROLLBACK');
   const read = reads && client === 'ok' && summary?.kind === 'sql' ? readItem(reads, summary) : null;
   return { ...(isWritten ? { writes } : {}), ...(read ? { reads: read } : {}) };
@@ -44,7 +44,7 @@ export function itemAccessResult(
 
 type SqlSummary = Extract<OperationResult, { kind: 'sql' }>;
 
-/** Null where the answer lacks a column that the scenario names. */
+/** Null if the result lacks a column that `reads` names. */
 export function readItem(
   { item, key, value }: NonNullable<ItemAccess['reads']>,
   { columns, rows }: Pick<SqlSummary, 'columns' | 'rows'>,
@@ -55,7 +55,6 @@ export function readItem(
   return { item, found: itemRows.length > 0, values };
 }
 
-/** A column that the scenario names and the answer does not have; null where it has them all. */
 export function missingColumn(
   { key, value }: NonNullable<ItemAccess['reads']>,
   columns: readonly string[],

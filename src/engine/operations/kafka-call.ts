@@ -4,7 +4,7 @@ import { KafkaError } from '../../programs/ports.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 import { type Failure, failureResult, type NoReply, type ServerCall, type ServerResult } from './server-call.js';
 
-/** What every request to Kafka has in common: a lost connection costs nothing but the reply. */
+/** The base of all Kafka requests. Unlike in PostgreSQL, a lost connection rolls nothing back. */
 export abstract class KafkaCall implements ServerCall {
   abstract readonly name: KafkaOperation;
   readonly subject: string | null = null;
@@ -47,12 +47,13 @@ export abstract class KafkaCall implements ServerCall {
   }
 }
 
-/** What the broker or the client refused, by Kafka's name, and by the Java client's where that is another one. */
 export function failureOf({ code, exception, message }: KafkaRefusal): Failure {
   return { code, constraint: null, position: null, exception, message, sent: !clientSideExceptions.includes(code) };
 }
 
-/** What the client throws without asking the broker. Where there is no offset to read from, it has asked. */
+/**
+ * The client throws these without sending a request. A missing offset is not listed: it takes a request to find out.
+ */
 const clientSideExceptions: readonly string[] = [
   'ClusterAuthorizationException',
   'CommitFailedException',
@@ -64,8 +65,8 @@ const clientSideExceptions: readonly string[] = [
 ] satisfies ClientExceptionName[];
 
 /**
- * The broker answers with an error of the scenario's, for which the Java client throws `exception`. Where that is null the
- * application sees what `instead` has.
+ * The broker replies with an injected error, and the Java client throws `exception`. If that is null, the client
+ * swallows the error and the application gets `fallback`.
  */
 export function injectedFailure(
   code: string,

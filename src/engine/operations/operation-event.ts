@@ -5,7 +5,7 @@ import { itemAccessResult } from './item-access.js';
 import type { Sender } from './sender.js';
 import type { ServerCall, ServerResult } from './server-call.js';
 
-/** When a request took effect: with its step, late, or once another session let it. */
+/** When an operation's event occurs: on sending, after a delay, or after a lock wait. */
 export type ResultTiming = 'at-once' | 'late' | 'after-waiting';
 
 export interface SentOperation {
@@ -54,7 +54,7 @@ export function operationEvent(
   };
 }
 
-/** The exception of an error for which no answer of a server stands, where it has another name than the error. */
+/** The Java exception of a client-side error, if its name differs from the error code. */
 function exceptionOf(error: Error | undefined): string | null | undefined {
   return error instanceof KafkaError && error.exception !== error.code ? error.exception : undefined;
 }

@@ -9,7 +9,7 @@ import type { KafkaWorld } from '../world/kafka-world.js';
 import { failureOf, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type ServerResult, successResult } from './server-call.js';
 
-/** Sends a record; each arrival at the broker appends. */
+/** Sends one record to the broker. */
 export class ProduceCall extends KafkaCall {
   readonly name = 'produce';
   #enqueued: Enqueued | null = null;
@@ -18,9 +18,9 @@ export class ProduceCall extends KafkaCall {
     world: KafkaWorld,
     readonly producer: ProducerSession,
     override readonly subject: string | null,
-    /** Gives the record that the producer has placed. */
+    /** Enqueues the record, or returns one that is already in the producer's buffer. */
     readonly enqueue: () => Enqueued,
-    /** Whether the record stays with the producer, to be sent again, where no answer comes; else it is given up. */
+    /** Whether an unacknowledged record stays in the buffer for a retry. Otherwise the producer drops it. */
     readonly staysQueued: boolean,
   ) {
     super(world);
@@ -56,14 +56,14 @@ export class ProduceCall extends KafkaCall {
     if (ack.refusal) return this.#resultWithoutAck();
     const reported = appended && { ...appended, offset: offset ?? appended.offset };
     const record = reported && { topic: reported.topic, partition: reported.partition, offset: reported.offset, event };
-    // With acks=all there is no answer until the followers have the record.
+    // With acks=all the broker does not reply until the followers have the record.
     return {
       ...successResult({ kind: 'record', record }, () => reported),
       unanswered: appended !== null && offset === null,
     };
   }
 
-  /** What is refused for good, or waits for a follower that does not come, is given up with its number. */
+  /** Unless `staysQueued` is set, a rejected or unreplicated record is dropped with its sequence number. */
   #append(enqueued: Enqueued): Acknowledgement {
     const { client } = this.producer;
     try {
@@ -83,7 +83,7 @@ export class ProduceCall extends KafkaCall {
     return injectedFailure(code, this.#exceptionFor(code));
   }
 
-  /** A producer with acks=0 waits for no answer, and takes a refused record for sent: its offset is -1, as that of any other. */
+  /** With acks=0 the producer waits for no reply. A rejected record looks sent, with the usual offset of -1. */
   #resultWithoutAck(): ServerResult {
     const { record, createTime } = this.#record();
     const { topic, partition } = record;

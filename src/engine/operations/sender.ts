@@ -1,19 +1,17 @@
 import type { FreezeGate } from '../participants/freeze-gate.js';
 import type { ItemAccess } from './item-access.js';
 
-/** Who sends an operation. */
+/** The participant that sends an operation, in its current life. */
 export interface Sender {
   readonly name: string;
-  /** The unit of work it belongs to, from 1; 0 for an actor without a program. */
+  /** The unit of work, from 1; 0 for an actor. */
   readonly unit: number;
-  /** What the operation does to an item, or asks of one; absent where its scenario names none. */
+  /** The step's `writes` and `reads`, if it has any. */
   readonly items?: ItemAccess | undefined;
-  /** Whether the one who sent it is still there to see a reply. */
+  /** False once this life has ended, even after a restart. */
   isAlive(): boolean;
-  /** Whether it stands still: no reply is seen until it moves again. */
   readonly gate: FreezeGate;
-  /** Kills the actor: its memory and its connections are gone. */
   crash(): Promise<void>;
-  /** The error that the actor saw, so that it can be recognised when the actor hands it on. */
+  /** Lets a process link an error that its program passes on to the operation that caused it. */
   readonly onError?: ((error: Error, operation: number) => void) | undefined;
 }

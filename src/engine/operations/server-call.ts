@@ -3,87 +3,79 @@ import type { Operation } from '../../model/names.js';
 import type { SentSql, SqlValue } from '../../model/sql.js';
 import type { OperationResult } from '../../trace/event.js';
 
-/** What a server said instead of doing what it was asked. */
+/** The error with which a request was rejected. */
 export interface Failure {
   readonly code: string;
   readonly constraint: string | null;
-  /** Where in the statement PostgreSQL points, in characters from 1. */
+  /** The position of the error in the statement, in characters from 1. */
   readonly position: number | null;
-  /** What the Java client of Kafka throws for it; null where the application sees the reply of the effect instead. */
+  /** The exception that Kafka's Java client throws. If null, the application gets the value of `receive()`. */
   readonly exception?: string | null;
   readonly message: string;
-  /** False where the client itself refused, and the server was never asked. */
+  /** False if the client rejected the request without sending it. */
   readonly sent?: boolean;
 }
 
-/** What a request did at its server. */
+/** What a request did at the server. `summary` is the part that goes into the trace. */
 export interface ServerResult {
-  /** What the server refused the request with; null when it was done. */
   readonly failure: Failure | null;
   readonly summary: OperationResult | null;
-  /** Whether the session's transaction is open after it. */
+  /** Whether the session has an open transaction afterwards. */
   readonly inTransaction?: boolean;
-  /** It was done, and yet the server gives no answer. */
+  /** The server executed the request but sends no reply. */
   readonly unanswered?: boolean;
-  /** It waits for other sessions at the server, and nothing has come of it yet. Absent where it waits for none. */
+  /** Set if the request waits for a lock and has no result yet. */
   readonly blocked?: LockWait;
   /**
-   * What a client makes of the reply once it sees it: a value, or an error of its own. Moves what is the client's, such
-   * as a fetch position. Called at most once.
+   * Called at most once, when the client receives the reply. Updates client state, such as the fetch position, and
+   * returns the value or the Error for the application.
    */
   receive(): unknown;
 }
 
-/**
- * What is done with the effect of a request that was blocked and has come to its end: tells of it at once, and answers what
- * its sender does then, in its own time.
- */
+/** Records the result of a request that was blocked. Returns the sender's continuation, which runs later. */
 export type ReleaseHandler = (effect: ServerResult) => () => Promise<void>;
 
-/** A request that waits at its server for other sessions. */
 export interface LockWait {
-  /** The names of the sessions that it waits for directly. */
+  /** The sessions that block the request directly. */
   readonly by: readonly string[];
-  whenReleased(released: ReleaseHandler): void;
+  whenReleased(handler: ReleaseHandler): void;
 }
 
-/** What a program sees when no reply comes: an error, or a value, beside which its client may keep an error to itself. */
+/** What the application gets if no reply comes: an error, or a value if the client library swallows the error. */
 export type NoReply = { readonly error: Error } | { readonly value: unknown; readonly swallowed?: Error };
 
 /**
- * One request of one actor, ready to be sent to its server. Whatever the kind of operation, the engine knows only this:
- * so that every operation has the same life and takes the same faults.
+ * One request, ready to be sent. Every kind of operation implements this interface, so that `sendWithFault` can apply
+ * the same faults to all of them.
  */
 export interface ServerCall {
   readonly name: Operation;
-  /** What was asked, where the name does not say it all. */
+  /** A detail for the trace, such as the statement or the event id. */
   readonly subject: string | null;
-  /** The name of the session that it is sent in; absent where there are no sessions. */
+  /** The database session; SQL only. */
   readonly session?: string;
-  /** The values in it that a scenario may write as expressions, so that requests of one step can be told apart. */
+  /** The values of the step's expressions. They distinguish the requests of one step. */
   readonly values?: readonly SqlValue[];
   readonly sql?: SentSql;
-  /** Whether the server is away: the request reaches nobody, and no reply comes. */
   isServerDown(): boolean;
-  /** Why the client's own side refuses to send it; null when it can be sent. */
+  /** Does the client's work before sending. Returns an error if the client refuses to send. */
   prepare(): Error | null;
-  /** The request arrives and takes effect. */
+  /** The server executes the request. */
   apply(): Promise<ServerResult>;
-  /** The request arrives and the server answers with an error of this code instead. */
+  /** The server replies with this error code instead of executing the request. */
   refuse(code: string): Promise<ServerResult>;
-  /** The connection is lost while this request is on its way; the server notices at once, or at `noticed`. */
+  /** The connection breaks during this request. The server notices at `noticed`, or else at once. */
   loseConnection(noticed: Arrival | undefined): Promise<void>;
-  /** Says that the request is under way, and later that it is not any more. */
+  /** Called with true when the request is delayed, and with false when it has arrived. */
   setInFlight(isInFlight: boolean): Promise<void>;
-  /** The error that a program sees for a refusal by the server. */
+  /** The error that the client library throws for a failure. */
   errorFor(failure: Failure): Error;
-  /** What a program sees when no reply comes. */
   noReply(): NoReply;
 }
 
-/** What was done, where the client makes nothing of the reply but that it came. */
-export function successResult(result: OperationResult, seen: () => unknown = () => undefined): ServerResult {
-  return { failure: null, summary: result, receive: seen };
+export function successResult(summary: OperationResult, receive: () => unknown = () => undefined): ServerResult {
+  return { failure: null, summary, receive };
 }
 
 export function failureResult(failure: Failure): ServerResult {

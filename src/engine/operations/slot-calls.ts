@@ -4,7 +4,7 @@ import { SqlError } from '../../programs/ports.js';
 import type { Slot, Slots, Stream } from '../world/slots.js';
 import { type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.js';
 
-/** A request over the connection that streams from a slot. */
+/** A request on a replication connection. */
 abstract class SlotCall implements ServerCall {
   abstract readonly name: SlotOperation;
   readonly subject = null;
@@ -54,7 +54,6 @@ abstract class SlotCall implements ServerCall {
   }
 }
 
-/** Takes the next transactions from the stream. */
 export class ReadChangesCall extends SlotCall {
   readonly name = 'read-changes';
 
@@ -81,7 +80,7 @@ export class ReadChangesCall extends SlotCall {
   }
 }
 
-/** Tells the server how far everything is done with: it keeps nothing before that any more, and never goes back. */
+/** Confirms a position, so that the slot can discard everything up to it. The position never moves back. */
 export class ConfirmCall extends SlotCall {
   readonly name = 'confirm';
 

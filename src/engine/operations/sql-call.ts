@@ -8,17 +8,14 @@ import type { Replication } from '../world/replication.js';
 import type { OperationWorld } from './send-with-fault.js';
 import { type Failure, failureResult, type ReleaseHandler, type ServerCall, type ServerResult } from './server-call.js';
 
-/** A statement with its values. BEGIN, COMMIT and ROLLBACK are statements too; `name` says which operation it is. */
+/** A statement and its parameters. BEGIN, COMMIT and ROLLBACK are statements too. */
 export interface SqlRequest {
   readonly name: SqlOperation;
   readonly statement: string;
   readonly parameters: readonly SqlValue[];
-  /**
-   * The parameters as the trace has them, without the server's own ids; none of a program, which say nothing to whoever
-   * does not see its statement.
-   */
+  /** The parameters for the trace, with server ids renumbered. Empty for a program, whose statements appear by name. */
   readonly tracedParameters: readonly SqlValue[];
-  /** The statement as a scenario has it; null for a program's own. */
+  /** The scenario's text, with its expressions; null for a program's statement. */
   readonly source: string | null;
 }
 
@@ -27,14 +24,12 @@ export function transactionRequest(name: 'begin' | 'commit' | 'rollback'): SqlRe
   return { name, statement: name.toUpperCase(), parameters: [], tracedParameters: [], source: null };
 }
 
-/** What a connection needs of the world. */
 export interface SqlWorld extends OperationWorld {
   readonly replication: Replication;
-  /** Opens a connection, and remembers it for as long as its server has a transaction open in it. */
+  /** Opens a connection and tracks it until its session ends. */
   connect(database: Database, owner: string, session?: string): Connection;
 }
 
-/** A statement, BEGIN, COMMIT or ROLLBACK on its way to PostgreSQL. */
 export class SqlCall implements ServerCall {
   readonly name: SqlOperation;
 
@@ -115,29 +110,29 @@ export class SqlCall implements ServerCall {
     return { error: new SqlError('08006', null, 'the connection was lost before the reply came') };
   }
 
-  /** What comes of a request to a session that the server has ended, whatever else was to come of it. */
+  /** The error for a request to a session that has ended. It takes precedence over an injected error. */
   #failIfEnded(): ServerResult | null {
     const { connection } = this;
     if (connection.killed) {
       connection.lose(this.leavesTransactionOpen());
       return failureResult(connection.killed);
     }
-    // A server that has noticed the loss has closed the session: what arrives now reaches nobody.
+    // The server may have noticed a lost connection and closed the session before this request arrived.
     if (!connection.sessionEnded) return null;
     return failureResult({ code: '08003', constraint: null, position: null, message: 'the session has ended' });
   }
 
-  /** Whether the client takes itself to be in a transaction when this request is the last that its session takes. */
+  /** Whether the client considers itself in a transaction if the connection ends with this request. */
   leavesTransactionOpen(): boolean {
     if (this.name === 'begin') return true;
     return this.name !== 'commit' && this.name !== 'rollback' && this.connection.clientInTransaction;
   }
 
-  /** What came of it at the server, at once or when it had waited for another session. */
+  /** Updates the connection and records committed rows. Called again when a blocked statement finishes. */
   handleAnswer(executed: Executed | Resumed): ServerResult {
     const { answer, changes, transaction } = executed;
     this.connection.inTransaction = transaction !== 'none';
-    // A statement that has only begun to wait has written nothing.
+    // A blocked statement has written nothing yet.
     if (answer.kind !== 'blocked') this.connection.statementEnded(this.world.now());
     if ('resumed' in executed) this.world.releases.addResumed(executed.resumed);
     if (changes.length > 0) {
@@ -159,21 +154,20 @@ export class SqlCall implements ServerCall {
     };
   }
 
-  /** PostgreSQL points into the text it got, where parameters stand for the expressions of the scenario. */
   #withSourcePosition(failure: Failure): Failure {
     const { source, statement } = this.request;
     if (source === null || failure.position === null) return failure;
     return { ...failure, position: sourcePosition(source, statement, failure.position) };
   }
 
-  /** A program's COMMIT is acknowledged by the tag COMMIT alone; a scenario's own statement shows the tag as it is. */
+  /** A program's COMMIT fails unless the command tag is COMMIT. An actor gets the tag unchanged. */
   #checkCommitTag(result: SqlResult): SqlResult | Error {
     if (this.name !== 'commit' || this.request.source !== null || result.tag === 'COMMIT') return result;
     return new SqlError('40000', null, `COMMIT was answered ${result.tag}: the transaction had been aborted`);
   }
 }
 
-/** Where a position of the text sent lies in the scenario's own: each `${...}` there is a `$1` here. */
+/** Maps an error position in the SQL sent (with `$1`) to the scenario's text (with `${...}`). */
 function sourcePosition(source: string, sent: string, position: number): number {
   let [inSource, inSent] = [0, 0];
   const end = textOffset(sent, position);

@@ -1,4 +1,4 @@
-/** Whether somebody stands still, and what has come for it meanwhile. */
+/** Holds back the replies to a participant while it is frozen. */
 export class FreezeGate {
   #frozen = false;
   readonly #pending: (() => Promise<void>)[] = [];
@@ -11,13 +11,13 @@ export class FreezeGate {
     this.#frozen = true;
   }
 
-  /** What comes is met at once, or when it moves again. */
+  /** Handles a reply now, or queues it until `release`. */
   async deliver(handleReply: () => Promise<void>): Promise<void> {
     if (this.#frozen) this.#pending.push(handleReply);
     else await handleReply();
   }
 
-  /** It moves again, or is gone for good: everything that has come is met, in the order in which it came. */
+  /** Handles the queued replies in order of arrival. Called when the participant thaws or dies. */
   async release(): Promise<void> {
     this.#frozen = false;
     for (const handleReply of this.#pending.splice(0)) await this.deliver(handleReply);

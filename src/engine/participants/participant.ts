@@ -20,7 +20,7 @@ export interface Life {
   readonly gate: FreezeGate;
 }
 
-/** The life cycle of actors and processes: start, crash or stop, freeze and thaw. `Connections` does the reconnecting. */
+/** The life cycle of actors and processes: start, crash or stop, freeze and thaw. `Connections` reconnects. */
 export abstract class Participant<L extends Life> {
   readonly name: string;
   readonly #consumerSpec: ReaderSpec | null;

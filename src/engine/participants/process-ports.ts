@@ -25,25 +25,23 @@ import { SqlCall, type SqlRequest, transactionRequest } from '../operations/sql-
 import type { Slots, Stream } from '../world/slots.js';
 import type { Life, ParticipantWorld } from './participant.js';
 
-/** What processes need of the world. */
 export interface ProcessWorld extends ParticipantWorld {
-  /** Lets time pass for everybody. */
   advance(milliseconds: number): Promise<void>;
   newId(): string;
   readonly slots: Slots;
 }
 
-/** What one life of a process has of the outside; null for what its program does not need. */
+/** The state behind a program's ports. A Kafka client that the program does not need is null. */
 export interface Clients extends Life {
   readonly producer: ProducerSession | null;
-  /** What a client has asked for and nobody has taken up. */
+  /** An incoming request that the program has not taken yet. */
   request: Request | null;
   readonly stream: Stream;
-  /** The ids that it has made up in its unit of work. */
+  /** The ids generated in the current unit of work. */
   ids: readonly string[];
 }
 
-/** Whose clients they are. */
+/** The process that owns the ports. */
 export interface Owner {
   readonly name: string;
   readonly world: ProcessWorld;
@@ -52,7 +50,7 @@ export interface Owner {
 
 type Send = (call: ServerCall) => Promise<unknown>;
 
-/** What a program is given: clients whose every request waits for the engine. */
+/** Builds a program's ports. Every request goes through `send`, so the engine decides when it runs. */
 export function portsOf(owner: Owner, life: Clients, send: Send): Omit<Ports, 'conclude'> {
   const { name, world } = owner;
   return {
@@ -144,7 +142,7 @@ function clockOf(world: ProcessWorld): Clock {
   };
 }
 
-/** What the client refuses a program is an error of the client. */
+/** Converts the simulator's KafkaRefusal into the KafkaError that programs know. */
 function withKafkaErrors<T>(act: () => T): T {
   try {
     return act();

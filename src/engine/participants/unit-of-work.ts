@@ -2,15 +2,15 @@ import type { UnitEnd } from '../../programs/program.js';
 import type { ClientResult } from '../operations/send-with-fault.js';
 import type { ServerCall } from '../operations/server-call.js';
 
-/** What a program does next: it asks for an operation, or its unit of work is over. */
+/** The next thing a program does: send a request, finish its unit of work, or throw. */
 export type Signal =
   | { readonly kind: 'call'; readonly call: ServerCall; settle(result: ClientResult): void }
   | { readonly kind: 'ended'; readonly end: UnitEnd }
   | { readonly kind: 'failed'; readonly error: unknown };
 
 /**
- * One unit of work of a program that is held at each operation until the engine lets it go on. The program sees only
- * promises; that it stands still is the engine's doing.
+ * Runs one unit of work as a coroutine. The program awaits an ordinary promise for each request. The engine takes the
+ * request from `next()` and decides when to settle that promise.
  */
 export class UnitOfWork {
   readonly #signals: Signal[] = [];

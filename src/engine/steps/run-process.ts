@@ -34,7 +34,7 @@ export async function runUntilIdle(process: Process, plan: FaultPlan, origin: St
  * keeps failing on one record or reaches the limit of units.
  */
 export async function runUnits(process: Process, plan: FaultPlan): Promise<'busy' | 'idle' | 'endless'> {
-  const { recorder } = process.world;
+  const recorder = process.world.recorder;
   let attempts = 0;
   let stuckAt = '';
   for (let unit = 0; unit < limits.unitsPerStep; unit++) {

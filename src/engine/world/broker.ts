@@ -1,9 +1,9 @@
 import type { BrokerChange } from '../../scenario/scenario.js';
 
-/** Whether the broker answers, and what it refuses: what the scenario has done to it. */
+/** The outages and rejections that `broker` steps have set up. The log itself is in src/kafka. */
 export class Broker {
   #down = false;
-  /** The error for records of an event, and for all records of a topic. */
+  /** Error codes by event or by topic. */
   readonly #refusals = new Map<string, string>();
 
   get down(): boolean {
@@ -25,7 +25,7 @@ export class Broker {
     }
   }
 
-  /** The error that a record gets instead of being appended; null where it is taken. */
+  /** The error code for a record; null if the broker accepts it. */
   refusalOf(topic: string, event: string | null): string | null {
     const ofEvent = event === null ? undefined : this.#refusals.get(refusalKey({ event, topic: null }));
     return ofEvent ?? this.#refusals.get(refusalKey({ event: null, topic })) ?? null;

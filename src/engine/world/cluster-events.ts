@@ -2,12 +2,12 @@ import type { Cluster } from '../../kafka/cluster.js';
 import type { ClusterEvent, GroupView } from '../../kafka/cluster-event.js';
 import type { TraceEvent } from '../../trace/event.js';
 
-/** What happened at the broker since it was asked last, in the words of the trace. A client bears the name of whoever runs it. */
+/** Takes the cluster's new events and converts them to trace events. A client id is a participant's name. */
 export function* takeClusterEvents(
   cluster: Cluster,
   isParticipant: (client: string) => boolean,
 ): Generator<TraceEvent> {
-  // Who comes to a group that waits for its members, or leaves it, does not change its state.
+  // A join or leave during a rebalance does not change the group's state, so the cluster emits no `group-changed`.
   const outdated = new Set<string>();
   for (const event of cluster.takeEvents()) {
     if (event.kind === 'member-joined' || event.kind === 'member-removed') outdated.add(event.group);

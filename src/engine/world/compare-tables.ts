@@ -3,7 +3,7 @@ import type { Row } from '../../model/sql.js';
 import { type Database, EngineRefusal, type TableRows } from '../../postgres/ports.js';
 import type { WorldState } from '../../trace/world-state.js';
 
-/** Compares the committed rows of `database` with those that the trace adds up to. Both are ours; a difference is a bug. */
+/** Asserts that the committed rows of `database` equal those derived from the trace. */
 export async function compareTables(database: Database, world: WorldState): Promise<void> {
   for (const { table, rows } of await committedTables(database)) {
     const traced = [...world.table(database.name, table).rows()].map(({ values }) => values);
@@ -14,7 +14,7 @@ export async function compareTables(database: Database, world: WorldState): Prom
   }
 }
 
-/** None where an open transaction keeps the engine from reading them. */
+/** Empty if an open transaction prevents reading them. */
 async function committedTables(database: Database): Promise<readonly TableRows[]> {
   try {
     return await database.tables();

@@ -2,15 +2,14 @@ import type { Instant } from '../../base/time.js';
 import type { Arrival } from '../../model/fault.js';
 
 interface Message {
-  /** Whoever sent it. */
   readonly sender: string;
   readonly arrival: Arrival;
-  /** When it arrives by the clock; null where it waits for a step. */
+  /** The time of arrival; null if it arrives at a labelled step or at the end of the run. */
   readonly instant: Instant | null;
   readonly arrive: () => Promise<void>;
 }
 
-/** Requests and news that are still on their way, in the order in which they set out. */
+/** Delayed requests, late replies and connection losses that the server has yet to notice, in order of sending. */
 export class InFlight {
   #messages: Message[] = [];
 
@@ -23,12 +22,11 @@ export class InFlight {
     return this.#messages.length;
   }
 
-  /** Lets arrive what waited for the step called `label`. */
   async arriveAtStep(label: string | null): Promise<void> {
     if (label !== null) await this.#deliver(({ arrival }) => arrival.at === 'step' && arrival.label === label);
   }
 
-  /** The earliest instant up to `limit` at which something arrives; null when there is none. */
+  /** The time of the next arrival; null if there is none by `limit`. */
   nextInstant(limit: Instant): Instant | null {
     const instants = this.#messages.flatMap(({ instant }) => (instant !== null && instant <= limit ? [instant] : []));
     return instants.length > 0 ? Math.min(...instants) : null;
@@ -38,25 +36,25 @@ export class InFlight {
     await this.#deliver((message) => message.instant !== null && message.instant <= instant);
   }
 
-  /** Whoever has something on its way, in the order in which it set out. */
+  /** The sender of each message, oldest first. */
   get senders(): readonly string[] {
     return this.#messages.map(({ sender }) => sender);
   }
 
-  /** Lets arrive what `sender` has sent first of all that is still on its way. */
+  /** Delivers the oldest message of `sender`. */
   async arriveFrom(sender: string): Promise<void> {
     const first = this.#messages.find((message) => message.sender === sender);
     await this.#deliver((message) => message === first);
   }
 
-  /** Lets everything arrive. What sets out meanwhile arrives too. */
+  /** Also delivers the messages that are sent meanwhile. */
   async arriveAll(): Promise<void> {
     while (this.#messages.length > 0) await this.#deliver(() => true);
   }
 
-  async #deliver(arrives: (message: Message) => boolean): Promise<void> {
-    const now = this.#messages.filter(arrives);
-    this.#messages = this.#messages.filter((message) => !now.includes(message));
-    for (const message of now) await message.arrive();
+  async #deliver(isDue: (message: Message) => boolean): Promise<void> {
+    const due = this.#messages.filter(isDue);
+    this.#messages = this.#messages.filter((message) => !due.includes(message));
+    for (const message of due) await message.arrive();
   }
 }

@@ -1,35 +1,37 @@
 import { present } from '../../base/assert.js';
 import type { Resumed, Session } from '../../postgres/ports.js';
 
-/** A connection whose statement waits for another session. */
+/** A connection whose statement waits for a lock. */
 export interface Waiter {
   readonly session: Session;
-  /** The statement has come to its end. Tells of it, and answers what its sender does then. */
+  /** Records the statement's result and returns the continuation of its sender. */
   release(resumed: Resumed): () => Promise<void>;
 }
 
-/** Statements that waited for other sessions, and what whoever sent them does when they have gone on. */
+/**
+ * Finishes statements that waited for a lock, in two phases. Their results enter the trace right after the operation
+ * that released the lock. Their senders continue later, once the current step has done its work.
+ */
 export class LockWaits {
   readonly #waiters = new Map<Session, Waiter>();
   #resumed: Resumed[] = [];
   #continuations: (() => Promise<void>)[] = [];
 
-  /** A statement of this connection has begun to wait. */
   addWaiter(waiter: Waiter): void {
     this.#waiters.set(waiter.session, waiter);
   }
 
-  /** What some call has let go on. It is told of when that call itself has been. */
+  /** Queues the statements that an operation has unblocked, until that operation is in the trace. */
   addResumed(resumed: readonly Resumed[]): void {
     this.#resumed.push(...resumed);
   }
 
-  /** Somebody has an answer now that no other session gave. */
+  /** For a wait that ended because its session was killed. */
   addContinuation(continuation: () => Promise<void>): void {
     this.#continuations.push(continuation);
   }
 
-  /** Tells of everything that has gone on, in order. Whoever sent it goes on later. */
+  /** Phase one: records the results of unblocked statements in order. */
   recordResults(): void {
     for (const resumed of this.#resumed.splice(0)) {
       const waiter = present(this.#waiters.get(resumed.session), `waiting session ${resumed.session.name}`);
@@ -38,7 +40,7 @@ export class LockWaits {
     }
   }
 
-  /** Lets whoever has an answer now go on, one after another, and those whom they let go on in their turn. */
+  /** Phase two: resumes their senders one by one, and then the senders that these unblock. */
   async goOn(): Promise<void> {
     this.recordResults();
     for (let next = this.#continuations.shift(); next; next = this.#continuations.shift()) {

@@ -7,13 +7,13 @@ import type { RowsCommitted } from '../../trace/store-event.js';
 interface Standby {
   readonly replica: Replica;
   readonly spec: ReplicaSpec;
-  /** The commits that it has repeated; its primary's definition counts as the first. */
+  /** The number of commits replayed. The primary's definition counts as the first. */
   position: number;
 }
 
-/** What the primaries have committed, and when their replicas repeat it. */
+/** Decides when each PostgreSQL replica replays the commits of its primary. */
 export class Replication {
-  /** When each commit of a primary was made; that of its definition is the first. */
+  /** The commit times of each primary, starting with its definition. */
   readonly #commits = new Map<string, Instant[]>();
   readonly #standbys = new Map<string, Standby>();
 
@@ -27,20 +27,20 @@ export class Replication {
     this.#standbys.set(replica.name, { replica, spec, position: 1 });
   }
 
-  /** Takes note that `database` has committed something. Answers the position of the commit where anybody repeats it. */
+  /** Returns the commit's position if the database has a replica. */
   addCommit(database: string): Pick<RowsCommitted, 'position'> {
     const commits = this.#commits.get(database);
     return commits ? { position: commits.push(this.now()) } : {};
   }
 
-  /** The earliest instant up to `limit` at which a replica repeats something of its own accord; null when there is none. */
+  /** When a replica with a fixed lag next replays a commit; null if none does by `limit`. */
   nextInstant(limit: Instant): Instant | null {
     const due = [...this.#standbys.values()].flatMap((standby) => this.#nextReplayOf(standby) ?? []);
     const next = Math.min(...due);
     return due.length > 0 && next <= limit ? next : null;
   }
 
-  /** Lets the replicas repeat what is due by now, in the order in which it is. */
+  /** Replays all commits whose lag has passed, in order of due time. */
   async replayDue(): Promise<void> {
     for (;;) {
       const due = [...this.#standbys.values()].flatMap((standby) => {
@@ -53,7 +53,7 @@ export class Replication {
     }
   }
 
-  /** Lets a replica repeat `commits`, or all there are. Returns false where there are not so many, or none. */
+  /** Replays `commits` commits, or all if null. Returns false and does nothing if none or too few are pending. */
   async replay(name: string, commits: number | null): Promise<boolean> {
     const standby = present(this.#standbys.get(name), `replica ${name}`);
     const left = this.#commitsOf(standby).length - standby.position;
@@ -69,7 +69,7 @@ export class Replication {
     }
   }
 
-  /** When a replica repeats its next commit; null where there is none, or where the steps say when. */
+  /** Null if the replica has caught up, or if only `replay` steps advance it. */
   #nextReplayOf(standby: Standby): Instant | null {
     const at = this.#commitsOf(standby)[standby.position];
     const { lagMilliseconds } = standby.spec;

@@ -4,25 +4,25 @@ import type { CommittedRows, OutboxRow } from '../../programs/ports.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
 import type { Recorder } from '../recorder.js';
 
-/** A logical replication slot: what its database has committed behind the confirmed position is kept for it. */
+/** A logical replication slot. It retains the commits after the confirmed position. */
 export interface Slot {
   readonly database: string;
   confirmed: number;
 }
 
-/** One connection to a slot: how far it has streamed. A new one begins behind what is confirmed. */
+/** A connection to a slot and how far it has read. A new connection starts after the confirmed position. */
 export interface Stream {
-  /** Null where it is not connected. */
+  /** Null while disconnected. */
   slot: Slot | null;
   position: number;
 }
 
-/** The table whose inserts a relay wants; everything else that a transaction changes is not decoded. */
+/** Only inserts into this table are decoded. */
 const outbox = 'outbox';
 
 /**
- * The slots of all databases. What they stream is the order of commits, which the trace has: each commit of a database
- * is one of its events, and its number in that database is its position.
+ * Simulates replication slots from the trace. Each `rows-committed` event is one transaction, and its number within its
+ * database is its position.
  */
 export class Slots {
   readonly #slots = new Map<string, Slot>();
@@ -31,18 +31,18 @@ export class Slots {
 
   constructor(readonly recorder: Recorder) {}
 
-  /** Makes the slot that `owner` has from the start. It is older than the rows that are there from the start. */
+  /** The initial slot predates the seed rows, so it streams them too. */
   create(owner: string, database: string): void {
     this.#slots.set(owner, { database, confirmed: 0 });
   }
 
-  /** Makes the slot of `owner` anew: it begins with the next commit. */
+  /** Drops the slot and creates it again. The new slot starts at the next commit. */
   recreate(owner: string): void {
     const { database } = this.slotOf(owner);
     this.#slots.set(owner, { database, confirmed: this.#commitsOf(database).length });
   }
 
-  /** What the slot of `owner` still has for it, as plain data; null for whoever has none. */
+  /** The confirmed position and the rows after it, for the explorer to compare; null if `owner` has no slot. */
   leftFor(owner: string): unknown {
     const slot = this.#slots.get(owner);
     if (!slot) return null;
@@ -56,7 +56,7 @@ export class Slots {
     return present(this.#slots.get(owner), `slot of ${owner}`);
   }
 
-  /** Whole transactions behind `position`: at least one where there is any, with at most `rows` rows of the outbox. */
+  /** Whole transactions after `position`, up to `rows` outbox rows. The first one is returned even if it is larger. */
   commitsAfter(database: string, position: number, rows: number): CommittedRows[] {
     const found: CommittedRows[] = [];
     let room = rows;

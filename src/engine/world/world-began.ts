@@ -3,7 +3,7 @@ import type { ActorSpec, BranchSpec, ProcessSpec, Scenario } from '../../scenari
 import type { DatabaseInfo, ProcessInfo, WorldBegan } from '../../trace/event.js';
 import { variantOf } from '../variant.js';
 
-/** What a trace begins with: everything there is. */
+/** The first event of a trace. It lists the databases, topics, groups and participants. */
 export function worldBeganEvent(
   scenario: Scenario,
   branch: BranchSpec,
