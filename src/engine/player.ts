@@ -69,7 +69,7 @@ export class Player {
     const firstEvent = recorder.events.length;
     const plan = new FaultPlan(step.faults);
     await this.#runGuarded(step.line, async () => {
-      await world.underWay.arriveAtStep(step.label);
+      await world.underWay.deliverAtStep(step.label);
       await this.#executor.act(step, plan);
       await world.releases.goOn();
     });

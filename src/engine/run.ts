@@ -112,7 +112,7 @@ async function playToTheEnd(
     for (const step of steps) await player.play(step);
     visit?.(world);
     await player.finish(invariants.includes('drained'));
-    await world.verify();
+    await world.verifyTables();
     return (await world.askInvariants()) ? 'complete' : 'invariants-skipped';
   } catch (error) {
     // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.

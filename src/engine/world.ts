@@ -11,7 +11,7 @@ import { Actor } from './actor.js';
 import { Connection } from './clients/connection.js';
 import type { ConsumerSession } from './clients/consumer-session.js';
 import { createDatabase } from './databases.js';
-import { askInvariant } from './expectations/custom-invariants.js';
+import { queryInvariant } from './expectations/custom-invariants.js';
 import type { ProcessWorld } from './participants/process-ports.js';
 import { Process } from './process.js';
 import type { Recorder } from './recorder.js';
@@ -84,7 +84,7 @@ export class World implements ProcessWorld {
       this.cluster.tick(this.#clock);
       this.recordKafkaEvents();
       await this.replication.replayDue();
-      await this.underWay.arriveAt(due);
+      await this.underWay.deliverDue(due);
       await this.#fireTimeouts();
     }
     this.#setClock(end);
@@ -162,13 +162,13 @@ export class World implements ProcessWorld {
     }
     for (const invariant of ownInvariants) {
       const database = present(this.#databases.get(invariant.database), `database ${invariant.database}`);
-      this.recorder.emit(await askInvariant(invariant, database));
+      this.recorder.emit(await queryInvariant(invariant, database));
     }
     return true;
   }
 
   /** Asserts that the trace and PostgreSQL agree on every table. */
-  async verify(): Promise<void> {
+  async verifyTables(): Promise<void> {
     for (const database of this.#databases.values()) {
       await compareTables(database, this.recorder.watch.world);
     }

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { askInvariant } from '../../src/engine/expectations/custom-invariants.js';
+import { queryInvariant } from '../../src/engine/expectations/custom-invariants.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import type { Database } from '../../src/postgres/ports.js';
 import { openServer } from '../support/server.js';
@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => server.close());
 
 const ask = (sql: string) =>
-  askInvariant({ name: 'own', line: 7, database: 'db', sql, message: { en: 'm', ru: 'm' } }, database);
+  queryInvariant({ name: 'own', line: 7, database: 'db', sql, message: { en: 'm', ru: 'm' } }, database);
 
 test.each([
   ["SELECT nextval('ids')", 'changes-something', 'cannot execute nextval() in a read-only transaction'],

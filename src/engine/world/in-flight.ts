@@ -22,7 +22,7 @@ export class InFlight {
     return this.#messages.length;
   }
 
-  async arriveAtStep(label: string | null): Promise<void> {
+  async deliverAtStep(label: string | null): Promise<void> {
     if (label !== null) await this.#deliver(({ arrival }) => arrival.at === 'step' && arrival.label === label);
   }
 
@@ -32,7 +32,7 @@ export class InFlight {
     return instants.length > 0 ? Math.min(...instants) : null;
   }
 
-  async arriveAt(instant: Instant): Promise<void> {
+  async deliverDue(instant: Instant): Promise<void> {
     await this.#deliver((message) => message.instant !== null && message.instant <= instant);
   }
 
