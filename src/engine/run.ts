@@ -1,4 +1,3 @@
-import type { Evidence } from '../invariants/check.js';
 import type { NamedVerdict } from '../invariants/registry.js';
 import { isViolationFinal } from '../invariants/registry.js';
 import type { InvariantVerdict } from '../model/names.js';
@@ -25,7 +24,7 @@ export interface JudgedInvariant {
   readonly needed: boolean;
   /** Whether the scenario expects a violation. */
   readonly announced: boolean;
-  readonly evidence: readonly Evidence[];
+  readonly evidence: NamedVerdict['evidence'];
   /** How many pieces of evidence were left out. */
   readonly furtherEvidence: number;
 }

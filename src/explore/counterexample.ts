@@ -1,7 +1,7 @@
 import { assert, present } from '../base/assert.js';
 import { StepRefused } from '../engine/player.js';
 import { type Run, runBranch } from '../engine/run.js';
-import type { EvidenceCode } from '../invariants/check.js';
+import type { EvidenceCode } from '../invariants/registry.js';
 import type { Outcome } from '../model/names.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import { loadScenario } from '../scenario/load.js';

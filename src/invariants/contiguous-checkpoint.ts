@@ -1,6 +1,31 @@
 import { partitionKey, recordName } from '../model/record.js';
 import type { PartitionState } from '../trace/partition-state.js';
-import { byName, type Check, type Findings, find, noFindings, verdictOf } from './check.js';
+import {
+  type BuiltInInvariant,
+  byName,
+  type Findings,
+  find,
+  type InvariantTexts,
+  noFindings,
+  verdictOf,
+} from './check.js';
+
+const texts = {
+  explanation: {
+    en: 'A consumer commits an offset only if all earlier records are processed (applied or already-applied). One record with an unknown outcome blocks the offset of its partition, even if later records are done. inbox-sim checks this at every offset commit.',
+    ru: 'Консьюмер коммитит offset, только если все записи до него обработаны (applied или already-applied). Запись с неизвестным результатом не даёт сдвинуть offset партиции, даже если следующие уже обработаны. Проверяется при каждом коммите offset.',
+  },
+  lesson: 'highest-offset-wins',
+  notExercised: { en: 'No consumer committed an offset.', ru: 'Ни один консьюмер не коммитил offset.' },
+  evidence: {
+    'offset-over-unresolved': ({ process, group, offset, record }) => ({
+      en: `${process} committed offset ${offset} for group ${group} while ${record} was not handled.`,
+      ru: `${process} закоммитил offset ${offset} группы ${group}, хотя ещё не обработал ${record}.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
 
 /** What one reader of a partition has behind it. */
 interface Prefix {
@@ -10,8 +35,8 @@ interface Prefix {
   readonly unknown: Record<number, true>;
 }
 
-interface State {
-  readonly findings: Findings;
+export interface State {
+  readonly findings: Findings<Code>;
   /** By process and partition. */
   readonly prefixes: Record<string, Prefix>;
   /** What anybody has resolved for a group stays resolved, by group and partition. */
@@ -19,8 +44,9 @@ interface State {
 }
 
 /** An offset is committed only over a contiguous prefix of resolved records, judged at each commit. */
-export const contiguousCheckpoint: Check<State> = {
+export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   name: 'contiguous-checkpoint',
+  texts,
   isViolationFinal: true,
   initial: () => ({ findings: noFindings(), prefixes: byName(), resolved: byName() }),
   step: (state, event, world) => {

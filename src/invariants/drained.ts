@@ -2,7 +2,51 @@ import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
-import { byName, type Check, type Evidence, find, noFindings, verdictOf } from './check.js';
+import {
+  type BuiltInInvariant,
+  byName,
+  type Evidence,
+  find,
+  type InvariantTexts,
+  noFindings,
+  verdictOf,
+} from './check.js';
+
+const texts = {
+  explanation: {
+    en: 'After the faults stop and every process restarts once, no work remains. Every reachable record is processed, no "source" row waits to be published, and the lag is 0. No client is waiting or has an open transaction.',
+    ru: 'Когда сбои закончились и каждый процесс один раз перезапустился, работы не остаётся. Все доступные записи обработаны, строки в таблицах "source" не ждут отправки, лаг равен 0. Зависших запросов и открытых транзакций нет.',
+  },
+  lesson: 'history-first-refused',
+  notExercised: {
+    en: 'There is no record in the log, and no row in a table with the role source.',
+    ru: 'В логе нет записей, а в таблицах с ролью source нет строк.',
+  },
+  evidence: {
+    'record-unresolved': ({ record, event, group, error }) => ({
+      en: `group ${group} cannot get past ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it stays unhandled' : `each delivery fails (${error})`}.`,
+      ru: `Группа ${group} застряла на ${record} ${event === '-' ? '' : `(${event})`}: ${error === '-' ? 'запись остаётся необработанной' : `каждая доставка кончается ошибкой ${error}`}.`,
+    }),
+    'no-position': ({ group, partition }) => ({
+      en: `group ${group} has no offset in ${partition} to continue from, and auto.offset.reset=none picks no offset.`,
+      ru: `У группы ${group} нет в ${partition} offset, с которого можно читать дальше, а auto.offset.reset=none не выбирает offset сам.`,
+    }),
+    'offset-behind': ({ group, partition, position, end }) => ({
+      en: `every record of ${partition} is handled, yet group ${group} stays at ${position} of ${end}.`,
+      ru: `Все записи ${partition} обработаны, но группа ${group} стоит на ${position} из ${end}.`,
+    }),
+    'row-pending': ({ event, table }) => ({
+      en: `${event} still waits in ${table}.`,
+      ru: `${event} всё ещё ждёт в ${table}.`,
+    }),
+    unfinished: ({ actor }) => ({
+      en: `${actor} still has a transaction open or waits for a reply.`,
+      ru: `У ${actor} открыта транзакция, или он ждёт ответа.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
 
 interface LastTry {
   readonly step: number;
@@ -10,7 +54,7 @@ interface LastTry {
   readonly code: string;
 }
 
-interface State {
+export interface State {
   drained: boolean;
   /** Records that a group has resolved, by group and record. */
   readonly resolved: Record<string, true>;
@@ -25,8 +69,9 @@ interface State {
  * After the faults have ended and everything has restarted once, nothing is left to do: no reachable record is
  * unresolved, no row of a source is pending, the lag is 0, and nobody waits. Evidence is the first thing that cannot move.
  */
-export const drained: Check<State> = {
+export const drained: BuiltInInvariant<State, Code> = {
   name: 'drained',
+  texts,
   initial: () => ({ drained: false, resolved: byName(), unknown: byName(), errors: byName(), unfinished: [] }),
   step: (state, event, world) => {
     switch (event.kind) {
@@ -55,7 +100,7 @@ export const drained: Check<State> = {
     }
   },
   verdict: (state, world) => {
-    const findings = noFindings();
+    const findings = noFindings<Code>();
     if (!state.drained) return verdictOf(findings);
     for (const evidence of stuckThings(state, world)) find(findings, evidence);
     findings.exercised ||=
@@ -83,7 +128,7 @@ function noteConclusion(state: State, event: TraceEvent & { kind: 'concluded' },
   delete state.unknown[key];
 }
 
-function* stuckThings(state: State, world: WorldState): Generator<Evidence> {
+function* stuckThings(state: State, world: WorldState): Generator<Evidence<Code>> {
   for (const actor of state.unfinished) yield { code: 'unfinished', step: world.step, args: { actor } };
   for (const { database, table } of world.tablesOf('source')) {
     for (const row of table.rows()) {
@@ -118,7 +163,7 @@ function stuckPartition(
   topic: string,
   partition: number,
   position: number,
-): Evidence {
+): Evidence<Code> {
   const log = world.partition(topic, partition);
   for (let offset = position; offset < log.highWatermark; offset++) {
     const key = `${group} ${recordName({ topic, partition, offset })}`;

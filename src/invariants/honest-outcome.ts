@@ -1,12 +1,33 @@
 import { recordName } from '../model/record.js';
-import { type Check, type Findings, find, noFindings, verdictOf } from './check.js';
+import { type BuiltInInvariant, type Findings, find, type InvariantTexts, noFindings, verdictOf } from './check.js';
+
+const texts = {
+  explanation: {
+    en: 'When a handler returns applied or already-applied, the committed row exists at that moment. The outcome unknown claims nothing, so it never violates this.',
+    ru: 'Если обработчик вернул applied или already-applied, строка в этот момент уже закоммичена. Результат unknown ничего не обещает, поэтому нарушением не бывает.',
+  },
+  lesson: 'split-transaction-bug',
+  notExercised: {
+    en: 'No consumer returned applied or already-applied for a record with an event, in a group with a table of the role effect.',
+    ru: 'Ни один консьюмер не вернул applied или already-applied для записи с событием в группе, у которой есть таблица с ролью effect.',
+  },
+  evidence: {
+    'claim-without-row': ({ process, outcome, event, table }) => ({
+      en: `${process} returned ${outcome} for ${event}, but ${table} had no committed row for it.`,
+      ru: `${process} вернул ${outcome} для ${event}, а закоммиченной строки в ${table} не было.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
 
 /**
  * Whoever says `applied` or `already-applied` must be right at that moment: the committed row of effect is there.
  * `unknown` claims nothing and is never accused.
  */
-export const honestOutcome: Check<Findings> = {
+export const honestOutcome: BuiltInInvariant<Findings<Code>, Code> = {
   name: 'honest-outcome',
+  texts,
   isViolationFinal: true,
   initial: noFindings,
   step: (findings, event, world) => {

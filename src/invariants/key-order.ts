@@ -1,10 +1,38 @@
 import { sourceEventOf } from '../model/sql.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
-import { byName, type Check, type Findings, find, noFindings, verdictOf } from './check.js';
+import {
+  type BuiltInInvariant,
+  byName,
+  type Findings,
+  find,
+  type InvariantTexts,
+  noFindings,
+  verdictOf,
+} from './check.js';
 
-interface State {
-  readonly findings: Findings;
+const texts = {
+  explanation: {
+    en: 'Events with the same key reach Kafka in the order they were created, and each group processes them in that order. Only the first arrival of an event counts, because a redelivery is always late.',
+    ru: 'События с одним ключом попадают в Kafka в порядке создания, и каждая группа обрабатывает их в том же порядке. Учитывается только первая доставка: повторы всегда приходят позже.',
+  },
+  lesson: 'two-relays-skip-locked',
+  notExercised: {
+    en: 'No two events of one key came to the same place.',
+    ru: 'В одно и то же место не пришло двух событий с одним ключом.',
+  },
+  evidence: {
+    'later-before-earlier': ({ event, later, key, where }) => ({
+      en: `${event} comes after ${later} in ${where}, although it happened first; both have the key ${key}.`,
+      ru: `${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
+
+export interface State {
+  readonly findings: Findings<Code>;
   /** The place of each event in the order in which events came to be: as rows of a source, else as records that somebody has sent or tried to send. */
   readonly places: Record<string, number>;
   /** For each place where events of a key arrive (the topic, a group), the last event there and its place. */
@@ -14,8 +42,9 @@ interface State {
 }
 
 /** Events of one key come into the log, and are applied by each group, in the order in which they came to be. */
-export const keyOrder: Check<State> = {
+export const keyOrder: BuiltInInvariant<State, Code> = {
   name: 'key-order',
+  texts,
   initial: () => ({ findings: noFindings(), places: byName(), last: byName(), seen: byName(), lastPlace: 0 }),
   step: (state, event, world) => {
     switch (event.kind) {

@@ -1,21 +1,46 @@
 import type { TableRows } from '../trace/table-rows.js';
 import type { WorldState } from '../trace/world-state.js';
-import { type Check, type Findings, find, noFindings, verdictOf } from './check.js';
+import { type BuiltInInvariant, type Findings, find, type InvariantTexts, noFindings, verdictOf } from './check.js';
+
+const texts = {
+  explanation: {
+    en: 'Every marker has its row in an "effect" table, and every such row has its marker. With only the marker, the event counts as processed and its row is lost. With only the row, the next delivery adds a second one.',
+    ru: 'Маркер и строка в таблице с ролью "effect" бывают только вместе. Если есть только маркер, событие считается обработанным, а данные потеряны. Если есть только строка, повторная доставка добавит вторую.',
+  },
+  lesson: 'split-transaction-bug',
+  notExercised: {
+    en: 'No event has a row in a table with the role marker or effect.',
+    ru: 'Ни у одного события нет строки в таблице с ролью marker или effect.',
+  },
+  evidence: {
+    'marker-without-row': ({ event, table, others }) => ({
+      en: `${event} has a marker in ${table} and no row${others ? ` in ${others}` : ''}.`,
+      ru: `У ${event} есть маркер в ${table}, а строки${others ? ` в ${others}` : ''} нет.`,
+    }),
+    'row-without-marker': ({ event, table, others }) => ({
+      en: `${event} has a row in ${table} and no marker${others ? ` in ${others}` : ''}.`,
+      ru: `У ${event} есть строка в ${table}, а маркера${others ? ` в ${others}` : ''} нет.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
 
 /** A marker exactly where a row of effect is: neither a marker alone (a lost event) nor a row alone (an unprotected one). */
-export const markerWithRow: Check<null> = {
+export const markerWithRow: BuiltInInvariant<null, Code> = {
   name: 'marker-with-row',
+  texts,
   initial: () => null,
   step: () => {},
   interest: () => 'nothing',
   verdict: (_, world) => {
-    const findings = noFindings();
+    const findings = noFindings<Code>();
     for (const database of world.databases.keys()) judge(findings, world, database);
     return verdictOf(findings);
   },
 };
 
-function judge(findings: Findings, world: WorldState, database: string): void {
+function judge(findings: Findings<Code>, world: WorldState, database: string): void {
   const markers = world.tablesOf('marker', database).map(({ table }) => table);
   const effects = world.tablesOf('effect', database).map(({ table }) => table);
   const others = (tables: TableRows[]) => tables.map(({ info }) => `${database}.${info.name}`).join(', ');

@@ -4,12 +4,15 @@ import type { GroupInfo, RecordRef, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
-import { byName, type Check, type Evidence, type Findings, find, noFindings, verdictOf } from './check.js';
+import { type BuiltInInvariant, byName, type Evidence, type Findings, find, noFindings, verdictOf } from './check.js';
+import { texts } from './no-lost-event-texts.js';
+
+type Code = keyof typeof texts.evidence;
 
 /** From a step on, the first offset that is there, or that a group would still read; a step that moves it twice counts once. */
 type Course = { readonly step: number; readonly from: number }[];
 
-interface State {
+export interface State {
   /** What a group would read of each of its partitions, through the run. */
   readonly courses: Record<string, Course>;
   /** Where a group stands in a partition when the scenario begins: it has read everything below before. */
@@ -39,8 +42,9 @@ interface Written {
  * Every event is applied, or can still be reached: as a row that a relay's next poll selects, or as a record that the
  * group would still read. Judged for each event by itself; totals can agree while one is lost and another counted twice.
  */
-export const noLostEvent: Check<State> = {
+export const noLostEvent: BuiltInInvariant<State, Code> = {
   name: 'no-lost-event',
+  texts,
   initial: () => ({
     courses: byName(),
     readBefore: byName(),
@@ -104,7 +108,7 @@ export const noLostEvent: Check<State> = {
     }
   },
   verdict: (state, world) => {
-    const findings = noFindings();
+    const findings = noFindings<Code>();
     const pending = judgeSources(findings, state, world);
     for (const group of world.groups.values()) judgeGroup(findings, state, world, group, pending);
     return verdictOf(findings);
@@ -167,7 +171,7 @@ function noteTruncated(state: State, place: string, step: number): void {
 }
 
 /** Judges events that were rows of a source; returns those that a relay will still publish. */
-function judgeSources(findings: Findings, state: State, world: WorldState): Set<string> {
+function judgeSources(findings: Findings<Code>, state: State, world: WorldState): Set<string> {
   const pending = new Set<string>();
   for (const { table } of world.tablesOf('source')) {
     for (const event of table.events()) {
@@ -188,7 +192,13 @@ function isLeftToGroups({ carried }: State, world: WorldState, event: string): b
   return [...world.groups.values()].some((group) => group.topic === topic && world.effectsOf(group.name).length > 0);
 }
 
-function judgeGroup(findings: Findings, state: State, world: WorldState, group: GroupInfo, pending: Set<string>): void {
+function judgeGroup(
+  findings: Findings<Code>,
+  state: State,
+  world: WorldState,
+  group: GroupInfo,
+  pending: Set<string>,
+): void {
   const effects = world.effectsOf(group.name);
   if (effects.length === 0) return;
   for (const event of world.eventsInLog()) {
@@ -222,7 +232,7 @@ function lost(
   group: GroupInfo,
   event: string,
   { topic, partition, offset }: Omit<RecordRef, 'event'>,
-): Evidence {
+): Evidence<Code> {
   const committed = world.committed(group.name, topic, partition);
   const key = partitionKey(group.name, topic, partition);
   const course = state.courses[key] ?? [];

@@ -1,13 +1,34 @@
-import { type Check, find, noFindings, verdictOf } from './check.js';
+import { type BuiltInInvariant, find, type InvariantTexts, noFindings, verdictOf } from './check.js';
+
+const texts = {
+  explanation: {
+    en: 'Each event has at most one row in the tables with the role "effect". A consumer violates this when it treats a redelivered record as new: it has no inbox, or it writes the marker and the row in separate transactions.',
+    ru: 'В таблицах с ролью "effect" на каждое событие приходится не больше одной строки. Нарушается, когда консьюмер принимает дубль за новое событие: у него нет inbox или он пишет маркер и строку в разных транзакциях.',
+  },
+  lesson: 'duplicate-900',
+  notExercised: {
+    en: 'No event has a row in a table with the role effect.',
+    ru: 'Ни у одного события нет строки в таблице с ролью effect.',
+  },
+  evidence: {
+    'rows-of-one-event': ({ event, table, count }) => ({
+      en: `${event} has ${count} rows in ${table}.`,
+      ru: `${event} записано в ${table} несколько раз (строк: ${count}).`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
 
 /** For each event there is at most one row of effect. */
-export const oneRowPerEvent: Check<null> = {
+export const oneRowPerEvent: BuiltInInvariant<null, Code> = {
   name: 'one-row-per-event',
+  texts,
   initial: () => null,
   step: () => {},
   interest: () => 'nothing',
   verdict: (_, world) => {
-    const findings = noFindings();
+    const findings = noFindings<Code>();
     for (const { database, table } of world.tablesOf('effect')) {
       for (const event of table.events()) {
         findings.exercised = true;

@@ -1,6 +1,16 @@
 import type { LocalText } from '../model/text.js';
+import { inOneLine } from '../model/text.js';
 import type { QueryAnswered } from '../trace/store-event.js';
-import { type Check, find, noFindings, verdictOf } from './check.js';
+import { type Check, type EvidenceTexts, find, noFindings, verdictOf } from './check.js';
+
+export const ownEvidence = {
+  'query-found-rows': ({ en = '', ru = '', row }) => ({
+    en: `${inOneLine(en)} (${row})`,
+    ru: `${inOneLine(ru)} (${row})`,
+  }),
+} satisfies EvidenceTexts;
+
+type Code = keyof typeof ownEvidence;
 
 /** An invariant of a scenario's own: a query, asked by the engine, that must answer no row. */
 export interface QueriedInvariant {
@@ -13,7 +23,7 @@ interface State {
   last: QueryAnswered | null;
 }
 
-export function ownInvariant({ name, message }: QueriedInvariant): Check<State> {
+export function ownInvariant({ name, message }: QueriedInvariant): Check<State, Code> {
   return {
     name,
     initial: () => ({ last: null }),
@@ -24,7 +34,7 @@ export function ownInvariant({ name, message }: QueriedInvariant): Check<State> 
     },
     interest: ({ kind }) => (kind === 'query-answered' || kind === 'step-skipped' ? 'event' : 'nothing'),
     verdict: ({ last }) => {
-      const findings = noFindings();
+      const findings = noFindings<Code>();
       if (!last) return verdictOf(findings);
       findings.exercised = true;
       const { columns, rows } = last;

@@ -1,7 +1,9 @@
 import type { InvariantName } from '../model/names.js';
+import { INVARIANTS } from '../model/names.js';
+import type { Language } from '../model/text.js';
 import type { TraceEvent } from '../trace/event.js';
 import { WorldState } from '../trace/world-state.js';
-import type { Check, Interest, Verdict } from './check.js';
+import type { Check, EvidenceArgs, EvidenceTexts, Interest, InvariantTexts, Verdict } from './check.js';
 import { contiguousCheckpoint } from './contiguous-checkpoint.js';
 import { drained } from './drained.js';
 import { effectOnce } from './effect-once.js';
@@ -12,7 +14,7 @@ import { monotonicReads } from './monotonic-reads.js';
 import { noLostEvent } from './no-lost-event.js';
 import { noPhantomEvent } from './no-phantom-event.js';
 import { oneRowPerEvent } from './one-row-per-event.js';
-import { ownInvariant, type QueriedInvariant } from './own-invariant.js';
+import { ownEvidence, ownInvariant, type QueriedInvariant } from './own-invariant.js';
 import { readYourWrites } from './read-your-writes.js';
 import { repositoryContract } from './repository-contract.js';
 
@@ -32,11 +34,34 @@ const checks = {
   drained,
 } satisfies Record<InvariantName, unknown>;
 
+export type EvidenceCode =
+  | { [Name in InvariantName]: keyof (typeof checks)[Name]['texts']['evidence'] }[InvariantName]
+  | keyof typeof ownEvidence;
+
+export type EvidenceSentences = Readonly<Record<EvidenceCode, (args: EvidenceArgs) => string>>;
+
+export function invariantTexts(name: InvariantName): InvariantTexts {
+  return checks[name].texts;
+}
+
+export function evidenceSentences(language: Language): EvidenceSentences {
+  const tables: EvidenceTexts[] = [...INVARIANTS.map((name) => invariantTexts(name).evidence), ownEvidence];
+  const sentences = tables.flatMap((table) => Object.entries(table));
+  return Object.fromEntries(
+    sentences.map(([code, sentence]) => [code, (args: EvidenceArgs) => sentence(args)[language]]),
+  ) as EvidenceSentences;
+}
+
+export function notExercisedSentences(language: Language): Readonly<Record<InvariantName, string>> {
+  const sentences = INVARIANTS.map((name) => [name, invariantTexts(name).notExercised[language]]);
+  return Object.fromEntries(sentences);
+}
+
 export function isViolationFinal(name: string): boolean {
   return Object.values(checks).some((check) => check.name === name && check.isViolationFinal);
 }
 
-export interface NamedVerdict extends Verdict {
+export interface NamedVerdict extends Verdict<EvidenceCode> {
   readonly name: string;
   /** False where the invariant is one that a program claims, and none in this world does. */
   readonly applies: boolean;
@@ -45,14 +70,14 @@ export interface NamedVerdict extends Verdict {
 /** Watches a trace event by event and judges it by some invariants; it never drives. */
 export class Watch {
   readonly world = new WorldState();
-  readonly #folds: readonly { readonly check: Check; readonly state: unknown }[];
+  readonly #folds: readonly { readonly check: Check<unknown, EvidenceCode>; readonly state: unknown }[];
 
   constructor(invariants: readonly InvariantName[], own: readonly QueriedInvariant[] = []) {
     // Each state is handed only to the check that made it.
     const listed = Object.entries(checks).flatMap(([name, check]) =>
-      (invariants as readonly string[]).includes(name) ? [check as Check] : [],
+      (invariants as readonly string[]).includes(name) ? [check as Check<unknown, EvidenceCode>] : [],
     );
-    const all = [...listed, ...own.map((invariant) => ownInvariant(invariant) as Check)];
+    const all = [...listed, ...own.map((invariant) => ownInvariant(invariant) as Check<unknown, EvidenceCode>)];
     this.#folds = all.map((check) => ({ check, state: check.initial() }));
   }
 

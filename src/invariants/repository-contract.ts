@@ -1,7 +1,48 @@
 import { isSqlOperation } from '../model/names.js';
 import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
-import { byName, type Check, type EvidenceCode, type Findings, find, noFindings, verdictOf } from './check.js';
+import {
+  type BuiltInInvariant,
+  byName,
+  type Findings,
+  find,
+  type InvariantTexts,
+  noFindings,
+  verdictOf,
+} from './check.js';
+
+const texts = {
+  explanation: {
+    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked.',
+    ru: 'Обработчик вызывает begin, tryInbox, saveHistory, commit и rollback в правильном порядке. Если tryInbox не вернул строку, он делает один rollback и возвращает already-applied. При ошибке после begin он делает один rollback и возвращает unknown с той же ошибкой. После успешного commit он rollback не вызывает. Проверяется только у программ, которые заявляют этот контракт.',
+  },
+  lesson: 'duplicate-900',
+  notExercised: { en: 'No program called its repository.', ru: 'Ни одна программа не обращалась к репозиторию.' },
+  evidence: {
+    'contract-unexpected-call': ({ process, call }) => ({
+      en: `${process} called ${call} where the contract does not allow it.`,
+      ru: `${process} вызвал ${call} там, где контракт этого не допускает.`,
+    }),
+    'contract-rollback-after-commit': ({ process }) => ({
+      en: `${process} rolled back after a successful commit.`,
+      ru: `${process} сделал rollback после успешного commit.`,
+    }),
+    'contract-no-clean-up': ({ process, record }) => ({
+      en: `${process} finished ${record} without exactly one clean-up rollback.`,
+      ru: `${process} закончил с ${record}, не вызвав ровно один rollback как cleanup.`,
+    }),
+    'contract-wrong-outcome': ({ process, record, outcome }) => ({
+      en: `${process} returned ${outcome} for ${record}, which does not match what the database answered.`,
+      ru: `${process} вернул ${outcome} для ${record}, хотя база ответила другое.`,
+    }),
+    'contract-other-error': ({ process, record }) => ({
+      en: `${process} returned a different error for ${record} than the one it got.`,
+      ru: `${process} вернул для ${record} не ту ошибку, которую получил.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
 
 /**
  * Where a unit of work stands: what it may call next and conclude. `failed` needs no clean-up, `dirty` and `known`
@@ -26,8 +67,8 @@ interface Unit {
   failedBy: number | null;
 }
 
-interface State {
-  readonly findings: Findings;
+export interface State {
+  readonly findings: Findings<Code>;
   /** The unit of work that each process is in. */
   readonly units: Record<string, { readonly unit: number; readonly call: Unit }>;
 }
@@ -36,8 +77,9 @@ interface State {
  * The contract of `processHistoryOnce`, call by call, for programs that claim it. A unit that a crash cuts short needs
  * only to be the beginning of an allowed sequence.
  */
-export const repositoryContract: Check<State> = {
+export const repositoryContract: BuiltInInvariant<State, Code> = {
   name: 'repository-contract',
+  texts,
   isViolationFinal: true,
   claimed: true,
   initial: () => ({ findings: noFindings(), units: byName() }),
@@ -72,7 +114,7 @@ export const repositoryContract: Check<State> = {
 };
 
 /** Follows one call; returns what is wrong with it, or null. */
-function judgeCall(state: State, unit: Unit, event: TraceEvent & { kind: 'operation' }): EvidenceCode | null {
+function judgeCall(state: State, unit: Unit, event: TraceEvent & { kind: 'operation' }): Code | null {
   if (!isSqlOperation(event.name) || event.client === 'waiting' || unit.phase === 'broken') return null;
   state.findings.exercised = true;
   const failed = event.client !== 'ok';
@@ -102,7 +144,7 @@ function following(phase: Phase, event: TraceEvent & { kind: 'operation' }, fail
   return null;
 }
 
-function judgeConclusion(state: State, unit: Unit, event: TraceEvent & { kind: 'concluded' }): EvidenceCode | null {
+function judgeConclusion(state: State, unit: Unit, event: TraceEvent & { kind: 'concluded' }): Code | null {
   if (unit.phase === 'broken') return null;
   // A record that could not even be decoded never came to the repository.
   if (unit.phase === 'new') return event.outcome === 'unknown' ? null : 'contract-wrong-outcome';

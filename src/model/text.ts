@@ -11,3 +11,8 @@ export interface Quiz {
   readonly right: number;
   readonly because: LocalText;
 }
+
+/** Joins the lines of an author's text, so that it can be part of a sentence. */
+export function inOneLine(text: string): string {
+  return text.trim().replace(/\s*\n\s*/g, ' ');
+}

@@ -3,7 +3,7 @@ import { limits } from '../base/limits.js';
 import { parseDuration } from '../base/time.js';
 import { brokerErrors } from '../kafka/errors.js';
 import type { ImpossibleFault } from '../model/diagnostic.js';
-import { type Arrival, FAULT_KINDS, type Fault } from '../model/fault.js';
+import { type Arrival, FAULT_KINDS, type Fault, type FaultKind } from '../model/fault.js';
 import { KAFKA_OPERATIONS, type KafkaOperation, type Operation, SLOT_OPERATIONS } from '../model/names.js';
 import { closesSession } from '../model/sql.js';
 import { allOperations } from '../programs/operations.js';
@@ -12,7 +12,9 @@ import { mapping, optional } from './yaml/collections.js';
 import { type Located, pairsOf, type Reader, spanOf, valueNode } from './yaml/reader.js';
 import { type JsonSchema, oneOf, text, whole } from './yaml/rules.js';
 
-const plainKinds = ['crash-before', 'crash-after', 'lost-request', 'lost-reply'] as const;
+/** These kinds are keys of the long form, such as `{delay: 5s}`. Every other kind is a plain word. */
+const takesValue = (kind: FaultKind) => kind === 'error' || kind === 'delay' || kind === 'late-reply';
+const plainKinds = FAULT_KINDS.filter((kind) => !takesValue(kind));
 
 /** The long form of a fault: `{error: 53300, occurrence: 2}`, `{kind: lost-reply, noticed: later}`, `{delay: 5s}`, `{late-reply: 5s}`. */
 export const longForm = mapping({
@@ -100,7 +102,7 @@ function readFault(node: Node, operation: Operation, place: FaultPlace, reader: 
   if (isScalar(node)) {
     const kind = oneOf('fault', FAULT_KINDS).read(node, reader);
     if (!kind) return undefined;
-    if (kind.value === 'error' || kind.value === 'delay' || kind.value === 'late-reply') {
+    if (takesValue(kind.value)) {
       return reader.wrongValue(kind.span, { is: 'with-detail', kind: kind.value }, kind.value);
     }
     return possible({ line, operation, fault: { kind: kind.value }, occurrence: 1 }, kind.span, reader);
@@ -137,7 +139,7 @@ function longFault(form: LongForm, place: FaultPlace, reader: Reader): Fault | u
     return until && { kind: form.delay ? 'delay' : 'late-reply', until };
   }
   const kind = form.kind?.value ?? 'crash-before';
-  if (kind === 'crash-before' || kind === 'crash-after') return { kind };
+  if (kind !== 'lost-request' && kind !== 'lost-reply') return { kind };
   if (form.connection) return { kind, connection: 'kept' };
   return noticed ? { kind, noticed } : { kind };
 }

@@ -1,16 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { invariantTexts } from '../../src/invariants/registry.js';
 import { DIAGNOSTIC_CODES, type Diagnostic } from '../../src/model/diagnostic.js';
-import { FAULT_KINDS } from '../../src/model/fault.js';
+import { FAULT_KINDS, faultTexts } from '../../src/model/fault.js';
 import { INVARIANTS, OUTCOMES } from '../../src/model/names.js';
 import { REFUSAL_CODES } from '../../src/model/refusal.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { describeStatement } from '../../src/postgres/sql/statement.js';
 import { diagnosticExamples } from '../../src/report/explain/diagnostic-examples.js';
 import { renderTermList, renderTerms } from '../../src/report/explain/explain.js';
-import { faultExamples } from '../../src/report/explain/fault-examples.js';
 import { refusalExamples } from '../../src/report/explain/refusal-examples.js';
-import { shownBy } from '../../src/report/explain/shown-by.js';
 import { explainWordings, findTerms, knownNames, termsIn } from '../../src/report/explain/terms.js';
 import { widthOf } from '../../src/report/text/layout.js';
 import { WORDS } from '../../src/report/wording/explain.js';
@@ -34,8 +33,8 @@ describe('examples', () => {
   });
 
   test.each(FAULT_KINDS)('the one of the fault %s is right and has that fault', (kind) => {
-    expect(saidOf(faultExamples[kind])).toEqual([]);
-    const loaded = loadScenario(scenarioAround(faultExamples[kind]));
+    expect(saidOf(faultTexts[kind].example)).toEqual([]);
+    const loaded = loadScenario(scenarioAround(faultTexts[kind].example));
     const steps = loaded.kind === 'scenario' ? loaded.scenario.branches.flatMap((branch) => branch.steps) : [];
     expect(steps.flatMap(({ faults }) => faults.map(({ fault }) => fault.kind))).toEqual([kind]);
   });
@@ -117,7 +116,7 @@ test('what is watched in a bundled scenario is watched in one that there is', ()
 
 test.each(INVARIANTS)('the scenario of %s announces it as violated', (name) => {
   const announced: string[] = [];
-  parse(bundledText(shownBy[name]), (key, value) => {
+  parse(bundledText(invariantTexts(name).lesson), (key, value) => {
     if (key === 'violates') announced.push(...Object.values(value as string[] | Record<string, string[]>).flat());
     return value;
   });

@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
+import { ownEvidence } from '../../src/invariants/own-invariant.js';
+import { invariantTexts } from '../../src/invariants/registry.js';
+import { INVARIANTS } from '../../src/model/names.js';
 import { programs } from '../../src/programs/registry.js';
 import { stopText } from '../../src/report/failures.js';
 import { storedWords } from '../../src/report/stored-words/en.js';
@@ -89,4 +92,9 @@ describe('what users may have stored of longer runs and other limits', () => {
   ] as const)('says of a run that was stopped by %s why', (why, limit, english, russian) => {
     expect([stopText({ why, limit }, traceEn), stopText({ why, limit }, traceRu)]).toEqual([english, russian]);
   });
+});
+
+test('every evidence code belongs to one invariant, and has a stored sentence', () => {
+  const codes = [...INVARIANTS.map((name) => invariantTexts(name).evidence), ownEvidence].flatMap(Object.keys);
+  expect(codes.sort()).toEqual(Object.keys(traceEn.evidence).sort());
 });

@@ -1,8 +1,8 @@
-import type { InvariantName, Outcome } from '../../model/names.js';
+import type { Outcome } from '../../model/names.js';
 import type { Identifier, Word } from '../wording/explain.js';
 
 /** The bundled scenario in which a term of the field can be watched; the simulator's own words have none. */
-export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Identifier | Outcome | InvariantName, string>> = {
+export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Identifier | Outcome, string>> = {
   event: 'two-events-901',
   record: 'duplicate-900',
   'committed offset': 'crash-before-offset-commit',
@@ -75,17 +75,4 @@ export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Identifier
   applied: 'duplicate-900',
   'already-applied': 'duplicate-900',
   unknown: 'commit-lost-in-network',
-  // For an invariant, a scenario that announces it as violated, with its own program or with a variant.
-  'one-row-per-event': 'duplicate-900',
-  'marker-with-row': 'split-transaction-bug',
-  'no-lost-event': 'relay-marks-first',
-  'no-phantom-event': 'dual-write-four-outcomes',
-  'effect-once': 'retry-is-not-the-cure',
-  'key-order': 'two-relays-skip-locked',
-  'read-your-writes': 'stale-dashboard',
-  'monotonic-reads': 'sticky-replica',
-  'contiguous-checkpoint': 'highest-offset-wins',
-  'honest-outcome': 'split-transaction-bug',
-  'repository-contract': 'duplicate-900',
-  drained: 'history-first-refused',
 };

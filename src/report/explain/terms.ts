@@ -1,5 +1,6 @@
+import { invariantTexts } from '../../invariants/registry.js';
 import { DIAGNOSTIC_CODES, isWarning } from '../../model/diagnostic.js';
-import { FAULT_KINDS } from '../../model/fault.js';
+import { FAULT_KINDS, faultTexts } from '../../model/fault.js';
 import { INVARIANTS, OUTCOMES } from '../../model/names.js';
 import { REFUSAL_CODES } from '../../model/refusal.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
@@ -9,7 +10,6 @@ import { type ExplainWording, IDENTIFIERS, type TermKind, WORDS } from '../wordi
 import { ru } from '../wording/ru/explain.js';
 import { aliases } from './aliases.js';
 import { diagnosticExamples } from './diagnostic-examples.js';
-import { faultExamples } from './fault-examples.js';
 import { programTerms } from './program-terms.js';
 import { refusalExamples } from './refusal-examples.js';
 import { shownBy } from './shown-by.js';
@@ -40,8 +40,13 @@ export function termsIn(language: Language): readonly Term[] {
     ...IDENTIFIERS.map((name) => ({ ...plain('identifier', name, wording.identifiers[name]), ...watched(name) })),
     ...OUTCOMES.map((name) => ({ ...plain('outcome', name, wording.outcomes[name]), ...watched(name) })),
     ...programTerms(language),
-    ...FAULT_KINDS.map((name) => plain('fault', name, wording.faults[name], faultExamples[name])),
-    ...INVARIANTS.map((name) => ({ ...plain('invariant', name, wording.invariants[name]), ...watched(name) })),
+    ...FAULT_KINDS.map((name) =>
+      plain('fault', name, faultTexts[name].explanation[language], faultTexts[name].example),
+    ),
+    ...INVARIANTS.map((name) => {
+      const { explanation, lesson } = invariantTexts(name);
+      return { ...plain('invariant', name, explanation[language]), also: aliases[name] ?? [], shownBy: lesson };
+    }),
     ...DIAGNOSTIC_CODES.map((name): Term => {
       const { means, why } = wording.diagnostics[name];
       const kind = isWarning(name) ? 'warning' : 'diagnostic';

@@ -1,5 +1,6 @@
 import type { Counterexample } from '../../explore/counterexample.js';
 import type { CallSite } from '../../explore/state-graph.js';
+import { faultTexts } from '../../model/fault.js';
 import type { Language } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
@@ -41,7 +42,7 @@ export function toldSteps(
         heading: stepHeading(step, wording, language),
         operations: step.began.action === 'run' ? operations.map(nameOf).join(', ') : '',
         faults: operations.flatMap((each) =>
-          each.fault ? `${wording.exploration.fault[each.fault.kind](each.actor, nameOf(each))}.` : [],
+          each.fault ? `${faultTexts[each.fault.kind].sentence(each.actor, nameOf(each))[language]}.` : [],
         ),
       };
     });

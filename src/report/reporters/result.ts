@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
+import { inOneLine } from '../../model/text.js';
 import type { SuiteCase } from '../../suite/cases.js';
 import { wholeVerdict } from '../../suite/play.js';
 import type { PlayedCase } from '../../suite/play-case.js';
@@ -7,7 +8,6 @@ import type { SnapshotResult } from '../../suite/snapshot.js';
 import { lineDifference } from '../line-difference.js';
 import { type RunFinding, runFindings } from '../run-findings.js';
 import { scenarioLine } from '../snapshot.js';
-import { inOneLine } from '../wording/in-one-line.js';
 import type { Wording } from '../wording/wording.js';
 import type { CaseStatus } from './status.js';
 

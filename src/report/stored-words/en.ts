@@ -1,4 +1,5 @@
 import { describeOperation } from '../../programs/operations.js';
+import { notExercised } from './invariants.js';
 import { skipped } from './skipped-en.js';
 import { traceEn } from './trace-en.js';
 import type { StoredWords } from './words.js';
@@ -123,22 +124,7 @@ export const storedWords: StoredWords = {
     // Snapshots have never counted what they leave out here.
     furtherEvidence: () => null,
     furtherUnmet: (count) => `... ${count} more`,
-    notExercised: {
-      'one-row-per-event': 'No event has a row in a table with the role effect.',
-      'marker-with-row': 'No event has a row in a table with the role marker or effect.',
-      'no-lost-event':
-        'No event has a row in a table with the role source, or a record in a topic whose group writes to a table with the role effect.',
-      'no-phantom-event': 'There is no table with the role source, or no record in the log that carries an event.',
-      'effect-once': 'No effect was done for an event.',
-      'key-order': 'No two events of one key came to the same place.',
-      'read-your-writes': 'No client wrote an item and read it later ("writes", "reads").',
-      'monotonic-reads': 'No client read an item twice ("reads").',
-      'contiguous-checkpoint': 'Nobody committed an offset.',
-      'honest-outcome':
-        'Nobody concluded applied or already-applied for a record with an event, in a group with a table of the role effect.',
-      'repository-contract': 'No program called its repository.',
-      drained: 'There is no record in the log, and no row in a table with the role source.',
-    },
+    notExercised,
     stillBlocked: (names) => `still blocked: ${names}`,
     notAsked: 'Its query was never asked.',
     exerciseThem: 'What was not exercised: let it happen in the steps, or leave it out of the list "invariants".',

@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js';
+import { faultTexts } from '../../model/fault.js';
 import { isSqlOperation, KAFKA_OPERATIONS } from '../../model/names.js';
 import { type Row, rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
@@ -174,10 +175,11 @@ export function errorText({ error }: OperationDone): string {
   return [code, name, constraint && `(${constraint})`].filter(Boolean).join(' ');
 }
 
-function causeOf(operation: OperationDone, { words, wording }: Look): string {
+function causeOf(operation: OperationDone, { words, wording, language }: Look): string {
   const { fault, server, client, arrived } = operation;
   if (fault && 'connection' in fault) return words.timedOut;
-  if (fault && fault.kind !== 'error' && !arrived) return words.fault[fault.kind];
+  const note = fault && faultTexts[fault.kind].note;
+  if (note && !arrived) return note[language];
   if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.givenUp;
   if (server === 'refused' || (client === 'error' && server !== 'done'))
     return wording.reply.error(errorText(operation));

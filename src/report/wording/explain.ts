@@ -1,6 +1,5 @@
 import type { DiagnosticCode } from '../../model/diagnostic.js';
-import type { FaultKind } from '../../model/fault.js';
-import type { InvariantName, Outcome } from '../../model/names.js';
+import type { Outcome } from '../../model/names.js';
 
 /** Kafka and PostgreSQL terms that the lessons use without defining them. */
 const BASIC_WORDS = [
@@ -134,8 +133,6 @@ export interface ExplainWording {
   readonly heading: string;
   readonly unknown: (term: string, nearest: readonly string[]) => string;
   readonly diagnostics: Readonly<Record<DiagnosticCode, Meaning>>;
-  readonly invariants: Readonly<Record<InvariantName, string>>;
-  readonly faults: Readonly<Record<FaultKind, string>>;
   readonly outcomes: Readonly<Record<Outcome, string>>;
   readonly identifiers: Readonly<Record<Identifier, string>>;
   readonly words: Readonly<Record<Word, { readonly name: string; readonly text: string }>>;

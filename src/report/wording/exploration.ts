@@ -1,4 +1,3 @@
-import type { FaultKind } from '../../model/fault.js';
 import type { EngineRefusal } from '../../postgres/ports.js';
 
 /** What `explore` says, in one language. Numbers come ready to be shown. */
@@ -32,8 +31,6 @@ export interface ExplorationWording {
 
   readonly shortest: (faults: number, steps: number) => string;
   readonly drained: string;
-  /** What happened to an operation of a process. */
-  readonly fault: Readonly<Record<FaultKind, (process: string, operation: string) => string>>;
   readonly noFault: string;
   /** Follows a violation that appears only after the final restart. */
   readonly afterwards: string;

@@ -1,5 +1,3 @@
-import type { FaultKind } from '../../model/fault.js';
-
 /** What `run --step` says, in one language. */
 export interface SteppingWording {
   /** The prompt in the middle of a step. */
@@ -22,7 +20,6 @@ export interface SteppingWording {
   };
   readonly whichBranch: string;
   readonly whichFault: (operation: string) => string;
-  readonly faults: Readonly<Record<FaultKind, string>>;
   readonly whoFirst: string;
   readonly deeds: Readonly<Record<'run' | 'crash' | 'restart', (process: string) => string>>;
   readonly lookAt: string;

@@ -1,5 +1,5 @@
 import type { RunVerdict } from '../../engine/run.js';
-import type { EvidenceCode } from '../../invariants/check.js';
+import type { EvidenceCode } from '../../invariants/registry.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { InvariantVerdict, Operation } from '../../model/names.js';
 import type { WaitObstacle } from '../../model/refusal.js';

@@ -14,7 +14,7 @@ import {
 import { faultOf } from '../../../explore/move.js';
 import { branchOf } from '../../../explore/stage.js';
 import { type Stop, stopsOf } from '../../../explore/stops.js';
-import { FAULT_KINDS } from '../../../model/fault.js';
+import { FAULT_KINDS, faultTexts } from '../../../model/fault.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { stepText } from '../../../report/step-text.js';
@@ -206,12 +206,14 @@ export class Stepping {
   }
 
   async #fault(stop: Stop): Promise<undefined> {
-    const { whichFault, faults } = words().stepping;
+    const { whichFault } = words().stepping;
     const { operation } = present(stop.next, 'next operation');
     const possible = FAULT_KINDS.filter((kind) => impossible(operation, faultOf(kind, operation)) === null);
     const kind = await this.asking.choose(
       whichFault(operation),
-      this.#orNothing(possible.map((value) => ({ value, name: faults[value], short: value }))),
+      this.#orNothing(
+        possible.map((value) => ({ value, name: faultTexts[value].choice[this.screen.lang], short: value })),
+      ),
     );
     if (kind !== null)
       await this.#change(stop, withFault(this.#steps, branchOf(this.world), stop, faultOf(kind, operation)));

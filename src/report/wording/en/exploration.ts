@@ -36,15 +36,6 @@ export const exploration: ExplorationWording = {
   shortest: (faults, steps) =>
     `The shortest way to break it: ${faults === 0 ? 'no fault' : times(faults, 'fault')}, ${times(steps, 'step')}`,
   drained: 'Then every process restarts and runs until idle.',
-  fault: {
-    'crash-before': (process, operation) => `${process} crashes before it sends ${operation}`,
-    'crash-after': (process, operation) => `${operation} is executed, but ${process} crashes before the reply arrives`,
-    'lost-request': (process, operation) => `${process} sends ${operation}, but the request is lost`,
-    'lost-reply': (process, operation) => `${operation} is executed, but the reply to ${process} is lost`,
-    error: (process, operation) => `${process} sends ${operation} and gets an error`,
-    delay: (process, operation) => `${process} sends ${operation}, but the request arrives late`,
-    'late-reply': (process, operation) => `${operation} is executed, but the reply to ${process} arrives late`,
-  },
   afterwards: ' (after the restart)',
   noFault: 'This happens without any fault.',
   notFound: 'The search found no short example of the violation. Try a larger --budget.',

@@ -1,5 +1,5 @@
+import { evidenceSentences } from '../../../invariants/registry.js';
 import { describeOperation } from '../../../programs/operations.js';
-import { inOneLine } from '../in-one-line.js';
 import type { Wording } from '../wording.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
@@ -106,55 +106,7 @@ export const en: Wording = {
   notAnnounced: 'not expected',
   announcedButHolds: 'expected a violation, found none',
   atStep: (step) => (step === 0 ? '' : ` (step ${step})`),
-  evidence: {
-    'rows-of-one-event': ({ event, table, count }) => `${event} has ${count} rows in ${table}.`,
-    'marker-without-row': ({ event, table, others }) =>
-      `${event} has a marker in ${table} and no row${within(others)}.`,
-    'row-without-marker': ({ event, table, others }) =>
-      `${event} has a row in ${table} and no marker${within(others)}.`,
-    'lost-behind-offset': ({ event, record, group, committed }) =>
-      `group ${group} never applied ${event}: it continues from offset ${committed} and skips ${record}.`,
-    'lost-behind-reset': ({ event, record, group, committed, reset }) =>
-      `group ${group} never applied ${event} and will not read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=${reset} skips it.`,
-    'lost-without-position': ({ event, record, group, committed }) =>
-      `group ${group} never applied ${event} and cannot read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=none picks no offset.`,
-    'lost-with-record': ({ event, record, group }) =>
-      `group ${group} never applied ${event}, and ${record} is gone from the log.`,
-    'lost-before-publish': ({ event, table }) => `${event} counts as published in ${table}, but it is not in Kafka.`,
-    'never-published': ({ event, table }) => `${event} has a row in ${table}, but it is not in Kafka.`,
-    'event-without-fact': ({ event, record, table }) =>
-      `${record} carries ${event}, but ${table} never had a committed row for it.`,
-    'effect-again': ({ effect, event, actor, first }) =>
-      `${actor} repeated the effect ${effect} for ${event}${actor === first ? '' : `, after ${first}`}.`,
-    'later-before-earlier': ({ event, later, key, where }) =>
-      `${event} comes after ${later} in ${where}, although it happened first; both have the key ${key}.`,
-    'own-write-unseen': ({ client, item, wrote, saw }) =>
-      `${client} writes ${item}${shownAs(wrote)}, but later ${seenAs(saw)}.`,
-    'read-went-back': ({ client, item, before, saw }) =>
-      `${client} reads ${item}${shownAs(before)}, but later ${seenAs(saw)}.`,
-    'query-found-rows': ({ en: message = '', row }) => `${inOneLine(message)} (${row})`,
-    'offset-over-unresolved': ({ process, group, offset, record }) =>
-      `${process} committed offset ${offset} for group ${group} while ${record} was not handled.`,
-    'claim-without-row': ({ process, outcome, event, table }) =>
-      `${process} returned ${outcome} for ${event}, but ${table} had no committed row for it.`,
-    'record-unresolved': ({ record, event, group, error }) =>
-      `group ${group} cannot get past ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it stays unhandled' : `each delivery fails (${error})`}.`,
-    'no-position': ({ group, partition }) =>
-      `group ${group} has no offset in ${partition} to continue from, and auto.offset.reset=none picks no offset.`,
-    'offset-behind': ({ group, partition, position, end }) =>
-      `every record of ${partition} is handled, yet group ${group} stays at ${position} of ${end}.`,
-    'row-pending': ({ event, table }) => `${event} still waits in ${table}.`,
-    unfinished: ({ actor }) => `${actor} still has a transaction open or waits for a reply.`,
-    'contract-unexpected-call': ({ process, call }) =>
-      `${process} called ${call} where the contract does not allow it.`,
-    'contract-rollback-after-commit': ({ process }) => `${process} rolled back after a successful commit.`,
-    'contract-no-clean-up': ({ process, record }) =>
-      `${process} finished ${record} without exactly one clean-up rollback.`,
-    'contract-wrong-outcome': ({ process, record, outcome }) =>
-      `${process} returned ${outcome} for ${record}, which does not match what the database answered.`,
-    'contract-other-error': ({ process, record }) =>
-      `${process} returned a different error for ${record} than the one it got.`,
-  },
+  evidence: evidenceSentences('en'),
 
   run: {
     'as-announced': 'The run ended as the scenario says.',
@@ -209,19 +161,3 @@ export const en: Wording = {
     end: 'at the end',
   },
 };
-
-/** What an item was, in brackets behind its name; nothing where it was only there. */
-function shownAs(text: string | undefined): string {
-  if (text === '-') return ' (deleted)';
-  return text === '+' ? '' : ` (${text})`;
-}
-
-function seenAs(text: string | undefined): string {
-  if (text === '-') return 'does not find it';
-  return text === '+' ? 'finds it' : `reads ${text}`;
-}
-
-/** Where, as far as there is such a table. */
-function within(tables: string | undefined): string {
-  return tables ? ` in ${tables}` : '';
-}

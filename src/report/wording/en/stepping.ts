@@ -20,15 +20,6 @@ export const stepping: SteppingWording = {
   },
   whichBranch: 'Which branch?',
   whichFault: (operation) => `What happens to ${operation}?`,
-  faults: {
-    'crash-before': 'crash-before: the process crashes before it sends the request',
-    'crash-after': 'crash-after: the request is executed; the process crashes before the reply',
-    'lost-request': 'lost-request: the request never reaches the server',
-    'lost-reply': 'lost-reply: the request is executed, but the reply is lost',
-    error: 'error: the server returns an error',
-    delay: 'delay: the request arrives after the last step',
-    'late-reply': 'late-reply: the request is executed; the reply arrives after the last step',
-  },
   whoFirst: 'What happens first?',
   deeds: {
     run: (process) => `run ${process}`,

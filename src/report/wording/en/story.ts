@@ -31,14 +31,6 @@ export const story = {
       ? 'no confirmed COMMIT, so the offset stays and the record can come again'
       : 'the committed offset stays where it was',
 
-  fault: {
-    'crash-before': 'the process crashes before it sends the request',
-    'crash-after': 'the process crashes before the reply arrives',
-    'lost-request': 'the request is lost in the network',
-    'lost-reply': 'the reply is lost in the network',
-    delay: 'the request is delayed in the network',
-    'late-reply': 'the reply is delayed in the network',
-  },
   timedOut: 'the client times out; the connection stays open',
   givenUp: 'the delivery timeout runs out',
   failed: {

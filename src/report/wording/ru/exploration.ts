@@ -42,15 +42,6 @@ export const exploration: ExplorationWording = {
   shortest: (faults, steps) =>
     `Как сломать быстрее всего: ${faults === 0 ? 'без сбоев' : faultsOf(faults)}, ${counted(steps, 'шаг', 'шага', 'шагов')}`,
   drained: 'Потом все процессы перезапускаются и дорабатывают до конца.',
-  fault: {
-    'crash-before': (process, operation) => `${process} падает, не успев отправить ${operation}`,
-    'crash-after': (process, operation) => `${operation} выполнен, но ${process} падает, не дождавшись ответа`,
-    'lost-request': (process, operation) => `${process} отправляет ${operation}, но запрос теряется`,
-    'lost-reply': (process, operation) => `${operation} выполнен, но ответ до ${process} не доходит`,
-    error: (process, operation) => `${process} получает ошибку на ${operation}`,
-    delay: (process, operation) => `${process} отправляет ${operation}, но запрос задерживается в сети`,
-    'late-reply': (process, operation) => `${operation} выполнен, но ${process} получает ответ с задержкой`,
-  },
   afterwards: ' (после перезапуска)',
   noFault: 'Это происходит даже без сбоев.',
   notFound: 'Короткий пример нарушения найти не удалось. Попробуйте увеличить --budget.',

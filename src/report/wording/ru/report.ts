@@ -1,5 +1,5 @@
+import { evidenceSentences } from '../../../invariants/registry.js';
 import { describeOperation } from '../../../programs/operations.js';
-import { inOneLine } from '../in-one-line.js';
 import type { Wording } from '../wording.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
@@ -106,54 +106,7 @@ export const ru: Wording = {
   notAnnounced: 'этого не ожидалось',
   announcedButHolds: 'ожидалось нарушение, но его нет',
   atStep: (step) => (step === 0 ? '' : ` (шаг ${step})`),
-  evidence: {
-    'rows-of-one-event': ({ event, table, count }) => `${event} записано в ${table} несколько раз (строк: ${count}).`,
-    'marker-without-row': ({ event, table, others }) =>
-      `У ${event} есть маркер в ${table}, а строки${within(others)} нет.`,
-    'row-without-marker': ({ event, table, others }) =>
-      `У ${event} есть строка в ${table}, а маркера${within(others)} нет.`,
-    'lost-behind-offset': ({ event, record, group, committed }) =>
-      `Группа ${group} не обработала ${event}: она продолжит с offset ${committed} и пропустит ${record}.`,
-    'lost-behind-reset': ({ event, record, group, committed, reset }) =>
-      `Группа ${group} не обработала ${event} и не прочитает ${record}: ${committed === '-' ? 'offset не закоммичен' : `закоммиченный offset ${committed} вне лога`}, а auto.offset.reset=${reset} пропускает эту запись.`,
-    'lost-without-position': ({ event, record, group, committed }) =>
-      `Группа ${group} не обработала ${event} и не может прочитать ${record}: ${committed === '-' ? 'offset не закоммичен' : `закоммиченный offset ${committed} вне лога`}, а auto.offset.reset=none не выбирает offset сам.`,
-    'lost-with-record': ({ event, record, group }) =>
-      `Группа ${group} не обработала ${event}, а его запись (${record}) уже удалена из лога.`,
-    'lost-before-publish': ({ event, table }) => `${event} в ${table} числится отправленным, но в Kafka его нет.`,
-    'never-published': ({ event, table }) => `${event} сохранено в ${table}, но в Kafka не попало.`,
-    'event-without-fact': ({ event, record, table }) =>
-      `В Kafka лежит событие ${event} (${record}), а закоммиченной строки для него в ${table} никогда не было.`,
-    'effect-again': ({ effect, event, actor, first }) =>
-      `${actor} ещё раз выполнил ${effect} для ${event}${actor === first ? '' : `, уже после ${first}`}.`,
-    'later-before-earlier': ({ event, later, key, where }) =>
-      `${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
-    'own-write-unseen': ({ client, item, wrote, saw }) =>
-      `Клиент ${client} записал ${item}${shownAs(wrote)}, а потом ${seenAs(saw)}.`,
-    'read-went-back': ({ client, item, before, saw }) =>
-      `Клиент ${client} прочитал ${item}${shownAs(before)}, а потом ${seenAs(saw)}.`,
-    'query-found-rows': ({ ru: message = '', row }) => `${inOneLine(message)} (${row})`,
-    'offset-over-unresolved': ({ process, group, offset, record }) =>
-      `${process} закоммитил offset ${offset} группы ${group}, хотя ещё не обработал ${record}.`,
-    'claim-without-row': ({ process, outcome, event, table }) =>
-      `${process} вернул ${outcome} для ${event}, а закоммиченной строки в ${table} не было.`,
-    'record-unresolved': ({ record, event, group, error }) =>
-      `Группа ${group} застряла на ${record} ${event === '-' ? '' : `(${event})`}: ${error === '-' ? 'запись остаётся необработанной' : `каждая доставка кончается ошибкой ${error}`}.`,
-    'no-position': ({ group, partition }) =>
-      `У группы ${group} нет в ${partition} offset, с которого можно читать дальше, а auto.offset.reset=none не выбирает offset сам.`,
-    'offset-behind': ({ group, partition, position, end }) =>
-      `Все записи ${partition} обработаны, но группа ${group} стоит на ${position} из ${end}.`,
-    'row-pending': ({ event, table }) => `${event} всё ещё ждёт в ${table}.`,
-    unfinished: ({ actor }) => `У ${actor} открыта транзакция, или он ждёт ответа.`,
-    'contract-unexpected-call': ({ process, call }) =>
-      `${process} вызвал ${call} там, где контракт этого не допускает.`,
-    'contract-rollback-after-commit': ({ process }) => `${process} сделал rollback после успешного commit.`,
-    'contract-no-clean-up': ({ process, record }) =>
-      `${process} закончил с ${record}, не вызвав ровно один rollback как cleanup.`,
-    'contract-wrong-outcome': ({ process, record, outcome }) =>
-      `${process} вернул ${outcome} для ${record}, хотя база ответила другое.`,
-    'contract-other-error': ({ process, record }) => `${process} вернул для ${record} не ту ошибку, которую получил.`,
-  },
+  evidence: evidenceSentences('ru'),
 
   run: {
     'as-announced': 'Всё прошло, как описано в сценарии.',
@@ -208,19 +161,3 @@ export const ru: Wording = {
     end: 'в конце',
   },
 };
-
-/** What an item was, in brackets behind its name; nothing where it was only there. */
-function shownAs(text: string | undefined): string {
-  if (text === '-') return ' (больше нет)';
-  return text === '+' ? '' : ` (${text})`;
-}
-
-function seenAs(text: string | undefined): string {
-  if (text === '-') return 'не находит его';
-  return text === '+' ? 'видит, что он есть' : `видит ${text}`;
-}
-
-/** Where, as far as there is such a table. */
-function within(tables: string | undefined): string {
-  return tables ? ` в ${tables}` : '';
-}

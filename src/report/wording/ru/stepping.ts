@@ -20,15 +20,6 @@ export const stepping: SteppingWording = {
   },
   whichBranch: 'Какую ветку пройти?',
   whichFault: (operation) => `Какой сбой устроить на ${operation}?`,
-  faults: {
-    'crash-before': 'crash-before: процесс упадёт до отправки запроса',
-    'crash-after': 'crash-after: запрос выполнится, но процесс упадёт, не дождавшись ответа',
-    'lost-request': 'lost-request: запрос не дойдёт до сервера',
-    'lost-reply': 'lost-reply: запрос выполнится, но ответ потеряется',
-    error: 'error: сервер вернёт ошибку',
-    delay: 'delay: запрос дойдёт только после последнего шага',
-    'late-reply': 'late-reply: запрос выполнится, но ответ придёт после последнего шага',
-  },
   whoFirst: 'Что сделать сначала?',
   deeds: {
     run: (process) => `дать поработать ${process}`,

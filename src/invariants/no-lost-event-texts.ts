@@ -1,0 +1,39 @@
+import type { InvariantTexts } from './check.js';
+
+export const texts = {
+  explanation: {
+    en: 'Every event is processed or still on its way: a relay will publish its row, or the group will read its record. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.',
+    ru: 'Каждое событие либо обработано, либо ещё в пути: его опубликует relay или прочитает группа. События проверяются поштучно, потому что одна потеря и один дубль в сумме незаметны. Нарушается, когда консьюмер коммитит offset дальше необработанной записи.',
+  },
+  lesson: 'relay-marks-first',
+  notExercised: {
+    en: 'No event has a row in a table with the role source, or a record in a topic whose group writes to a table with the role effect.',
+    ru: 'Ни у одного события нет ни строки в таблице с ролью source, ни записи в топике, группа которого пишет в таблицу с ролью effect.',
+  },
+  evidence: {
+    'lost-behind-offset': ({ event, record, group, committed }) => ({
+      en: `group ${group} never applied ${event}: it continues from offset ${committed} and skips ${record}.`,
+      ru: `Группа ${group} не обработала ${event}: она продолжит с offset ${committed} и пропустит ${record}.`,
+    }),
+    'lost-behind-reset': ({ event, record, group, committed, reset }) => ({
+      en: `group ${group} never applied ${event} and will not read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=${reset} skips it.`,
+      ru: `Группа ${group} не обработала ${event} и не прочитает ${record}: ${committed === '-' ? 'offset не закоммичен' : `закоммиченный offset ${committed} вне лога`}, а auto.offset.reset=${reset} пропускает эту запись.`,
+    }),
+    'lost-without-position': ({ event, record, group, committed }) => ({
+      en: `group ${group} never applied ${event} and cannot read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=none picks no offset.`,
+      ru: `Группа ${group} не обработала ${event} и не может прочитать ${record}: ${committed === '-' ? 'offset не закоммичен' : `закоммиченный offset ${committed} вне лога`}, а auto.offset.reset=none не выбирает offset сам.`,
+    }),
+    'lost-with-record': ({ event, record, group }) => ({
+      en: `group ${group} never applied ${event}, and ${record} is gone from the log.`,
+      ru: `Группа ${group} не обработала ${event}, а его запись (${record}) уже удалена из лога.`,
+    }),
+    'lost-before-publish': ({ event, table }) => ({
+      en: `${event} counts as published in ${table}, but it is not in Kafka.`,
+      ru: `${event} в ${table} числится отправленным, но в Kafka его нет.`,
+    }),
+    'never-published': ({ event, table }) => ({
+      en: `${event} has a row in ${table}, but it is not in Kafka.`,
+      ru: `${event} сохранено в ${table}, но в Kafka не попало.`,
+    }),
+  },
+} satisfies InvariantTexts;

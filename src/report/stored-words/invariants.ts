@@ -1,0 +1,151 @@
+import type { EvidenceSentences } from '../../invariants/registry.js';
+import type { InvariantName } from '../../model/names.js';
+
+// The sentences about invariants in snapshots and JSON traces. A new invariant adds its own; never reword one.
+
+export const notExercised: Readonly<Record<InvariantName, string>> = {
+  'one-row-per-event': 'No event has a row in a table with the role effect.',
+  'marker-with-row': 'No event has a row in a table with the role marker or effect.',
+  'no-lost-event':
+    'No event has a row in a table with the role source, or a record in a topic whose group writes to a table with the role effect.',
+  'no-phantom-event': 'There is no table with the role source, or no record in the log that carries an event.',
+  'effect-once': 'No effect was done for an event.',
+  'key-order': 'No two events of one key came to the same place.',
+  'read-your-writes': 'No client wrote an item and read it later ("writes", "reads").',
+  'monotonic-reads': 'No client read an item twice ("reads").',
+  'contiguous-checkpoint': 'Nobody committed an offset.',
+  'honest-outcome':
+    'Nobody concluded applied or already-applied for a record with an event, in a group with a table of the role effect.',
+  'repository-contract': 'No program called its repository.',
+  drained: 'There is no record in the log, and no row in a table with the role source.',
+};
+
+export const evidenceEn: EvidenceSentences = {
+  'rows-of-one-event': ({ event, table, count }) => `${event} has ${count} rows in ${table}.`,
+  'marker-without-row': ({ event, table, others }) =>
+    `${event} has a marker in ${table} and no row${withinEn(others)}.`,
+  'row-without-marker': ({ event, table, others }) =>
+    `${event} has a row in ${table} and no marker${withinEn(others)}.`,
+  'lost-behind-offset': ({ event, record, group, committed }) =>
+    `${event} is applied nowhere, and group ${group} reads on at offset ${committed}, past ${record}.`,
+  'lost-behind-reset': ({ event, record, group, committed, reset }) =>
+    `${event} is applied nowhere, and group ${group} will not read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=${reset} goes past it.`,
+  'lost-without-position': ({ event, record, group, committed }) =>
+    `${event} is applied nowhere, and group ${group} cannot read ${record}: ${committed === '-' ? 'nothing is committed' : `its committed offset ${committed} is outside the log`}, and auto.offset.reset=none refuses to choose.`,
+  'lost-with-record': ({ event, record, group }) =>
+    `${event} is applied nowhere, and its record ${record} is gone from the log before group ${group} handled it.`,
+  'lost-before-publish': ({ event, table }) =>
+    `${event} no longer waits in ${table} (marked or deleted), and no record carries it.`,
+  'never-published': ({ event, table }) => `${event} has a row in ${table}, and no record carries it.`,
+  'event-without-fact': ({ event, record, table }) =>
+    `${record} tells of ${event}, of which ${table} never had a committed row.`,
+  'effect-again': ({ effect, event, actor, first }) =>
+    `${effect} was done again for ${event}: by ${actor}, after ${first}.`,
+  'later-before-earlier': ({ event, later, key, where }) =>
+    `${event} comes after ${later} in ${where}, although it came to be before it; both have the key ${key}.`,
+  'own-write-unseen': ({ client, item, wrote, saw }) =>
+    `${client} has written ${item}${shownAsEn(wrote)} and then reads ${seenAsEn(saw)}.`,
+  'read-went-back': ({ client, item, before, saw }) =>
+    `${client} has read ${item}${shownAsEn(before)} and then reads ${seenAsEn(saw)}.`,
+  'query-found-rows': ({ en: message, row }) => `${message} (${row})`,
+  'offset-over-unresolved': ({ process, group, offset, record }) =>
+    `${process} committed offset ${offset} for group ${group} while ${record} was not resolved.`,
+  'claim-without-row': ({ process, outcome, event, table }) =>
+    `${process} concluded ${outcome} for ${event}, and ${table} had no committed row of it.`,
+  'record-unresolved': ({ record, event, group, error }) =>
+    `group ${group} cannot get past ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it stays unresolved' : `each delivery ends with ${error}`}.`,
+  'no-position': ({ group, partition }) =>
+    `group ${group} has no offset in ${partition} from which it could read on, and auto.offset.reset=none refuses to choose.`,
+  'offset-behind': ({ group, partition, position, end }) =>
+    `every record of ${partition} is resolved, yet group ${group} stays at ${position} of ${end}.`,
+  'row-pending': ({ event, table }) => `${event} still waits in ${table}.`,
+  unfinished: ({ actor }) => `${actor} still has a transaction open or waits for a reply.`,
+  'contract-unexpected-call': ({ process, call }) => `${process} called ${call} where the contract does not allow it.`,
+  'contract-rollback-after-commit': ({ process }) => `${process} rolled back after a successful commit.`,
+  'contract-no-clean-up': ({ process, record }) => `${process} concluded ${record} without the one clean-up rollback.`,
+  'contract-wrong-outcome': ({ process, record, outcome }) =>
+    `${process} concluded ${outcome} for ${record}, which the replies do not bear out.`,
+  'contract-other-error': ({ process, record }) =>
+    `${process} handed on another error for ${record} than the one it got.`,
+};
+
+export const evidenceRu: EvidenceSentences = {
+  'rows-of-one-event': ({ event, table, count }) => `У ${event} строк в ${table}: ${count}.`,
+  'marker-without-row': ({ event, table, others }) =>
+    `У ${event} есть маркер в ${table}, а строки${withinRu(others)} нет.`,
+  'row-without-marker': ({ event, table, others }) =>
+    `У ${event} есть строка в ${table}, а маркера${withinRu(others)} нет.`,
+  'lost-behind-offset': ({ event, record, group, committed }) =>
+    `${event} нигде не применено, а группа ${group} читает дальше с offset ${committed}, мимо ${record}.`,
+  'lost-behind-reset': ({ event, record, group, committed, reset }) =>
+    `${event} нигде не применено, и группа ${group} не прочитает ${record}: ${committed === '-' ? 'ничего не подтверждено' : `сохранённый offset ${committed} вне лога`}, а auto.offset.reset=${reset} пропускает её.`,
+  'lost-without-position': ({ event, record, group, committed }) =>
+    `${event} нигде не применено, и группа ${group} не может прочитать ${record}: ${committed === '-' ? 'ничего не подтверждено' : `сохранённый offset ${committed} вне лога`}, а auto.offset.reset=none не даёт выбрать.`,
+  'lost-with-record': ({ event, record, group }) =>
+    `${event} нигде не применено, а его запись ${record} исчезла из лога раньше, чем группа ${group} её обработала.`,
+  'lost-before-publish': ({ event, table }) =>
+    `${event} больше не ждёт в ${table} (отмечено или удалено), но ни одна запись его не несёт.`,
+  'never-published': ({ event, table }) => `У ${event} есть строка в ${table}, но ни одна запись его не несёт.`,
+  'event-without-fact': ({ event, record, table }) =>
+    `${record} сообщает о ${event}, а закоммиченной строки о нём в ${table} никогда не было.`,
+  'effect-again': ({ effect, event, actor, first }) =>
+    `${effect} для ${event} сделано ещё раз: ${actor}, после ${first}.`,
+  'later-before-earlier': ({ event, later, key, where }) =>
+    `${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+  'own-write-unseen': ({ client, item, wrote, saw }) =>
+    `клиент ${client} записал ${item}${shownAsRu(wrote)}, а потом ${seenAsRu(saw)}.`,
+  'read-went-back': ({ client, item, before, saw }) =>
+    `клиент ${client} прочитал ${item}${shownAsRu(before)}, а потом ${seenAsRu(saw)}.`,
+  'query-found-rows': ({ ru: message, row }) => `${message} (${row})`,
+  'offset-over-unresolved': ({ process, group, offset, record }) =>
+    `${process} подтвердил offset ${offset} группы ${group}, хотя запись ${record} ещё не разрешена.`,
+  'claim-without-row': ({ process, outcome, event, table }) =>
+    `${process} вернул исход ${outcome} для ${event}, а закоммиченной строки в ${table} не было.`,
+  'record-unresolved': ({ record, event, group, error }) =>
+    `Группа ${group} не может пройти ${record} ${event === '-' ? '' : `(${event})`}: ${error === '-' ? 'запись остаётся неразрешённой' : `каждая доставка кончается ошибкой ${error}`}.`,
+  'no-position': ({ group, partition }) =>
+    `У группы ${group} нет в ${partition} offset, с которого можно читать дальше, а auto.offset.reset=none не даёт выбрать.`,
+  'offset-behind': ({ group, partition, position, end }) =>
+    `Все записи ${partition} разрешены, но группа ${group} стоит на ${position} из ${end}.`,
+  'row-pending': ({ event, table }) => `${event} всё ещё ждёт в ${table}.`,
+  unfinished: ({ actor }) => `У ${actor} открыта транзакция, или он ждёт ответа.`,
+  'contract-unexpected-call': ({ process, call }) => `${process} вызвал ${call} там, где контракт этого не допускает.`,
+  'contract-rollback-after-commit': ({ process }) => `${process} сделал rollback после успешного commit.`,
+  'contract-no-clean-up': ({ process, record }) =>
+    `${process} закончил с ${record}, не вызвав ровно один rollback как cleanup.`,
+  'contract-wrong-outcome': ({ process, record, outcome }) =>
+    `${process} вернул исход ${outcome} для ${record}, но ответы этого не подтверждают.`,
+  'contract-other-error': ({ process, record }) => `${process} отдал по ${record} не ту ошибку, которую получил.`,
+};
+
+/** What an item was, in brackets behind its name; nothing where it was only there. */
+function shownAsEn(text: string | undefined): string {
+  if (text === '-') return ' (no more)';
+  return text === '+' ? '' : ` (${text})`;
+}
+
+function seenAsEn(text: string | undefined): string {
+  if (text === '-') return 'nothing of it';
+  return text === '+' ? 'that it is there' : `${text}`;
+}
+
+/** Where, as far as there is such a table. */
+function withinEn(tables: string | undefined): string {
+  return tables ? ` in ${tables}` : '';
+}
+
+/** What an item was, in brackets behind its name; nothing where it was only there. */
+function shownAsRu(text: string | undefined): string {
+  if (text === '-') return ' (больше нет)';
+  return text === '+' ? '' : ` (${text})`;
+}
+
+function seenAsRu(text: string | undefined): string {
+  if (text === '-') return 'не находит его';
+  return text === '+' ? 'видит, что он есть' : `видит ${text}`;
+}
+
+/** Where, as far as there is such a table. */
+function withinRu(tables: string | undefined): string {
+  return tables ? ` в ${tables}` : '';
+}
