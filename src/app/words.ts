@@ -1,7 +1,7 @@
 import type { Language } from '../model/text.js';
 import type { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { visible } from '../report/text/visible.js';
-import type { CliWording } from '../report/wording/cli.js';
+import type { CliWording } from '../report/wording/en/cli.js';
 import { en } from '../report/wording/en/cli.js';
 import { ru } from '../report/wording/ru/cli.js';
 

@@ -3,7 +3,7 @@ import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
 import { LANGUAGES, type Language } from '../model/text.js';
 import type { HelpWording } from '../report/wording/en/help.js';
-import type { Translation } from '../report/wording/usage.js';
+import type { Translation } from '../report/wording/en/usage.js';
 import { languageOf } from './terminal/terminal.js';
 
 /**

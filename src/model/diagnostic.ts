@@ -12,7 +12,7 @@ export interface Span {
 }
 
 /** Names that somebody may have meant, nearest first, and all that are known at that place. */
-interface Choice {
+export interface Choice {
   readonly nearest: readonly string[];
   readonly known: readonly string[];
 }

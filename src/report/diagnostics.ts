@@ -4,7 +4,7 @@ import type { Language } from '../model/text.js';
 import { Places } from './places.js';
 import { hanging } from './text/layout.js';
 import { blanked, visible } from './text/visible.js';
-import type { DiagnosticWording } from './wording/diagnostics.js';
+import type { DiagnosticWording } from './wording/en/diagnostics.js';
 import { en } from './wording/en/diagnostics.js';
 import { ru } from './wording/ru/diagnostics.js';
 

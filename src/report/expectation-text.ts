@@ -6,7 +6,7 @@ import type {
   StateExpectation,
   StepExpectation,
 } from '../scenario/expectation.js';
-import type { SubjectWording } from './wording/end.js';
+import type { SubjectWording } from './wording/en/end.js';
 
 /** What must come of a step, each part in the words of the scenario language. */
 export function expectationTexts(expect: StepExpectation, subjects: SubjectWording): string[] {

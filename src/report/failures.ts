@@ -7,7 +7,7 @@ import type { RunStopped, StopReason } from '../trace/end-event.js';
 import { statementFrame } from './statement-frame.js';
 import type { TraceWords } from './stored-words/words.js';
 import { visible } from './text/visible.js';
-import type { Wording } from './wording/wording.js';
+import type { Wording } from './wording/wordings.js';
 
 const frameIndent = '  ';
 const frameColumns = 80;

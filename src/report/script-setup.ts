@@ -12,7 +12,7 @@ import { rowText } from './expectation-text.js';
 import { excerpt } from './text/excerpt.js';
 import { paragraph, widthOf } from './text/layout.js';
 import { visible } from './text/visible.js';
-import type { Wording } from './wording/wording.js';
+import type { Wording } from './wording/wordings.js';
 
 interface Entry {
   readonly text: string;

@@ -12,7 +12,7 @@ import { renderTermList, renderTerms } from '../../src/report/explain/explain.js
 import { refusalExamples } from '../../src/report/explain/refusal-examples.js';
 import { explainWordings, findTerms, knownNames, termsIn } from '../../src/report/explain/terms.js';
 import { widthOf } from '../../src/report/text/layout.js';
-import { WORDS } from '../../src/report/wording/explain.js';
+import { WORDS } from '../../src/report/wording/en/explain-words.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { nearest } from '../../src/scenario/yaml/nearest.js';
 import { bundledIds, bundledText } from '../support/bundled.js';

@@ -7,7 +7,7 @@ import { faultText } from '../fault-text.js';
 import { replyOf } from '../reply.js';
 import type { StepEvents } from '../steps.js';
 import { newsOf } from '../text/news.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 
 /** An event of a step or an item of the final state, short enough for one column of the comparison. */
 export interface Fact {

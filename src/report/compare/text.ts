@@ -6,7 +6,7 @@ import { padEnd, paragraph, widthOf, wrap } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 import { wordings } from '../wording/wordings.js';
 import type { Pair } from './alignment.js';
 import { type ComparedBranch, type ComparedStep, type Comparison, isDifferent } from './comparison.js';

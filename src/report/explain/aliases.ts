@@ -1,5 +1,6 @@
 import type { InvariantName, Outcome } from '../../model/names.js';
-import type { Identifier, Word } from '../wording/explain.js';
+import type { Identifier } from '../wording/en/explain-identifiers.js';
+import type { Word } from '../wording/en/explain-words.js';
 
 /** Other names that find a term, in either language: synonyms, other spellings, and names that its text explains. */
 export const aliases: Readonly<Partial<Record<Word | Identifier | Outcome | InvariantName, readonly string[]>>> = {

@@ -1,7 +1,7 @@
 import type { Language } from '../../model/text.js';
 import { padEnd, paragraph, widthOf } from '../text/layout.js';
-import { TERM_KINDS } from '../wording/explain.js';
 import type { Term } from './term.js';
+import { TERM_KINDS } from './term.js';
 import { explainWordings, termsIn } from './terms.js';
 
 /** What there is to know about some terms, with examples as a scenario has them. */

@@ -1,5 +1,6 @@
 import type { Outcome } from '../../model/names.js';
-import type { Identifier, Word } from '../wording/explain.js';
+import type { Identifier } from '../wording/en/explain-identifiers.js';
+import type { Word } from '../wording/en/explain-words.js';
 
 /** The bundled scenario in which a term of the field can be watched; the simulator's own words have none. */
 export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Identifier | Outcome, string>> = {

@@ -1,5 +1,3 @@
-import type { TermKind } from '../wording/explain.js';
-
 /** Something that `explain` can explain. */
 export interface Term {
   readonly kind: TermKind;
@@ -15,3 +13,18 @@ export interface Term {
   /** The bundled scenario in which it can be watched. */
   readonly shownBy: string | null;
 }
+
+/** The kinds of terms, in the order of the list. */
+export const TERM_KINDS = [
+  'word',
+  'identifier',
+  'outcome',
+  'program',
+  'knob',
+  'fault',
+  'invariant',
+  'diagnostic',
+  'warning',
+  'refusal',
+] as const;
+export type TermKind = (typeof TERM_KINDS)[number];

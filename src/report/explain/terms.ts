@@ -5,15 +5,16 @@ import { INVARIANTS, OUTCOMES } from '../../model/names.js';
 import { REFUSAL_CODES } from '../../model/refusal.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
 import { diagnosticWordings } from '../diagnostics.js';
-import { en } from '../wording/en/explain.js';
-import { type ExplainWording, IDENTIFIERS, type TermKind, WORDS } from '../wording/explain.js';
+import { type ExplainWording, en } from '../wording/en/explain.js';
+import { IDENTIFIERS } from '../wording/en/explain-identifiers.js';
+import { WORDS } from '../wording/en/explain-words.js';
 import { ru } from '../wording/ru/explain.js';
 import { aliases } from './aliases.js';
 import { diagnosticExamples } from './diagnostic-examples.js';
 import { programTerms } from './program-terms.js';
 import { refusalExamples } from './refusal-examples.js';
 import { shownBy } from './shown-by.js';
-import type { Term } from './term.js';
+import type { Term, TermKind } from './term.js';
 
 export const explainWordings: Readonly<Record<Language, ExplainWording>> = { en, ru };
 

@@ -1,7 +1,7 @@
 import type { Exploration } from '../../explore/explore.js';
 import type { CallSite, Cell } from '../../explore/state-graph.js';
 import { FAULT_KINDS } from '../../model/fault.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 
 /** What one fault of each operation can do, as a table of texts. */
 export interface Matrix {

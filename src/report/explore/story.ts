@@ -5,7 +5,7 @@ import type { Language } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
 import { stepHeading } from '../story/heading.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 import { numberedOperation } from './matrix.js';
 
 /** A step of a counterexample, told in short. */

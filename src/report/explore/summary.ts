@@ -2,7 +2,7 @@ import { limits } from '../../base/limits.js';
 import type { Exploration } from '../../explore/explore.js';
 import type { Language } from '../../model/text.js';
 import { stepText } from '../step-text.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 
 /** How an exploration came out: whether what was found is what the variants are there for. */
 export type ExplorationVerdict = 'as-meant' | 'not-as-meant' | 'inconclusive';

@@ -5,7 +5,7 @@ import type { Language } from '../../model/text.js';
 import { hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { fits, type GridRow, grid } from '../text/table.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 import { wordings } from '../wording/wordings.js';
 import { type Matrix, matrixOf } from './matrix.js';
 import { explanation, type ToldStep, toldSteps } from './story.js';

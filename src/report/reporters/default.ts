@@ -4,7 +4,7 @@ import type { TextOptions } from '../story/look.js';
 import { differenceLine, hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { visible } from '../text/visible.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from './reporter.js';
 import type { CaseResult, Finding } from './result.js';
 import type { CaseStatus } from './status.js';

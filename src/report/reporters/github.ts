@@ -1,5 +1,5 @@
 import { visibleLines } from '../text/visible.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 import type { SuiteReporter } from './reporter.js';
 
 /**

@@ -8,7 +8,7 @@ import type { SnapshotResult } from '../../suite/snapshot.js';
 import { lineDifference } from '../line-difference.js';
 import { type RunFinding, runFindings } from '../run-findings.js';
 import { scenarioLine } from '../snapshot.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 import type { CaseStatus } from './status.js';
 
 /** The result of one case, or of a file that could not be loaded. */

@@ -3,8 +3,8 @@
  * release prints, so a sentence in this folder never changes: new steps, evidence and variants add theirs. Better wording
  * belongs in `src/report/wording`, which only the report for people uses.
  */
-import type { EndWording, SubjectWording } from '../wording/end.js';
-import type { Wording } from '../wording/wording.js';
+import type { EndWording, SubjectWording } from '../wording/en/end.js';
+import type { Wording } from '../wording/wordings.js';
 
 /** The sentences of a trace: evidence, and what keeps a run from being as announced. */
 export type TraceWords = Pick<

@@ -2,7 +2,7 @@ import { sessionName } from '../../model/session-name.js';
 import type { Language } from '../../model/text.js';
 import { stepWord } from '../../scenario/steps/registry.js';
 import type { StepEvents } from '../../trace/steps.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 
 /** The sentence above a step in the report. */
 export function stepHeading(step: StepEvents, wording: Wording, language: Language): string {

@@ -7,7 +7,7 @@ import { type Paint, paintFor } from '../text/paint.js';
 import { type GridRow, grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
 import type { StoryWording } from '../wording/en/story.js';
-import type { Wording } from '../wording/wording.js';
+import type { Wording } from '../wording/wordings.js';
 import { wordings } from '../wording/wordings.js';
 
 /** Which tables the report shows after each step. */

@@ -1,15 +1,18 @@
-import type { ComparisonWording } from '../comparison.js';
-
-export const comparison: ComparisonWording = {
+/** What `compare` says. */
+export const comparison = {
+  /** Above the step in which two variants begin to differ. */
   firstDifference: 'the first difference',
   noDifference: 'Both variants do the same in every step.',
+  /** `sameLeft` says that the final states match; `left` is the heading above their differences. */
   sameLeft: 'The final state is the same.',
   left: 'final state',
   notTaken: 'not reached',
-  furtherRows: (count) => `... ${count} more`,
+  furtherRows: (count: number) => `... ${count} more`,
+  /** For a branch without invariants. */
   notJudged: 'No invariants are checked here.',
-  violatesNothing: (variant) => `${variant} violates no invariants.`,
-  violates: (variant, invariants) => `${variant} violates ${invariants}.`,
-  inconclusive: (variant) =>
+  violatesNothing: (variant: string) => `${variant} violates no invariants.`,
+  violates: (variant: string, invariants: string) => `${variant} violates ${invariants}.`,
+  /** For a variant that missed a step, a fault or a check of the scenario. */
+  inconclusive: (variant: string) =>
     `${variant}: a step was skipped, a fault never fired or a check never ran; "run" shows which.`,
 };

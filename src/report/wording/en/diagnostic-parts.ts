@@ -1,8 +1,9 @@
-import type { Expected } from '../../../model/expected.js';
-import { codePoint } from '../code-point.js';
-import type { DiagnosticParts } from '../diagnostics.js';
+import type { FileProblem, ImpossibleFault, OddCharacter, YamlProblem } from '../../../model/diagnostic.js';
+import type { Expected, Found, Named, PlainExpectation } from '../../../model/expected.js';
+import type { NotSimulated, SettingConflict } from '../../../model/kafka-setting.js';
+import { codePoint } from '../../text/code-point.js';
 
-const plain: DiagnosticParts['plain'] = {
+const plain: Readonly<Record<PlainExpectation, string>> = {
   text: 'a text',
   list: 'a list',
   mapping: 'a mapping',
@@ -107,10 +108,25 @@ function expected(it: Expected): string {
   }
 }
 
-export const parts: DiagnosticParts = {
+const impossible: Readonly<Record<ImpossibleFault, (detail: string) => string>> = {
+  'broker-error': (detail) =>
+    `a broker answers it without having done it only with ${detail}; where the effect may be there, use lost-reply`,
+  sqlstate: (detail) =>
+    `"${detail}" is no SQLSTATE of an error (five digits or capital letters, not of class 00, 01 or 02)`,
+  'rollback-error': (detail) =>
+    `ROLLBACK fails only with its session, not with ${detail}; use 57P01, lost-request or lost-reply`,
+  'effect-error': (detail) => `"${detail}" is no name of an error; write up to 60 letters, digits and "_"`,
+  'fetch-delay': () => 'a fetch that has no answer yet is an empty poll; leave the step out, or use lost-request',
+  'member-delay': () =>
+    'a member waits for this answer before it does anything else; put the step where the answer is to come',
+  noticed: () => '"noticed" is about a PostgreSQL session, and nothing keeps one open here; leave it out',
+};
+
+/** The parts that sentences about a scenario are made of. */
+export const parts = {
   plain,
   expected,
-  found: (found) => {
+  found: (found: Exclude<Found, null>) => {
     if (typeof found !== 'string') return `"${found.text}"`;
     const kinds = {
       mapping: 'a mapping',
@@ -121,6 +137,7 @@ export const parts: DiagnosticParts = {
     };
     return kinds[found];
   },
+  /** As it stands behind "there is no". */
   named: {
     topic: 'topic',
     database: 'database',
@@ -152,7 +169,8 @@ export const parts: DiagnosticParts = {
     'server-view': 'view of the server',
     slot: 'replication slot of',
     setting: 'setting',
-  },
+  } satisfies Record<Named, string>,
+  /** What the parser's own words leave open: how to mend it. */
   yaml: {
     'key-does-not-fit':
       'a key begins here that does not fit; look at the indentation, and quote a text that holds ": "',
@@ -178,20 +196,8 @@ export const parts: DiagnosticParts = {
     tag: 'scenarios have no tags; quote a text that begins with "!"',
     'several-documents': 'there are several documents (lines with ---); a scenario is one file with one document',
     'out-of-place': 'this does not belong here; look at the brackets, quotes and indentation before it',
-  },
-  impossible: {
-    'broker-error': (detail) =>
-      `a broker answers it without having done it only with ${detail}; where the effect may be there, use lost-reply`,
-    sqlstate: (detail) =>
-      `"${detail}" is no SQLSTATE of an error (five digits or capital letters, not of class 00, 01 or 02)`,
-    'rollback-error': (detail) =>
-      `ROLLBACK fails only with its session, not with ${detail}; use 57P01, lost-request or lost-reply`,
-    'effect-error': (detail) => `"${detail}" is no name of an error; write up to 60 letters, digits and "_"`,
-    'fetch-delay': () => 'a fetch that has no answer yet is an empty poll; leave the step out, or use lost-request',
-    'member-delay': () =>
-      'a member waits for this answer before it does anything else; put the step where the answer is to come',
-    noticed: () => '"noticed" is about a PostgreSQL session, and nothing keeps one open here; leave it out',
-  },
+  } satisfies Record<Exclude<YamlProblem, 'other'>, string>,
+  impossible,
   notSimulated: {
     'batch-of-one': 'every record is a batch of its own here',
     'classic-protocol': 'groups follow the classic protocol here, not KIP-848',
@@ -216,8 +222,9 @@ export const parts: DiagnosticParts = {
     'share-groups': 'share groups (KIP-932) are not simulated',
     transactions: 'Kafka transactions are not simulated',
     uncompressed: 'records are stored uncompressed here',
-  },
-  oddCharacter: (character) =>
+  } satisfies Record<NotSimulated, string>,
+  /** The name of a character that a pasted text has brought along, with its article and its number. */
+  oddCharacter: (character: string) =>
     `${
       {
         '\u00a0': 'a no-break space',
@@ -235,7 +242,7 @@ export const parts: DiagnosticParts = {
     unseen: 'delete it, although it is invisible',
     colon: 'type an ordinary colon',
     dash: 'type "-"',
-  },
+  } satisfies Record<Exclude<OddCharacter, 'fence'>, string>,
   conflict: {
     heartbeat: 'heartbeat.interval.ms must be lower than session.timeout.ms',
     'session-timeout':
@@ -244,7 +251,7 @@ export const parts: DiagnosticParts = {
     'idempotence-retries': 'an idempotent producer needs retries above 0',
     'idempotence-in-flight':
       'an idempotent producer has at most 5 requests in flight (max.in.flight.requests.per.connection)',
-  },
+  } satisfies Record<SettingConflict, string>,
   fileProblem: {
     outside: 'it lies outside of the folder of the scenario; put it beside the scenario',
     missing: 'there is no such file beside the scenario; look at the name',
@@ -252,5 +259,5 @@ export const parts: DiagnosticParts = {
     'too-large': 'it is larger than 2 MiB; leave out what the scenario does not need',
     'not-text': 'it is not UTF-8 text; save it as UTF-8',
     'not-available': 'there are no files here; write the SQL into the scenario',
-  },
+  } satisfies Record<FileProblem, string>,
 };

@@ -1,9 +1,12 @@
-import type { EngineRefusalWording, WaitObstacleWording } from '../wording.js';
+import type { WaitObstacle } from '../../../model/refusal.js';
+import type { EngineRefusal } from '../../../postgres/ports.js';
 
 const advice = 'Run it on a real server: --postgres URL.';
 
 /** Why an engine does not do what a session asks. */
-export const engineRefusalsEn: EngineRefusalWording = {
+export const engineRefusals: Readonly<
+  Record<EngineRefusal['reason'], (session: string, other: string, why: string) => string>
+> = {
   setting: (session, setting) =>
     `${session} has changed ${setting}, which belongs to the simulator: sessions know their database and the virtual clock by their settings. Leave ${setting} as it is.`,
   isolation: (session, other) =>
@@ -34,7 +37,7 @@ export const engineRefusalsEn: EngineRefusalWording = {
   'saved-state': () => 'rows cannot be put back on a server.',
 };
 
-export const waitObstaclesEn: WaitObstacleWording = {
+export const waitObstacles: Readonly<Record<WaitObstacle['kind'], (words: string) => string>> = {
   statement: (words) => `is ${words}, and only INSERT, UPDATE, DELETE and SELECT ... FOR UPDATE can wait`,
   clause: (words) =>
     `has ${words}, and only a statement about one table can wait; another table can stand in a subquery`,

@@ -1,6 +1,5 @@
-import type { BasicWord, ExplainWording } from '../explain.js';
-
-export const basics: Pick<ExplainWording['words'], BasicWord> = {
+/** Kafka and PostgreSQL terms that the lessons use without defining them. */
+export const basics = {
   broker: {
     name: 'broker',
     text: 'A Kafka server. It stores records from producers, serves them to consumers and keeps the committed offsets. It does not know whether a consumer has processed a record.',

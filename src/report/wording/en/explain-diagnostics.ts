@@ -1,6 +1,12 @@
-import type { ExplainWording } from '../explain.js';
+import type { DiagnosticCode } from '../../../model/diagnostic.js';
 
-export const diagnostics: ExplainWording['diagnostics'] = {
+/** What a diagnostic means, and why it matters. */
+export interface Meaning {
+  readonly means: string;
+  readonly why: string;
+}
+
+export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   'yaml-syntax': {
     means: 'The file is not valid YAML: a bracket, quote, indent or colon is misplaced.',
     why: 'The text after such an error cannot be parsed reliably, so inbox-sim does not check it. The usual fix is to quote a string that contains ": " or starts with a special character.',

@@ -1,6 +1,5 @@
-import type { ExplainWording } from '../explain.js';
-
-export const identifiers: ExplainWording['identifiers'] = {
+/** Names from the Go and SQL code that students read with the lessons. */
+export const identifiers = {
   ProcessHistoryOnce:
     'The handler of the History service. For one delivery it calls Begin and TryInbox and, if the event is new, SaveHistory and Commit. It returns applied, already-applied or unknown and leaves the offset commit to the consumer. In inbox-sim it is the variant inbox of the program history.',
   TryInbox:
@@ -24,3 +23,6 @@ export const identifiers: ExplainWording['identifiers'] = {
   processed_events:
     'The inbox table of the inventory and billing services. Each row is a marker: an event_id and the time of processing (processed_at).',
 };
+
+export type Identifier = keyof typeof identifiers;
+export const IDENTIFIERS = Object.keys(identifiers) as readonly Identifier[];

@@ -1,9 +1,8 @@
 import { FAULT_KINDS } from '../../../model/fault.js';
-import type { ExplainWording } from '../explain.js';
 import { basics } from './explain-basics.js';
 
-export const words: ExplainWording['words'] = {
-  ...basics,
+/** Terms of messaging and of the simulator, in the order in which `explain` lists them. */
+export const words = {
   event: {
     name: 'event',
     text: 'A fact such as "ticket-42 was resolved". The service that stores the fact gives it an event_id, which never changes. Several records with the same event_id are still one event.',
@@ -192,4 +191,8 @@ export const words: ExplainWording['words'] = {
     name: 'deadlock',
     text: 'Transactions wait for each other in a cycle. PostgreSQL aborts one of them with 40P01 and rolls back its work, so that consumer must not commit its offsets. On a real server the victim depends on timing (deadlock_timeout). In inbox-sim it is always the transaction that closes the cycle.',
   },
+  ...basics,
 };
+
+export type Word = keyof typeof words;
+export const WORDS = Object.keys(words) as readonly Word[];

@@ -1,29 +1,37 @@
-import type { ExplainWording } from '../explain.js';
+import type { Outcome } from '../../../model/names.js';
+import type { TermKind } from '../../explain/term.js';
 import { diagnostics } from './explain-diagnostics.js';
 import { identifiers } from './explain-identifiers.js';
 import { words } from './explain-words.js';
 
-export const en: ExplainWording = {
-  kinds: {
-    word: { one: 'word', many: 'words' },
-    identifier: { one: 'name in the code of the lessons', many: 'names in the code of the lessons' },
-    outcome: { one: 'outcome', many: 'outcomes' },
-    program: { one: 'program', many: 'programs' },
-    knob: { one: 'knob, a setting of a process', many: 'knobs of programs' },
-    fault: { one: 'fault', many: 'faults' },
-    invariant: { one: 'invariant', many: 'invariants' },
-    diagnostic: { one: 'error in a scenario', many: 'errors in a scenario' },
-    warning: { one: 'warning about a scenario', many: 'warnings about a scenario' },
-    refusal: { one: 'reason for refusing a statement', many: 'reasons for refusing a statement' },
-  },
+const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: string }>> = {
+  word: { one: 'word', many: 'words' },
+  identifier: { one: 'name in the code of the lessons', many: 'names in the code of the lessons' },
+  outcome: { one: 'outcome', many: 'outcomes' },
+  program: { one: 'program', many: 'programs' },
+  knob: { one: 'knob, a setting of a process', many: 'knobs of programs' },
+  fault: { one: 'fault', many: 'faults' },
+  invariant: { one: 'invariant', many: 'invariants' },
+  diagnostic: { one: 'error in a scenario', many: 'errors in a scenario' },
+  warning: { one: 'warning about a scenario', many: 'warnings about a scenario' },
+  refusal: { one: 'reason for refusing a statement', many: 'reasons for refusing a statement' },
+};
+
+/** Everything that `explain` says. */
+export const en = {
+  /** `one` follows the name of a term; `many` is a heading in the list. */
+  kinds,
   wrong: 'Wrong:',
   right: 'Right:',
   example: 'Example:',
+  /** Below an example that is a part of a scenario. */
   restLeftOut: '(The rest of the scenario is left out.)',
-  shownBy: (scenario) => `Watch it: inbox-sim run ${scenario}`,
-  refused: (why, instead) => `The statement is refused because ${why}. What to do: ${instead}.`,
+  /** Points to the scenario that demonstrates the term. */
+  shownBy: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
+  /** Why a statement is refused, as sentences. */
+  refused: (why: string, instead: string) => `The statement is refused because ${why}. What to do: ${instead}.`,
   heading: 'inbox-sim explain <term or code> explains:',
-  unknown: (term, nearest) =>
+  unknown: (term: string, nearest: readonly string[]) =>
     `unknown term "${term}"; ${nearest.length > 0 ? `did you mean ${nearest.join(', ')}?` : '"inbox-sim explain" lists all terms.'}`,
   diagnostics,
   outcomes: {
@@ -33,7 +41,9 @@ export const en: ExplainWording = {
       'The handler found the marker, so an earlier delivery stored the data of the event. INSERT ... ON CONFLICT DO NOTHING returns no row in this case, which is not an error. The record counts as processed. In Go code this is OutcomeAlreadyApplied.',
     unknown:
       'The handler got an error and does not know whether the data is stored: a COMMIT without a reply may have succeeded or failed. The record does not count as processed and blocks the checkpoint. A redelivery shows what happened. In Go code this is OutcomeUnknown.',
-  },
+  } satisfies Record<Outcome, string>,
   words,
   identifiers,
 };
+
+export type ExplainWording = typeof en;

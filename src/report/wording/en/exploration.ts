@@ -1,22 +1,27 @@
-import type { ExplorationWording } from '../exploration.js';
+import type { EngineRefusal } from '../../../postgres/ports.js';
 
 const times = (count: number, one: string, more = `${one}s`) => `${count} ${count === 1 ? one : more}`;
 
-export const exploration: ExplorationWording = {
-  bound: (faults, kinds, crashes) =>
+/** What `explore` says. Numbers come ready to be shown. */
+export const exploration = {
+  /** Within which bound: so many faults of these kinds, and so many crashes among them where that is fewer. */
+  bound: (faults: number, kinds: string, crashes: number | null) =>
     `At most ${times(faults, 'fault')} in a schedule (${kinds})${crashes === null ? '' : `, at most ${times(crashes, 'crash', 'crashes')} among them`}.`,
   noFaults: 'No faults: only the order of the operations varies.',
-  complete: (schedules, states, played, queries) =>
+  complete: (schedules: string, states: string, played: string, queries: string) =>
     `Complete. Schedules: ${schedules}; states: ${states}; schedules played: ${played}; queries: ${queries}.`,
-  incomplete: (schedules, states, played, queries) =>
+  incomplete: (schedules: string, states: string, played: string, queries: string) =>
     `Not complete. Schedules so far: ${schedules}; states: ${states}; schedules played: ${played}; queries: ${queries}.`,
-  full: (states) => `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
-  refused: (count, reasons) =>
+  /** There are more states than `states`, which is all that are kept. */
+  full: (states: string) =>
+    `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
+  refused: (count: number, reasons: readonly EngineRefusal['reason'][]) =>
     `In ${times(count, 'case')} the embedded PostgreSQL could not continue like a real server (${reasons.join(', ')}), so the result there is unknown.`,
-  endless: (count) =>
+  /** So many schedules were given up. */
+  endless: (count: number) =>
     `The search gave up on ${times(count, 'schedule')} in which a process keeps repeating the same work.`,
-  leftOut: (steps) => `These steps depend on time or on a fixed order and were skipped: ${steps}.`,
-  neverStruck: (kinds) => `These faults apply to no operation here: ${kinds}.`,
+  leftOut: (steps: string) => `These steps depend on time or on a fixed order and were skipped: ${steps}.`,
+  neverStruck: (kinds: string) => `These faults apply to no operation here: ${kinds}.`,
   nothingExplored: 'Nothing was explored.',
 
   statistics: 'Statistics',
@@ -24,18 +29,21 @@ export const exploration: ExplorationWording = {
   violated: 'violated',
   nothing: 'nothing',
 
+  /** Above the matrix of operations and faults. */
   oneFault: 'What one fault does at each operation',
   operation: 'operation',
-  repeated: (operation) => `${operation} 2: the second ${operation} for the same record, batch or request`,
+  /** Explains the number in a row such as `begin 2`. */
+  repeated: (operation: string) => `${operation} 2: the second ${operation} for the same record, batch or request`,
   cell: { held: 'ok', masked: 'masked', unknown: '?' },
   cellNotes: {
     masked: 'masked: the same invariants are violated even without this fault',
     unknown: '?: not all schedules with this fault were tried',
   },
 
-  shortest: (faults, steps) =>
+  shortest: (faults: number, steps: number) =>
     `The shortest way to break it: ${faults === 0 ? 'no fault' : times(faults, 'fault')}, ${times(steps, 'step')}`,
   drained: 'Then every process restarts and runs until idle.',
+  /** Follows a violation that appears only after the final restart. */
   afterwards: ' (after the restart)',
   noFault: 'This happens without any fault.',
   notFound: 'The search found no short example of the violation. Try a larger --budget.',
@@ -43,7 +51,8 @@ export const exploration: ExplorationWording = {
   outcome: {
     holds: 'It holds: no schedule within the limits below violates an invariant.',
     holdsSoFar: 'Nothing is violated so far.',
-    holdsBut: (invariants) =>
+    /** Only invariants that no variant of the program can keep are violated. */
+    holdsBut: (invariants: string) =>
       `It holds, except for ${invariants}: no transaction can roll back an action outside the database.`,
     breaks: 'It breaks, although the variant is supposed to be correct.',
     breaksAsMeant: 'It breaks, as expected: the variant has a deliberate bug.',
@@ -52,11 +61,13 @@ export const exploration: ExplorationWording = {
     notBrokenYet: 'Nothing is violated so far, although the variant has a deliberate bug.',
     actorsHold: "It holds in every order of the actors' steps.",
     actorsBreak: "It breaks in at least one order of the actors' steps.",
-    violated: (invariants) => `Violated: ${invariants}.`,
+    /** These two follow one of the sentences above. */
+    violated: (invariants: string) => `Violated: ${invariants}.`,
     incomplete: 'The search is not complete; a larger --budget may find more.',
   },
+  /** How to see the schedule again, and how to keep it. */
   replay: 'Replay:',
-  saved: (file) => `Saved as ${file}. Use it with "inbox-sim run" or "inbox-sim test".`,
-  progress: (played, states, rate, found) =>
+  saved: (file: string) => `Saved as ${file}. Use it with "inbox-sim run" or "inbox-sim test".`,
+  progress: (played: string, states: string, rate: string, found: boolean) =>
     `${played} schedules played, ${states} states, ${rate} a second${found ? ', violation found' : ''}`,
 };

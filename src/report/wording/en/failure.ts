@@ -1,29 +1,32 @@
-import type { Wording } from '../wording.js';
-import { engineRefusalsEn, waitObstaclesEn } from './engine-refusals.js';
+import type { StopReason } from '../../../trace/end-event.js';
+import { engineRefusals, waitObstacles } from './engine-refusals.js';
+
+const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
+  'statement-time': (limit) => `a statement took longer than ${limit}`,
+  'scenario-time': (limit) => `the SQL of this scenario took longer than ${limit}`,
+  memory: (limit) => `inbox-sim used more than ${limit} of memory`,
+  'answer-rows': (limit) => `a statement returned more than ${limit} rows`,
+  'answer-bytes': (limit) => `a statement returned more than ${limit}; select less data`,
+  broken: () => 'PostgreSQL stopped responding: a statement ended its session or crashed the engine',
+  'server-gone': () => 'the connection to the server was lost',
+};
 
 /** Errors that stop a run. `postgresSays` and `note` also appear in the `notes` of `runScenario()`. */
-export const failure: Wording['failure'] = {
-  postgresSays: (message) => `PostgreSQL says: ${message}`,
-  refused: (words) => `${words} is refused`,
-  changesSomething: (message) =>
+export const failure = {
+  postgresSays: (message: string) => `PostgreSQL says: ${message}`,
+  refused: (words: string) => `${words} is refused`,
+  changesSomething: (message: string) =>
     `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
   noQuery: 'an invariant must be a query, but this statement has no result set',
+  /** Where its own words stand elsewhere. */
   postgresRefuses: 'PostgreSQL rejects this SQL; see stderr for its message.',
   transactionLeftOpen: 'the schema leaves a transaction open',
-  noTable: (table, known) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,
-  noColumn: (table, column, known) => `${table} has no column "${column}"; it has ${known}`,
+  noTable: (table: string, known: string) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,
+  noColumn: (table: string, column: string, known: string) => `${table} has no column "${column}"; it has ${known}`,
   afterTheSteps: 'after the steps',
-  note: (step) => `step ${step}`,
-  engine: engineRefusalsEn,
-  obstacles: waitObstaclesEn,
-  stopped: {
-    'statement-time': (limit) => `a statement took longer than ${limit}`,
-    'scenario-time': (limit) => `the SQL of this scenario took longer than ${limit}`,
-    memory: (limit) => `inbox-sim used more than ${limit} of memory`,
-    'answer-rows': (limit) => `a statement returned more than ${limit} rows`,
-    'answer-bytes': (limit) => `a statement returned more than ${limit}; select less data`,
-    broken: () => 'PostgreSQL stopped responding: a statement ended its session or crashed the engine',
-    'server-gone': () => 'the connection to the server was lost',
-  },
-  raise: (flag) => ` (${flag} raises the limit)`,
+  note: (step: number) => `step ${step}`,
+  engine: engineRefusals,
+  obstacles: waitObstacles,
+  stopped,
+  raise: (flag: string) => ` (${flag} raises the limit)`,
 };

@@ -1,9 +1,9 @@
-import type { RefusalWording } from '../diagnostics.js';
+import type { RefusalCode } from '../../../model/refusal.js';
 
 const definition = 'write it in the "schema" of the database';
 const leaveOut = 'leave it out';
 
-export const refusals: RefusalWording = {
+export const refusals: Readonly<Record<RefusalCode, { readonly why: string; readonly instead: string }>> = {
   copy: {
     why: 'it wants data that nobody sends, or a file of the machine',
     instead: 'insert the rows, or give them to the database with "rows"',

@@ -1,6 +1,11 @@
+import type { RunVerdict } from '../../../engine/run.js';
 import { evidenceSentences } from '../../../invariants/registry.js';
+import type { FaultKind } from '../../../model/fault.js';
+import type { InvariantVerdict, Operation } from '../../../model/names.js';
 import { describeOperation } from '../../../programs/operations.js';
-import type { Wording } from '../wording.js';
+import type { MemberRemoved } from '../../../trace/group-event.js';
+import type { StepSkipped } from '../../../trace/skip-event.js';
+import type { LogStartMoved } from '../../../trace/store-event.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
@@ -10,29 +15,36 @@ import { step } from './step.js';
 import { story } from './story.js';
 import { suite } from './suite.js';
 
-export const en: Wording = {
+/** Every text of a report. */
+export const en = {
   variant: 'variant',
   wrongOnPurpose: 'wrong on purpose',
-  branch: (name, number, of) => `Branch ${number} of ${of}: ${name}`,
-  question: (text) => `Question: ${text}`,
+  branch: (name: string, number: number, of: number) => `Branch ${number} of ${of}: ${name}`,
+  /** What readers are asked before a step. */
+  question: (text: string) => `Question: ${text}`,
   end: 'end',
   noRows: 'no rows',
   nothingCommitted: 'nothing in the log and nothing committed',
-  furtherCharacters: (count) => `… (${count} more ${count === 1 ? 'character' : 'characters'})`,
-  furtherPartitions: (count) => `... ${count} more partitions`,
-  rowsAbove: (count) => `... ${count} more above`,
-  furtherRows: (count) => `... ${count} more`,
-  uncommitted: (session) => `not committed, visible only to ${session}:`,
+  /** Directly behind a text that is cut. */
+  furtherCharacters: (count: number) => `… (${count} more ${count === 1 ? 'character' : 'characters'})`,
+  furtherPartitions: (count: number) => `... ${count} more partitions`,
+  rowsAbove: (count: number) => `... ${count} more above`,
+  furtherRows: (count: number) => `... ${count} more`,
+  uncommitted: (session: string) => `not committed, visible only to ${session}:`,
 
+  /** Headings of steps. */
   step,
   story,
 
+  /** What brokers and clients do of their own accord. */
   news: {
-    queued: (place) => `queued for ${place}; not sent to the broker yet`,
-    effect: (effect, event) => `${effect}${event === null ? '' : ` for ${event}`} is done, outside the databases`,
-    group: (group, state, generation, members) => `group ${group}: ${state}, generation ${generation}, ${members}`,
+    queued: (place: string) => `queued for ${place}; not sent to the broker yet`,
+    effect: (effect: string, event: string | null) =>
+      `${effect}${event === null ? '' : ` for ${event}`} is done, outside the databases`,
+    group: (group: string, state: string, generation: number, members: string) =>
+      `group ${group}: ${state}, generation ${generation}, ${members}`,
     noMembers: 'no members',
-    removed: (member, group, why) =>
+    removed: (member: string, group: string, why: MemberRemoved['why']) =>
       `${member} is out of group ${group}: ${
         {
           left: 'its client has sent LeaveGroup',
@@ -42,108 +54,123 @@ export const en: Wording = {
           fenced: 'another member has taken its group.instance.id',
         }[why]
       }`,
-    membershipLost: (process, group, cause) => {
+    membershipLost: (process: string, group: string, cause: string) => {
       if (cause === 'ILLEGAL_GENERATION')
         return `${process} learns that group ${group} has a newer generation, and has to rejoin`;
       if (cause === 'max.poll.interval.ms')
         return `${process} has not polled within max.poll.interval.ms; its client takes it out of group ${group}`;
       return `${process} learns that it is out of group ${group}: ${cause}`;
     },
-    assigned: (process, partitions) => `${process} gets ${partitions || 'no partition'}`,
-    givenUp: (process, cause) =>
+    /** `partitions` is empty where there are fewer partitions than members. */
+    assigned: (process: string, partitions: string) => `${process} gets ${partitions || 'no partition'}`,
+    givenUp: (process: string, cause: 'revoked' | 'lost') =>
       cause === 'lost' ? `${process} has lost its partitions` : `${process} gives up its partitions`,
-    logStart: (partition, from, offset, cause) =>
+    logStart: (partition: string, from: number, offset: number, cause: LogStartMoved['cause']) =>
       `${partition}: ${offset - from === 1 ? `record ${from} is` : `records ${from} to ${offset - 1} are`} deleted (${
         { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
           cause
         ]
       }); the log starts at ${offset}`,
-    truncated: (partition, offset) => `${partition}: the new leader has nothing from offset ${offset} on`,
-    expired: (group, partition, offset) =>
+    truncated: (partition: string, offset: number) =>
+      `${partition}: the new leader has nothing from offset ${offset} on`,
+    expired: (group: string, partition: string, offset: number) =>
       `group ${group}: its committed offset ${offset} of ${partition} has expired (offsets.retention.minutes)`,
-    committed: (process, partition, offset) =>
+    committed: (process: string, partition: string, offset: number) =>
       `the client of ${process} commits offset ${offset} of ${partition} in the background`,
-    commitRefused: (process, code, exception) => `a commit of ${process} is refused: ${code} (${exception})`,
-    sessionEnded: (session, timeout) =>
+    commitRefused: (process: string, code: string, exception: string) =>
+      `a commit of ${process} is refused: ${code} (${exception})`,
+    /** `timeout` is the setting of PostgreSQL whose time was over. */
+    sessionEnded: (session: string, timeout: string | undefined) =>
       `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
     brokerAway: 'the broker is down',
   },
   ledger: 'effects outside the databases',
 
+  /** What an operation came to, beside its name. */
   reply: {
     noReply: 'no reply',
     crashed: 'dies',
     notSent: 'not sent',
     underWay: 'under way',
-    error: (code) => `error ${code}`,
+    error: (code: string) => `error ${code}`,
     acked: 'acked',
-    changes: (count) => `${count} ${count === 1 ? 'transaction' : 'transactions'}`,
-    confirmed: (position) => `position ${position}`,
-    offset: (offset) => `offset ${offset}`,
+    changes: (count: number) => `${count} ${count === 1 ? 'transaction' : 'transactions'}`,
+    confirmed: (position: number) => `position ${position}`,
+    offset: (offset: number) => `offset ${offset}`,
     nothingNew: 'nothing new',
     late: 'arrives late',
-    blocked: (by) => `blocked (by ${by})`,
+    /** `by` names the sessions that it waits for. */
+    blocked: (by: string) => `blocked (by ${by})`,
   },
   note: {
     markerNew: 'the marker is new, not yet committed',
     markerKnown: 'no row came back: the marker is there already',
     sessionGone: 'the session is gone',
-    clientAndServer: (server) => `the client knows nothing; the server has: ${server}`,
-    died: (server) => `the process is gone; the server has: ${server}`,
-    serverHas: (operation, done) => (done ? describeOperation(operation).serverHas.en : 'nothing'),
-    fault: (text) => `fault: ${text}`,
+    clientAndServer: (server: string) => `the client knows nothing; the server has: ${server}`,
+    died: (server: string) => `the process is gone; the server has: ${server}`,
+    /** What the server has after `operation`, or that it has nothing. */
+    serverHas: (operation: Operation, done: boolean) => (done ? describeOperation(operation).serverHas.en : 'nothing'),
+    fault: (text: string) => `fault: ${text}`,
     pending: 'the server has nothing of it yet',
     rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
+    /** The client keeps the error of the broker to itself. */
     unseenError: 'the application sees no error',
   },
   outcome: 'outcome',
-  checkpointPasses: (offset) => `the program skips the record anyway and commits offset ${offset}`,
-  furtherUnits: (count, outcomes) => `... ${count} more records: ${outcomes}`,
-  furtherOperations: (count) => `... ${count} more operations`,
+  checkpointPasses: (offset: number) => `the program skips the record anyway and commits offset ${offset}`,
+  furtherUnits: (count: number, outcomes: string) => `... ${count} more records: ${outcomes}`,
+  furtherOperations: (count: number) => `... ${count} more operations`,
 
-  verdict: { holds: 'holds', violated: 'violated', 'not-exercised': 'not exercised' },
+  verdict: { holds: 'holds', violated: 'violated', 'not-exercised': 'not exercised' } satisfies Record<
+    InvariantVerdict,
+    string
+  >,
   notClaimed: 'not claimed by this variant',
   notAnnounced: 'not expected',
   announcedButHolds: 'expected a violation, found none',
-  atStep: (step) => (step === 0 ? '' : ` (step ${step})`),
+  atStep: (step: number) => (step === 0 ? '' : ` (step ${step})`),
   evidence: evidenceSentences('en'),
 
   run: {
     'as-announced': 'The run ended as the scenario says.',
     'not-as-announced': 'The run did not end as the scenario says.',
     inconclusive: 'The run is inconclusive.',
-  },
-  unmetRows: (line, subject) => `line ${line}: ${subject} (- expected, + found):`,
-  line: (line, what) => `line ${line}: ${what}`,
+  } satisfies Record<RunVerdict, string>,
+  unmetRows: (line: number, subject: string) => `line ${line}: ${subject} (- expected, + found):`,
+  line: (line: number, what: string) => `line ${line}: ${what}`,
   subjects,
-  unexpectedError: (found) => `no error expected, found ${found}`,
-  unmet: (subject, expected, found) => `${subject}: expected ${expected}, found ${found}`,
-  unfired: (line, step, operation, kind, occurrence) =>
+  /** `found` is the code of an error where the scenario names none. */
+  unexpectedError: (found: string) => `no error expected, found ${found}`,
+  unmet: (subject: string, expected: string, found: string) => `${subject}: expected ${expected}, found ${found}`,
+  unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
     `line ${line}: the fault ${kind} of step ${step} never fired: no ${operation} number ${occurrence} was sent`,
-  skippedStep: (line, step, why) =>
+  skippedStep: (line: string, step: number, why: StepSkipped['why']) =>
     why === 'transaction-open'
       ? `line ${line}: step ${step}: the scenario's own invariants could not be asked, because a transaction was open`
       : why === 'item-in-transaction' || why === 'no-column'
         ? `line ${line}: what step ${step} writes or reads could not be judged`
         : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'skipped'}`,
   nothingJudged: 'nothing was judged: the scenario lists no invariant and expects nothing',
-  stoppedStep: (line, step, why) =>
+  /** `line` is `-` after the steps; `why` is a sentence of `failure.stopped`. */
+  stoppedStep: (line: string, step: number, why: string) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
-  notNamed: (variant) => `The scenario has no expectations for ${variant}, so those of its own variant apply.`,
+  notNamed: (variant: string) => `The scenario has no expectations for ${variant}, so those of its own variant apply.`,
   atEnd: end,
   suite,
   comparison,
   exploration,
   prediction,
+  /** What keeps a scenario from being played to its end. */
   failure,
+  /** What `show` says besides. */
   script: {
     databases: 'databases',
-    builtIn: (schema) => `built-in schema ${schema}`,
+    builtIn: (schema: string) => `built-in schema ${schema}`,
     ownSql: 'SQL of the scenario',
-    replicaOf: (primary) => `replica of ${primary}`,
+    replicaOf: (primary: string) => `replica of ${primary}`,
     row: 'row of',
     topics: 'topics',
-    partitions: (count) => `${count} ${count === 1 ? 'partition' : 'partitions'}`,
+    partitions: (count: number) => `${count} ${count === 1 ? 'partition' : 'partitions'}`,
     broker: 'broker',
     events: 'events',
     tombstone: 'no value (a tombstone)',

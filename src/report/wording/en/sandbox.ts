@@ -1,7 +1,7 @@
-import type { SandboxWording } from '../sandbox.js';
-
-export const sandbox: SandboxWording = {
+/** What `play` says. */
+export const sandbox = {
   welcome: 'Nothing has happened yet. Type a step, or "help"; Tab completes.',
+  /** What can be typed besides steps, by its word. */
   commands: {
     help: 'show this help',
     look: 'show all tables, logs and offsets',
@@ -11,14 +11,15 @@ export const sandbox: SandboxWording = {
     quit: 'quit (or Ctrl-D)',
   },
   steps: 'Type SQL or a step, for example:',
-  guest: (database, group) =>
+  /** Which database and group a line without an actor uses. */
+  guest: (database: string | undefined, group: string | undefined) =>
     `You act as guest${database ? `; SQL goes to database ${database}` : ''}${group ? `; offsets go to group ${group}` : ''}.`,
-  notUnderstood: (line) => `"${line}" is not a step, a command or SQL.`,
-  didYouMean: (line) => `Try: ${line}`,
-  forExample: (line) => `For example: ${line}`,
+  notUnderstood: (line: string) => `"${line}" is not a step, a command or SQL.`,
+  didYouMean: (line: string) => `Try: ${line}`,
+  forExample: (line: string) => `For example: ${line}`,
   seeHelp: 'Type "help" to see the steps and names you can use.',
-  here: (kind, names) => `${kind}: ${names}`,
-  undone: (step) => `Undone: ${step}`,
+  here: (kind: 'processes' | 'actors' | 'events' | 'databases' | 'faults', names: string) => `${kind}: ${names}`,
+  undone: (step: string) => `Undone: ${step}`,
   nothingToUndo: 'There is nothing to undo.',
   nothingToSave: 'There is nothing to save yet.',
   notJudged: 'This scenario has no invariants to check.',

@@ -1,7 +1,8 @@
-import { oldestVersion } from '../../../postgres/server/unavailable.js';
-import type { ServerWording } from '../server.js';
+import { oldestVersion, type UnavailableReason } from '../../../postgres/server/unavailable.js';
 
-export const server: ServerWording = {
+/** What is said of a server that `--postgres` names. */
+export const server = {
+  /** In place of a host that nothing is known of. */
   url: 'the URL of --postgres',
   problems: {
     'bad-url': 'is no URL of a server; it looks like postgres://user:password@host:5432/database',
@@ -22,5 +23,5 @@ export const server: ServerWording = {
     'no-right': 'the user of the URL may not create schemas in this database (GRANT CREATE ON DATABASE)',
     gone: 'the connection to the server was lost',
     other: 'the server cannot be used',
-  },
+  } satisfies Record<UnavailableReason, string>,
 };

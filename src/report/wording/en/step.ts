@@ -1,14 +1,15 @@
-import type { Wording } from '../wording.js';
 import { skipped } from './skipped.js';
 
 /** Texts around steps. The heading of each step word is in its module, in `src/scenario/steps`. */
-export const step: Wording['step'] = {
+export const step = {
   drain: 'every process finishes, restarts once and runs until idle',
+  /** Where nobody runs a program. */
   nothingToDrain: 'the steps are over',
   arrivals: 'delayed requests and replies arrive',
   skipped,
-  ofStep: (step, text) => `step ${step}: ${text}`,
-  position: (partition, offset, cause, reset) =>
+  /** Of what befalls a step within a later one. */
+  ofStep: (step: number, text: string) => `step ${step}: ${text}`,
+  position: (partition: string, offset: number, cause: 'committed' | 'reset' | 'seek', reset: string) =>
     `continues from offset ${offset} of ${partition} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
-  clock: (iso) => `the clock says ${iso}`,
+  clock: (iso: string) => `the clock says ${iso}`,
 };

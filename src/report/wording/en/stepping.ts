@@ -1,10 +1,17 @@
-import type { SteppingWording } from '../stepping.js';
+const deeds: Readonly<Record<'run' | 'crash' | 'restart', (process: string) => string>> = {
+  run: (process) => `run ${process}`,
+  crash: (process) => `crash ${process}`,
+  restart: (process) => `restart ${process}`,
+};
 
-export const stepping: SteppingWording = {
-  next: (actor, operation) => `Next: ${actor} · ${operation}`,
-  nextStep: (step) => `Next: ${step}`,
-  armed: (fault, operation) => `Fault armed: ${fault} at ${operation}`,
-  unfired: (fault, operation, step) =>
+/** What `run --step` says. */
+export const stepping = {
+  /** The prompt in the middle of a step. */
+  next: (actor: string | null, operation: string) => `Next: ${actor} · ${operation}`,
+  nextStep: (step: string) => `Next: ${step}`,
+  /** A line of the prompt: a fault of this step that has not fired yet. */
+  armed: (fault: string, operation: string) => `Fault armed: ${fault} at ${operation}`,
+  unfired: (fault: string, operation: string, step: number) =>
     `The fault ${fault} never fired: step ${step} did not send ${operation}. A fault applies only to its own step.`,
   isOver: 'End of the scenario',
   choices: {
@@ -19,13 +26,9 @@ export const stepping: SteppingWording = {
     quit: 'quit',
   },
   whichBranch: 'Which branch?',
-  whichFault: (operation) => `What happens to ${operation}?`,
+  whichFault: (operation: string) => `What happens to ${operation}?`,
   whoFirst: 'What happens first?',
-  deeds: {
-    run: (process) => `run ${process}`,
-    crash: (process) => `crash ${process}`,
-    restart: (process) => `restart ${process}`,
-  },
+  deeds,
   lookAt: 'What do you want to see?',
   views: {
     state: 'tables, log and offsets',
@@ -40,7 +43,9 @@ export const stepping: SteppingWording = {
   beginning: 'the beginning',
   isBack: 'The state at that point:',
   fileName: 'File name',
+  /** Returns to the previous menu. */
   nothing: 'cancel',
+  /** Why something cannot be chosen now. */
   noOperation: 'this step sends no request',
   nobodyElse: 'there is no other process',
   isDead: 'it has crashed',
@@ -49,6 +54,7 @@ export const stepping: SteppingWording = {
   nothingChanged: 'no changes yet',
   impossible: 'This change conflicts with the rest of the scenario and was not made.',
   notSaved: 'Not saved: these steps do not pass when they run as a scenario.',
-  isTaken: (name) => `${name} already exists. Choose another name.`,
+  isTaken: (name: string) => `${name} already exists. Choose another name.`,
+  /** A step in which the author only says something. */
   remark: "the author's remark",
 };

@@ -1,7 +1,8 @@
-import { CASE_STATUSES } from '../../reporters/status.js';
-import type { SuiteWording } from '../suite.js';
+import { CASE_STATUSES, type CaseStatus } from '../../reporters/status.js';
 
-const status: SuiteWording['status'] = {
+export type StatusCounts = Readonly<Record<CaseStatus, number>>;
+
+const status: Readonly<Record<CaseStatus, string>> = {
   passed: 'passed',
   failed: 'failed',
   inconclusive: 'inconclusive',
@@ -9,26 +10,34 @@ const status: SuiteWording['status'] = {
   bug: 'stopped by a bug',
 };
 
-export const suite: SuiteWording = {
+const notRun: Readonly<Record<'interrupted' | 'bail', (count: number) => string>> = {
+  interrupted: (count) => `Interrupted: ${count} did not run.`,
+  bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
+};
+
+/** What a suite of scenarios says. Names come ready to be shown. */
+export const suite = {
   status,
   written: 'snapshot written',
   updated: 'snapshot updated',
 
-  differs: (name) =>
+  /** `name` is the name of the snapshot file. */
+  differs: (name: string) =>
     `${name} does not match (- stored, + this run). If this run is right, "inbox-sim test -u" stores it.`,
-  missing: (name) =>
+  missing: (name: string) =>
     `${name} is missing, and snapshots are not written in CI: run "inbox-sim test" without the CI variable and commit the new files.`,
-  conflict: (name, line) =>
+  conflict: (name: string, line: number) =>
     `${name}:${line} has merge conflict markers: resolve the conflict, or rewrite the file with "inbox-sim test -u".`,
-  unreadable: (name, reason) => `${name} cannot be read: ${reason}`,
-  unwritable: (name, reason) => `${name} cannot be written: ${reason}`,
+  unreadable: (name: string, reason: string) => `${name} cannot be read: ${reason}`,
+  unwritable: (name: string, reason: string) => `${name} cannot be written: ${reason}`,
 
-  unlike: (run) => `run ${run} differs from the first (- run 1, + run ${run}):`,
-  sameId: (id, other) =>
+  /** `run` is the number of the repetition that differs, from 2. */
+  unlike: (run: number) => `run ${run} differs from the first (- run 1, + run ${run}):`,
+  sameId: (id: string, other: string) =>
     `the id "${id}" is already used by ${other}; change one of them, because results are named by id`,
 
   failures: 'not passed',
-  totals: (counts, notRun) => {
+  totals: (counts: StatusCounts, notRun: number) => {
     const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);
     const parts = CASE_STATUSES.toReversed().flatMap((each) =>
       counts[each] > 0 ? [`${counts[each]} ${status[each]}`] : [],
@@ -36,16 +45,14 @@ export const suite: SuiteWording = {
     const rest = notRun > 0 ? [`${notRun} not run`] : [];
     return `${all} ${all === 1 ? 'case' : 'cases'}: ${[...parts, ...rest].join(', ')}`;
   },
-  snapshots: (written, updated) => {
+  snapshots: (written: number, updated: number) => {
     const parts = [...(written > 0 ? [`${written} written`] : []), ...(updated > 0 ? [`${updated} updated`] : [])];
     return `snapshots: ${parts.join(', ')}`;
   },
-  obsolete: (count) =>
+  /** Above the names of unused snapshots. */
+  obsolete: (count: number) =>
     `${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}; --prune removes ${count === 1 ? 'it' : 'them'}:`,
-  pruned: (count) => `removed ${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}:`,
+  pruned: (count: number) => `removed ${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}:`,
   isObsolete: 'no scenario uses this snapshot; --prune removes it',
-  notRun: {
-    interrupted: (count) => `Interrupted: ${count} did not run.`,
-    bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
-  },
+  notRun,
 };

@@ -1,15 +1,25 @@
-import type { UsageWording } from '../usage.js';
+/** A pattern in commander's English text, and its replacement for `String.replace`. */
+export type Translation = readonly [english: RegExp, replacement: string];
 
-export const usage: UsageWording = {
-  commander: { headings: [], optionNotes: [], errors: [] },
+const commander: Readonly<Record<'headings' | 'optionNotes' | 'errors', readonly Translation[]>> = {
+  headings: [],
+  optionNotes: [],
+  errors: [],
+};
 
-  duration: (max) => `Expected a duration such as 500ms, 20s or 5m, at most ${max}.`,
-  wholeNumber: (min, max) => `Expected a whole number from ${min} to ${max}.`,
-  regularExpression: (reason) => `Expected a regular expression. ${reason}.`,
-  faults: (kinds) => `Expected "all", "none", or a comma-separated list of ${kinds}.`,
+/** Usage errors and the texts that commander itself prints. */
+export const usage = {
+  /** Commander has no translations, so we replace its English texts. A text without a match stays English. */
+  commander,
+
+  /** These follow commander's sentence that the value of an option is invalid. */
+  duration: (max: string) => `Expected a duration such as 500ms, 20s or 5m, at most ${max}.`,
+  wholeNumber: (min: number, max: number) => `Expected a whole number from ${min} to ${max}.`,
+  regularExpression: (reason: string) => `Expected a regular expression. ${reason}.`,
+  faults: (kinds: string) => `Expected "all", "none", or a comma-separated list of ${kinds}.`,
   budget: 'Expected a number of schedules, such as 5000, or a duration, such as 30s.',
-  reporter: (names) => `Expected one of ${names}, or one of them with a file: junit:FILE.`,
-  reportersShareStdout: (reporters, needsFile) =>
+  reporter: (names: string) => `Expected one of ${names}, or one of them with a file: junit:FILE.`,
+  reportersShareStdout: (reporters: readonly string[], needsFile: string) =>
     `${reporters.join(' and ')} cannot share the standard output; give ${needsFile} a file: ${needsFile}:FILE.`,
   reportersShareFile: 'Two reporters cannot write to the same file.',
 };

@@ -1,4 +1,4 @@
-import type { CliWording } from '../cli.js';
+import type { en } from '../en/cli.js';
 import { help } from './help.js';
 import { menu } from './menu.js';
 import { sandbox } from './sandbox.js';
@@ -6,7 +6,7 @@ import { server } from './server.js';
 import { stepping } from './stepping.js';
 import { usage } from './usage.js';
 
-export const ru: CliWording = {
+export const ru = {
   reasons: {
     ENOENT: 'такого файла или такой папки нет',
     EACCES: 'нет прав доступа',
@@ -95,4 +95,4 @@ export const ru: CliWording = {
 
   bug: (message, versions) =>
     `это ошибка в самом inbox-sim или в его СУБД: ${message}\nСообщите о ней, приложив командную строку и: ${versions}.`,
-};
+} satisfies typeof en;

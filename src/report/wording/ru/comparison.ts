@@ -1,6 +1,6 @@
-import type { ComparisonWording } from '../comparison.js';
+import type * as en from '../en/comparison.js';
 
-export const comparison: ComparisonWording = {
+export const comparison = {
   firstDifference: 'первое различие',
   noDifference: 'Оба варианта делают на каждом шаге одно и то же.',
   sameLeft: 'Итоговое состояние одинаковое.',
@@ -12,4 +12,4 @@ export const comparison: ComparisonWording = {
   violates: (variant, invariants) => `${variant} нарушает ${invariants}.`,
   inconclusive: (variant) =>
     `${variant}: пропущен шаг, не сработал сбой или не выполнилась проверка; подробности покажет run.`,
-};
+} satisfies typeof en.comparison;

@@ -1,8 +1,8 @@
 import type { Expected } from '../../../model/expected.js';
-import { codePoint } from '../code-point.js';
-import type { DiagnosticParts } from '../diagnostics.js';
+import { codePoint } from '../../text/code-point.js';
+import type * as en from '../en/diagnostic-parts.js';
 
-const plain: DiagnosticParts['plain'] = {
+const plain = {
   text: 'текст',
   list: 'список',
   mapping: 'набор пар «ключ: значение»',
@@ -59,7 +59,7 @@ const plain: DiagnosticParts['plain'] = {
   lsn: 'позиция, как её пишет PostgreSQL, например 0/2',
   'lsn-of-replica': 'реплика или база, у которой есть реплика: у других здесь нет позиции',
   'partitions-without-subscribe': 'без "partitions" рядом с "subscribe": partitions раздаёт группа',
-};
+} satisfies typeof en.parts.plain;
 
 function expected(it: Expected): string {
   if (typeof it === 'string') return plain[it];
@@ -107,7 +107,7 @@ function expected(it: Expected): string {
   }
 }
 
-export const parts: DiagnosticParts = {
+export const parts = {
   plain,
   expected,
   found: (found) => {
@@ -253,4 +253,4 @@ export const parts: DiagnosticParts = {
     'not-text': 'это не текст в UTF-8; сохраните его в UTF-8',
     'not-available': 'файлов здесь нет; напишите SQL прямо в сценарии',
   },
-};
+} satisfies typeof en.parts;

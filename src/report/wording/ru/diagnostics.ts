@@ -1,11 +1,11 @@
 import { limits } from '../../../base/limits.js';
 import type { DiagnosticArgs } from '../../../model/diagnostic.js';
-import { codePoint } from '../code-point.js';
-import type { DiagnosticWording } from '../diagnostics.js';
+import { codePoint } from '../../text/code-point.js';
+import type { en } from '../en/diagnostics.js';
 import { parts } from './diagnostic-parts.js';
 import { refusals } from './refusals.js';
 
-export const ru: DiagnosticWording = {
+export const ru = {
   error: 'ошибка',
   warning: 'предупреждение',
   errors: (count) => `ошибок: ${count}`,
@@ -121,7 +121,7 @@ export const ru: DiagnosticWording = {
     'nothing-judged': () =>
       'здесь ничего не проверяется, и ни один запуск не даст вывода; добавьте "invariants", "end" или "expect"',
   },
-};
+} satisfies typeof en;
 
 function expectation(expected: DiagnosticArgs['wrong-type']['expected'], found: DiagnosticArgs['wrong-type']['found']) {
   const lead = expected === 'step' ? 'не понимаю эту строку; нужен' : 'здесь нужно:';

@@ -1,15 +1,15 @@
 import { notExercisedSentences } from '../../../invariants/registry.js';
-import type { EndWording, SubjectWording } from '../end.js';
+import type * as en from '../en/end.js';
 
-export const subjects: SubjectWording = {
+export const subjects = {
   offset: (group, partition) => `offset группы ${group} в ${partition}`,
   lag: (group, partition) => `lag группы ${group} в ${partition}`,
   lsn: (database) => `LSN базы ${database}`,
   members: (group) => `участники группы ${group}`,
   violatesFor: (variant) => `violates для варианта ${variant}`,
-};
+} satisfies typeof en.subjects;
 
-export const end: EndWording = {
+export const end = {
   unmetInStep: (branch, step, line, what) =>
     `${branch === null ? '' : `ветка ${branch}, `}шаг ${step}, строка ${line}: ${what}`,
   furtherEvidence: (count) => `... ещё ${count}`,
@@ -20,4 +20,4 @@ export const end: EndWording = {
   exerciseThem: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',
   brokenOff: (step) => `Запуск остановлен ${step === null ? 'после шагов' : `на шаге ${step}`}; ничего не проверено.`,
   inBranch: (branch, what) => `ветка ${branch}: ${what}`,
-};
+} satisfies typeof en.end;

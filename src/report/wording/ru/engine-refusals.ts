@@ -1,9 +1,9 @@
-import type { EngineRefusalWording, WaitObstacleWording } from '../wording.js';
+import type * as en from '../en/engine-refusals.js';
 
 const advice = 'Выполните сценарий на настоящем сервере: --postgres URL.';
 
 /** The same in Russian. */
-export const engineRefusalsRu: EngineRefusalWording = {
+export const engineRefusals = {
   setting: (session, setting) =>
     `${session} изменил настройку ${setting}, а она принадлежит симулятору: по настройкам сессия находит свою базу и виртуальные часы. Не меняйте ${setting}.`,
   isolation: (session, other) =>
@@ -32,9 +32,9 @@ export const engineRefusalsRu: EngineRefusalWording = {
   'locked-table': (session) =>
     `${session} никого не подпускает к таблице, и её строки не прочитать. Сначала завершите его транзакцию.`,
   'saved-state': () => 'на сервере строки нельзя вернуть.',
-};
+} satisfies typeof en.engineRefusals;
 
-export const waitObstaclesRu: WaitObstacleWording = {
+export const waitObstacles = {
   statement: (words) => `это ${words}, а ждать могут только INSERT, UPDATE, DELETE и SELECT ... FOR UPDATE`,
   clause: (words) =>
     `в запросе есть ${words}, а ждать может только запрос к одной таблице; другую таблицу можно читать в подзапросе`,
@@ -50,4 +50,4 @@ export const waitObstaclesRu: WaitObstacleWording = {
   'no-key': (words) => `у таблицы ${words} нет первичного ключа`,
   'key-column': (words) => `запрос меняет ${words}, столбец уникального ключа`,
   rows: () => 'до этой строки запрос уже изменил или заблокировал другие; обработайте строки по одной',
-};
+} satisfies typeof en.waitObstacles;

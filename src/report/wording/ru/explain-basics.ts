@@ -1,6 +1,6 @@
-import type { BasicWord, ExplainWording } from '../explain.js';
+import type * as en from '../en/explain-basics.js';
 
-export const basics: Pick<ExplainWording['words'], BasicWord> = {
+export const basics = {
   broker: {
     name: 'брокер',
     text: 'Сервер Kafka. Принимает записи от продюсеров, отдаёт их консьюмерам и хранит закоммиченные offset. Обработана ли запись, брокер не знает.',
@@ -85,4 +85,4 @@ export const basics: Pick<ExplainWording['words'], BasicWord> = {
     name: 'Debezium',
     text: 'Открытый CDC-инструмент, который часто ставят вместо самописного relay. Он получает закоммиченные изменения через слот репликации и отправляет их в Kafka. С настройками по умолчанию после падения возможны дубли, так что inbox всё равно нужен. Самого Debezium в inbox-sim нет: тот же подход показывает relay в варианте cdc.',
   },
-};
+} satisfies typeof en.basics;

@@ -1,6 +1,6 @@
-import type { ExplainWording } from '../explain.js';
+import type * as en from '../en/explain-diagnostics.js';
 
-export const diagnostics: ExplainWording['diagnostics'] = {
+export const diagnostics = {
   'yaml-syntax': {
     means: 'Ошибка в синтаксисе YAML: не на месте скобка, кавычка, отступ или двоеточие.',
     why: 'Дальше файл надёжно не разобрать, поэтому inbox-sim его не проверяет. Обычно достаточно взять в кавычки строку, которая содержит ": " или начинается со спецсимвола.',
@@ -207,4 +207,4 @@ export const diagnostics: ExplainWording['diagnostics'] = {
     means: 'В сценарии нет проверок: ни "invariants", ни "end", ни "expect".',
     why: 'Без проверок по запуску нельзя сделать вывод. Сценарий, который не может упасть, не поймает ни одной ошибки.',
   },
-};
+} satisfies typeof en.diagnostics;

@@ -1,6 +1,6 @@
-import type { ExplainWording } from '../explain.js';
+import type * as en from '../en/explain-identifiers.js';
 
-export const identifiers: ExplainWording['identifiers'] = {
+export const identifiers = {
   ProcessHistoryOnce:
     'Обработчик сервиса History. На каждую доставку вызывает Begin и TryInbox, а для нового события ещё SaveHistory и Commit. Возвращает applied, already-applied или unknown; offset потом коммитит консьюмер. В inbox-sim это программа history в варианте inbox.',
   TryInbox:
@@ -23,4 +23,4 @@ export const identifiers: ExplainWording['identifiers'] = {
     'Таблица, где сервис History хранит смены статусов тикетов: from_status, to_status и changed_at. Каждое событие должно добавить ровно одну строку.',
   processed_events:
     'Так называется inbox у сервисов inventory и billing. Каждая строка — маркер: event_id и время обработки (processed_at).',
-};
+} satisfies typeof en.identifiers;

@@ -1,9 +1,8 @@
 import { FAULT_KINDS } from '../../../model/fault.js';
-import type { ExplainWording } from '../explain.js';
+import type * as en from '../en/explain-words.js';
 import { basics } from './explain-basics.js';
 
-export const words: ExplainWording['words'] = {
-  ...basics,
+export const words = {
   event: {
     name: 'событие',
     text: 'Факт, например «ticket-42 решён». Сервис выдаёт событию event_id, когда сохраняет этот факт, и больше его не меняет. Несколько записей с одним event_id — это одно и то же событие.',
@@ -192,4 +191,5 @@ export const words: ExplainWording['words'] = {
     name: 'дедлок',
     text: 'Транзакции ждут друг друга по кругу. PostgreSQL прерывает одну из них с ошибкой 40P01 и откатывает её целиком, поэтому коммитить offset её записей нельзя. На настоящем сервере выбор жертвы зависит от таймингов (deadlock_timeout). В inbox-sim это всегда транзакция, которая замкнула круг.',
   },
-};
+  ...basics,
+} satisfies typeof en.words;

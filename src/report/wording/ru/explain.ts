@@ -1,9 +1,9 @@
-import type { ExplainWording } from '../explain.js';
+import type { en } from '../en/explain.js';
 import { diagnostics } from './explain-diagnostics.js';
 import { identifiers } from './explain-identifiers.js';
 import { words } from './explain-words.js';
 
-export const ru: ExplainWording = {
+export const ru = {
   kinds: {
     word: { one: 'термин', many: 'термины' },
     identifier: { one: 'имя из кода уроков', many: 'имена из кода уроков' },
@@ -36,4 +36,4 @@ export const ru: ExplainWording = {
   },
   words,
   identifiers,
-};
+} satisfies typeof en;

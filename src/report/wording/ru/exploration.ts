@@ -1,4 +1,4 @@
-import type { ExplorationWording } from '../exploration.js';
+import type * as en from '../en/exploration.js';
 
 /** The form of a word that stands behind a number. */
 function counted(count: number, one: string, few: string, many: string): string {
@@ -9,7 +9,7 @@ function counted(count: number, one: string, few: string, many: string): string 
 
 const faultsOf = (count: number) => counted(count, 'сбой', 'сбоя', 'сбоев');
 
-export const exploration: ExplorationWording = {
+export const exploration = {
   bound: (faults, kinds, crashes) =>
     `Не больше ${faults} ${faults % 10 === 1 && faults !== 11 ? 'сбоя' : 'сбоев'} за прогон (${kinds})${crashes === null ? '' : `, из них падений — не больше ${crashes}`}.`,
   noFaults: 'Без сбоев: меняется только порядок операций.',
@@ -64,4 +64,4 @@ export const exploration: ExplorationWording = {
   saved: (file) => `Сохранено в ${file}. Запуск: "inbox-sim run" или "inbox-sim test".`,
   progress: (played, states, rate, found) =>
     `прогонов: ${played}, состояний: ${states}, в секунду: ${rate}${found ? ', есть нарушения' : ''}`,
-};
+} satisfies typeof en.exploration;

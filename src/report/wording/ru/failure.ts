@@ -1,8 +1,8 @@
-import type { Wording } from '../wording.js';
-import { engineRefusalsRu, waitObstaclesRu } from './engine-refusals.js';
+import type * as en from '../en/failure.js';
+import { engineRefusals, waitObstacles } from './engine-refusals.js';
 
 /** Errors that stop a run. */
-export const failure: Wording['failure'] = {
+export const failure = {
   postgresSays: (message) => `PostgreSQL сообщает: ${message}`,
   refused: (words) => `${words} не допускается`,
   changesSomething: (message) =>
@@ -14,8 +14,8 @@ export const failure: Wording['failure'] = {
   noColumn: (table, column, known) => `в ${table} нет столбца "${column}"; есть ${known}`,
   afterTheSteps: 'после шагов',
   note: (step) => `шаг ${step}`,
-  engine: engineRefusalsRu,
-  obstacles: waitObstaclesRu,
+  engine: engineRefusals,
+  obstacles: waitObstacles,
   stopped: {
     'statement-time': (limit) => `запрос выполнялся дольше ${limit}`,
     'scenario-time': (limit) => `запросы сценария в сумме выполнялись дольше ${limit}`,
@@ -26,4 +26,4 @@ export const failure: Wording['failure'] = {
     'server-gone': () => 'соединение с сервером потеряно',
   },
   raise: (flag) => ` (лимит можно поднять через ${flag})`,
-};
+} satisfies typeof en.failure;

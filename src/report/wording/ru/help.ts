@@ -1,4 +1,4 @@
-import type { HelpWording } from '../en/help.js';
+import type * as en from '../en/help.js';
 
 const commonExitCodes = {
   2: 'ошибка в команде или в сценарии',
@@ -6,7 +6,7 @@ const commonExitCodes = {
   130: 'запуск прерван',
 };
 
-export const help: HelpWording = {
+export const help = {
   program: {
     about:
       'Симулятор сбоев при обмене сообщениями. Показывает, почему transactional inbox и outbox выдерживают эти сбои.',
@@ -133,4 +133,4 @@ export const help: HelpWording = {
     },
     validate: { 0: 'ошибок в файлах нет', 2: 'какой-то файл содержит ошибку или не читается' },
   },
-};
+} satisfies typeof en.help;

@@ -1,6 +1,6 @@
-import type { MenuWording } from '../menu.js';
+import type * as en from '../en/menu.js';
 
-export const menu: MenuWording = {
+export const menu = {
   what: 'Что будем делать?',
   next: (lesson) => `следующий урок: ${lesson}`,
   course: 'весь курс ...',
@@ -21,4 +21,4 @@ export const menu: MenuWording = {
     explore: 'проверить все порядки и все сбои',
   },
   done: (done, all) => `пройдено уроков: ${done} из ${all}`,
-};
+} satisfies typeof en.menu;

@@ -1,6 +1,6 @@
-import type { PredictionWording } from '../prediction.js';
+import type * as en from '../en/prediction.js';
 
-export const prediction: PredictionWording = {
+export const prediction = {
   title: 'Квиз: что будет дальше?',
   branch: (number, of) => `Ветка ${number} из ${of}${number > 1 ? ': начинаем заново' : ''}`,
   yourAnswer: 'Ваш ответ',
@@ -53,4 +53,4 @@ export const prediction: PredictionWording = {
   score: (right, all) => `Верных ответов: ${right} из ${all}.`,
   noAnswer: (line, answers) => `«${line}» — не ответ; ответить можно так: ${answers}`,
   nothingToAsk: 'В этом сценарии нечего предсказывать: решающих шагов в нём нет.',
-};
+} satisfies typeof en.prediction;

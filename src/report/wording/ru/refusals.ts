@@ -1,9 +1,9 @@
-import type { RefusalWording } from '../diagnostics.js';
+import type * as en from '../en/refusals.js';
 
 const definition = 'опишите это в "schema" базы';
 const leaveOut = 'уберите это';
 
-export const refusals: RefusalWording = {
+export const refusals = {
   copy: {
     why: 'она ждёт данные, которые никто не пришлёт, или файл на этой машине',
     instead: 'вставьте строки через INSERT или задайте их в "rows" базы',
@@ -59,4 +59,4 @@ export const refusals: RefusalWording = {
     why: 'из одной базы нет пути в другую',
     instead: 'прочитайте данные одним шагом, запомните через "as" и запишите другим',
   },
-};
+} satisfies typeof en.refusals;

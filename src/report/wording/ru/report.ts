@@ -1,6 +1,6 @@
 import { evidenceSentences } from '../../../invariants/registry.js';
 import { describeOperation } from '../../../programs/operations.js';
-import type { Wording } from '../wording.js';
+import type { en } from '../en/report.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
@@ -10,7 +10,7 @@ import { step } from './step.js';
 import { story } from './story.js';
 import { suite } from './suite.js';
 
-export const ru: Wording = {
+export const ru = {
   variant: 'вариант',
   wrongOnPurpose: 'с намеренной ошибкой',
   branch: (name, number, of) => `Ветка ${number} из ${of}: ${name}`,
@@ -160,4 +160,4 @@ export const ru: Wording = {
     violated: 'должен быть нарушен',
     end: 'в конце',
   },
-};
+} satisfies typeof en;

@@ -1,4 +1,4 @@
-import type { SandboxWording } from '../sandbox.js';
+import type * as en from '../en/sandbox.js';
 
 const kinds = {
   processes: 'процессы',
@@ -8,7 +8,7 @@ const kinds = {
   faults: 'сбои',
 } as const;
 
-export const sandbox: SandboxWording = {
+export const sandbox = {
   welcome: 'Песочница готова. Введите шаг или "help". Автодополнение — Tab.',
   commands: {
     help: 'показать справку',
@@ -30,4 +30,4 @@ export const sandbox: SandboxWording = {
   nothingToUndo: 'Отменять нечего.',
   nothingToSave: 'Сохранять пока нечего.',
   notJudged: 'В этом сценарии нет инвариантов.',
-};
+} satisfies typeof en.sandbox;

@@ -1,7 +1,7 @@
 import { oldestVersion } from '../../../postgres/server/unavailable.js';
-import type { ServerWording } from '../server.js';
+import type * as en from '../en/server.js';
 
-export const server: ServerWording = {
+export const server = {
   url: 'URL в --postgres',
   problems: {
     'bad-url': 'это не URL сервера; он выглядит так: postgres://user:password@host:5432/database',
@@ -23,4 +23,4 @@ export const server: ServerWording = {
     gone: 'соединение с сервером потеряно',
     other: 'этот сервер использовать нельзя',
   },
-};
+} satisfies typeof en.server;

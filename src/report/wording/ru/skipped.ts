@@ -1,8 +1,8 @@
 import type { StepSkipped } from '../../../trace/skip-event.js';
-import type { Wording } from '../wording.js';
+import type * as en from '../en/skipped.js';
 
 /** Why a step was skipped or not checked. */
-export const skipped: Wording['step']['skipped'] = {
+export const skipped = {
   dead: (subject) => `шаг пропущен: ${subject} не запущен, сначала нужен restart`,
   waiting: (subject) => `шаг пропущен: ${subject} ждёт ответа`,
   frozen: (subject) => `шаг пропущен: ${subject} заморожен, сначала нужен thaw`,
@@ -19,7 +19,7 @@ export const skipped: Wording['step']['skipped'] = {
   'transaction-open': (subject) =>
     `SQL-инварианты сценария нельзя проверить, пока у ${subject} открыта транзакция; сначала завершите её`,
   'no-session': (subject) => `шаг пропущен: у ${subject} нет открытой сессии`,
-};
+} satisfies typeof en.skipped;
 
 /** Describes the saved value, so the author can correct the expression. */
 function held({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {

@@ -1,8 +1,8 @@
-import type { Wording } from '../wording.js';
+import type * as en from '../en/step.js';
 import { skipped } from './skipped.js';
 
 /** Texts around steps. The heading of each step word is in its module, in `src/scenario/steps`. */
-export const step: Wording['step'] = {
+export const step = {
   drain: 'все процессы доделывают работу, перезапускаются и разбирают остаток',
   nothingToDrain: 'шаги закончились',
   arrivals: 'доходят застрявшие запросы и ответы',
@@ -11,4 +11,4 @@ export const step: Wording['step'] = {
   position: (partition, offset, cause, reset) =>
     `продолжит с offset ${offset} в ${partition} (${{ committed: 'закоммиченный offset', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
   clock: (iso) => `на часах ${iso}`,
-};
+} satisfies typeof en.step;

@@ -1,6 +1,6 @@
-import type { SteppingWording } from '../stepping.js';
+import type * as en from '../en/stepping.js';
 
-export const stepping: SteppingWording = {
+export const stepping = {
   next: (actor, operation) => `Дальше: ${actor} · ${operation}`,
   nextStep: (step) => `Дальше: ${step}`,
   armed: (fault, operation) => `Запланирован сбой: ${fault} на ${operation}`,
@@ -51,4 +51,4 @@ export const stepping: SteppingWording = {
   notSaved: 'Не сохранено: сценарий из этих шагов не проходит проверку.',
   isTaken: (name) => `Файл ${name} уже есть. Укажите другое имя.`,
   remark: 'комментарий автора',
-};
+} satisfies typeof en.stepping;

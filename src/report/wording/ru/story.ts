@@ -1,5 +1,5 @@
 import { describeOperation } from '../../../programs/operations.js';
-import type { StoryWording } from '../en/story.js';
+import type * as en from '../en/story.js';
 
 const plurals = new Intl.PluralRules('ru');
 
@@ -12,7 +12,7 @@ function counted(count: number, one: string, few: string, many: string): string 
 const rows = (count: number) => counted(count, 'строка', 'строки', 'строк');
 const records = (count: number) => counted(count, 'запись', 'записи', 'записей');
 
-export const story: StoryWording = {
+export const story = {
   topic: (name) => `топик ${name}`,
   database: (name) => `база ${name}`,
   replica: (name) => `реплика ${name}`,
@@ -116,4 +116,4 @@ export const story: StoryWording = {
   },
   unknownBranch: (wanted, known) =>
     `ветки "${wanted}" нет; ${known === '' ? 'в этом сценарии нет веток' : `выберите ${known} или all`}`,
-};
+} satisfies typeof en.story;

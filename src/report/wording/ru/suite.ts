@@ -1,15 +1,15 @@
 import { CASE_STATUSES } from '../../reporters/status.js';
-import type { SuiteWording } from '../suite.js';
+import type * as en from '../en/suite.js';
 
-const status: SuiteWording['status'] = {
+const status = {
   passed: 'прошло',
   failed: 'не прошло',
   inconclusive: 'не проверено',
   invalid: 'с ошибкой в файле',
   bug: 'прервано багом inbox-sim',
-};
+} satisfies typeof en.suite.status;
 
-export const suite: SuiteWording = {
+export const suite = {
   status,
   written: 'снимок записан',
   updated: 'снимок обновлён',
@@ -46,4 +46,4 @@ export const suite: SuiteWording = {
     interrupted: (count) => `Прервано: не запускалось ${count}.`,
     bail: (count) => `Остановлено на первом непрошедшем тесте (--bail): не запускалось ${count}.`,
   },
-};
+} satisfies typeof en.suite;

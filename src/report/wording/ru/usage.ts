@@ -1,6 +1,6 @@
-import type { UsageWording } from '../usage.js';
+import type * as en from '../en/usage.js';
 
-export const usage: UsageWording = {
+export const usage = {
   commander: {
     headings: [
       [/^Usage:/, 'Использование:'],
@@ -37,4 +37,4 @@ export const usage: UsageWording = {
   reportersShareStdout: (reporters, needsFile) =>
     `${reporters.join(' и ')} не могут вместе писать в stdout; направьте ${needsFile} в файл: ${needsFile}:FILE.`,
   reportersShareFile: 'Два отчёта нельзя записать в один файл.',
-};
+} satisfies typeof en.usage;
