@@ -72,6 +72,14 @@ describe('the packed package', () => {
     expect(files.filter((path) => /\.map$|^(test|src)\//.test(path))).toEqual([]);
   });
 
+  test('includes every page of the docs', () => {
+    const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.md'))
+      .map((name) => `docs/${name}`);
+    expect(pages).not.toEqual([]);
+    expect(files).toEqual(expect.arrayContaining(pages));
+  });
+
   test('declares every package that it imports', () => {
     // The project below has packages of its own, among which an undeclared one could be found by chance.
     const imports = readSources(join(root, 'src')).flatMap(importsOf);
