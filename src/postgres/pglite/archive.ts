@@ -9,7 +9,7 @@ const { files } = platform;
 
 /** Stored as JSON next to the archive. */
 interface ArchiveMetadata {
-  /** See `LockWaits.offset`. */
+  /** The offset of `PGPROC.waitLock`, which the detection of lock waits needs. */
   readonly waitOffset: number | null;
 }
 
