@@ -1,6 +1,6 @@
 import { StepRefused } from '../engine/player.js';
 import { ScenarioFailed, SetupStopped } from '../engine/scenario-failed.js';
-import type { NotPlayed } from '../explore/by-hand.js';
+import type { PlayFailure } from '../explore/by-hand.js';
 import type { Language } from '../model/text.js';
 import { LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
@@ -39,7 +39,7 @@ export function abortReasonOf(error: unknown, file: string, lang: Language): str
 }
 
 /** Explains why a step that the user typed or changed cannot be played. */
-export function whyNotPlayed({ problems, refused }: NotPlayed, lang: Language): string {
+export function whyNotPlayed({ problems, refused }: PlayFailure, lang: Language): string {
   const reasons = problems.map((problem) => diagnosticSentence(problem, lang));
   return [...reasons, ...(refused ? [refusalSentence(refused, wordings[lang])] : [])].join('\n');
 }

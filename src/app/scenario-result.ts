@@ -5,7 +5,7 @@ import { runFindings } from '../report/run-findings.js';
 import { renderSnapshot } from '../report/snapshot.js';
 import { storedWords } from '../report/stored-words/en.js';
 import type { SuiteCase } from '../suite/cases.js';
-import { wholeVerdict } from '../suite/play.js';
+import { overallVerdict } from '../suite/play.js';
 
 /**
  * Builds the result of `runScenario`. Users snapshot its enumerable properties, so never add one. That is why `trace`
@@ -16,7 +16,7 @@ export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], var
   const result = {
     id: scenario.id,
     variant,
-    verdict: wholeVerdict(runs),
+    verdict: overallVerdict(runs),
     problems: runFindings(runs, storedWords, limits.stored).map(({ text }) => text),
     text: renderSnapshot(suiteCase, runs),
     trace: traceDocument({ scenario, runs, options: { target: scenario.id, variant, lang: 'en' } }),

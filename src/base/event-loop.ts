@@ -17,7 +17,7 @@ export function enableYielding(host: EventLoop | null): void {
  * Yields to the event loop if the last yield was a while ago. Call it in long loops: without a query to await, they
  * would block signals and timers until they end.
  */
-export async function turnIfDue(): Promise<void> {
+export async function yieldIfDue(): Promise<void> {
   if (!eventLoop || eventLoop.milliseconds() - lastYield < yieldIntervalMilliseconds) return;
   await eventLoop.nextTurn();
   lastYield = eventLoop?.milliseconds() ?? 0;

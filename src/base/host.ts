@@ -5,7 +5,7 @@ export interface Host {
   /** CPU time of this process, summed over its threads. */
   cpuMilliseconds(): number;
   /** Sets a timer and returns a function that cancels it. The timer does not keep the process alive. */
-  later(milliseconds: number, callback: () => void): () => void;
+  setTimer(milliseconds: number, callback: () => void): () => void;
   /** Resident memory of the whole process. */
   residentBytes(): number;
   /** Yields to the event loop once, so that it can handle signals, key presses and timers. */

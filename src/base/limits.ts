@@ -23,7 +23,7 @@ export const limits = {
   settlingMilliseconds: 3_600_000,
   explore: {
     /** Failed attempts at one record without an injected fault. More attempts would show nothing new. */
-    attemptsInVain: 2,
+    failedAttempts: 2,
     /** A longer schedule counts as endless. */
     moves: 500,
     /** Each state takes more than a kilobyte of memory. */
@@ -31,9 +31,9 @@ export const limits = {
     /** The search can be interrupted after each batch of this many states. */
     statesPerSearch: 20_000,
     /** Queries collected into one batch: queries from nearby states are cheaper together. */
-    questionsAtOnce: 32,
+    queriesPerBatch: 32,
     /** Schedules tried as a counterexample, shortest first. */
-    waysTried: 200,
+    counterexampleCandidates: 200,
   },
   /** Default resource limits for PostgreSQL. */
   engine: {

@@ -2,7 +2,7 @@
  * A seeded generator (mulberry32) of integers from 0 to `count - 1`. A seed must give the same sequence on every
  * machine and in every release; a test pins it.
  */
-export function randomNumbers(seed: number): (count: number) => number {
+export function seededRandom(seed: number): (count: number) => number {
   let state = seed >>> 0;
   return (count) => {
     state = (state + 0x6d2b79f5) >>> 0;

@@ -1,4 +1,4 @@
-import { turnIfDue } from '../base/event-loop.js';
+import { yieldIfDue } from '../base/event-loop.js';
 import type { SqlResult } from '../model/sql.js';
 import type { Database } from '../postgres/ports.js';
 import type { ActorAction, ActorSpec, GroupSpec, Step } from '../scenario/scenario.js';
@@ -98,7 +98,7 @@ export class Actor extends Participant<ActorLife> {
   async #sendAll(progress: StepInProgress, requests: Requests): Promise<void> {
     const { step, plan, life } = progress;
     for (let next = requests.next(); !next.done; next = requests.next()) {
-      await turnIfDue();
+      await yieldIfDue();
       const request = next.value;
       if (!request) continue;
       const unfiredBefore = plan.unfired().length;

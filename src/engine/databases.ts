@@ -2,7 +2,7 @@ import { present } from '../base/assert.js';
 import { type RoleBinding, textOffset } from '../model/sql.js';
 import { DefinitionFailed } from '../postgres/definition-failed.js';
 import { type Database, type DatabaseServer, EngineBroken, LimitExceeded, type TableRows } from '../postgres/ports.js';
-import { adaptedDefinition } from '../postgres/sql/adapted-sql.js';
+import { adaptDefinition } from '../postgres/sql/adapted-sql.js';
 import { identifier, literal } from '../postgres/sql/quote.js';
 import { builtInSchemas, type SchemaDefinition } from '../programs/schemas.js';
 import type { DatabaseSpec, ProcessSpec, ReplicaSpec, Scenario, SeedRows } from '../scenario/scenario.js';
@@ -82,7 +82,7 @@ export function schemaOf(
   const users = processes.filter(({ database }) => database === name).map((spec) => variantOf(spec, variant).variant);
   const additions = [...new Set(users.flatMap(({ addition }) => addition ?? []))];
   const sql = (base: string) => [base, ...additions.map((addition) => addition.sql)].join('\n');
-  if (schema.kind === 'own') return { sql: sql(adaptedDefinition(schema.sql)), bindings: bindings ?? [] };
+  if (schema.kind === 'own') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
   const variantSchema = users.flatMap((user) => user.schema ?? [])[0];
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
   const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);

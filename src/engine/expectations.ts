@@ -20,7 +20,7 @@ type Comparison = Omit<Expectation, 'kind' | 'met'>;
  * and offsets describe the scenario's default variant. If the final `violates` lists another variant by name, a run of
  * that variant is checked only against its expected violations.
  */
-export class Judge {
+export class ExpectationChecker {
   readonly #checksAll: boolean;
   readonly #finalViolations: Announcement | null;
 
@@ -68,7 +68,7 @@ export class Judge {
       this.compare(line, `members of ${group}`, expected.sort(), found.sort());
     }
     for (const { line, database, lsn: expected } of lsn) {
-      const position = world.positions.get(database);
+      const position = world.commitCounts.get(database);
       this.compare(line, `lsn of ${database}`, [expected], [position === undefined ? '-' : lsnText(position)]);
     }
     if (ledger) {

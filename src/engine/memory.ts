@@ -1,11 +1,11 @@
 import { present } from '../base/assert.js';
 import { lastHeader } from '../kafka/headers.js';
-import type { Enqueued } from '../kafka/producer.js';
+import type { EnqueuedRecord } from '../kafka/producer.js';
 import { eventIdOf, type LogRecord } from '../model/record.js';
 import type { Row } from '../model/sql.js';
 import { isJson, type Payload } from '../scenario/grammar/values.js';
 import { eachName, type Reference, referenceText, type Template, type ValueTemplate } from '../scenario/template.js';
-import type { Holds, StepSkipped } from '../trace/skip-event.js';
+import type { StepSkipped, ValueShape } from '../trace/skip-event.js';
 
 /** Something that an actor remembers under a name. */
 export type MemoryValue =
@@ -18,7 +18,7 @@ export type MemoryValue =
       readonly rawRows: readonly Row[];
     }
   | { readonly kind: 'records'; readonly records: readonly LogRecord[] }
-  | { readonly kind: 'queued'; readonly enqueued: readonly Enqueued[] };
+  | { readonly kind: 'queued'; readonly enqueued: readonly EnqueuedRecord[] };
 
 /** An expression refers to something missing, such as a row of an empty result or an unknown column. */
 export class NoValue extends Error {
@@ -27,7 +27,7 @@ export class NoValue extends Error {
   /** `expression` is the scenario's text. `holds` describes the value stored under its name. */
   constructor(
     readonly expression: string,
-    readonly holds: Holds | null = null,
+    readonly holds: ValueShape | null = null,
   ) {
     super(`${expression} has no value`);
   }
@@ -155,7 +155,7 @@ export function evaluateRecords(template: Template, scope: Scope): readonly LogR
  * The queued records that `sent`, `sent.0` or `sent.last` refers to. Within `each`, the name means the current item.
  * @throws NoValue if they are missing, for example after a crash.
  */
-export function evaluateQueued(name: string, each: string | null, scope: Scope): readonly Enqueued[] {
+export function evaluateQueued(name: string, each: string | null, scope: Scope): readonly EnqueuedRecord[] {
   const [first = '', ...path] = (name === each ? eachName : name).split('.');
   const { value, rest } = resolve({ name: first, path }, scope);
   if (value?.kind === 'queued' && rest.length === 0) return value.enqueued;
@@ -173,7 +173,7 @@ function referencedValue(reference: Reference, scope: Scope, recipient: Recipien
   return found;
 }
 
-function describeContents({ name }: Reference, { memory, item }: Scope): Holds | null {
+function describeContents({ name }: Reference, { memory, item }: Scope): ValueShape | null {
   const value = name === eachName ? item : memory.get(name);
   if (value?.kind === 'rows') return { what: 'rows', count: value.rows.length, columns: value.columns };
   return value?.kind === 'records' ? { what: 'records', count: value.records.length, columns: recordParts } : null;

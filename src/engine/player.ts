@@ -1,4 +1,4 @@
-import { turnIfDue } from '../base/event-loop.js';
+import { yieldIfDue } from '../base/event-loop.js';
 import { KafkaRefusal } from '../kafka/errors.js';
 import { type EngineBroken, EngineRefusal, LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
@@ -8,7 +8,7 @@ import { Actor } from './actor.js';
 import { errorNotes } from './expectations/error-notes.js';
 import { checkStep } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
-import type { Judge } from './expectations.js';
+import type { ExpectationChecker } from './expectations.js';
 import { FaultPlan } from './fault-plan.js';
 import { NoValue } from './memory.js';
 import { StepExecutor } from './step-executor.js';
@@ -48,7 +48,7 @@ export class Player {
 
   constructor(
     readonly world: World,
-    readonly checker: Judge,
+    readonly checker: ExpectationChecker,
   ) {
     this.#executor = new StepExecutor(world, checker);
   }
@@ -56,7 +56,7 @@ export class Player {
   async play(step: Step): Promise<void> {
     const { world } = this;
     const { recorder } = world;
-    await turnIfDue();
+    await yieldIfDue();
     this.#begin({
       line: step.line,
       actor: 'actor' in step ? step.actor : null,
@@ -69,9 +69,9 @@ export class Player {
     const firstEvent = recorder.events.length;
     const plan = new FaultPlan(step.faults);
     await this.#runGuarded(step.line, async () => {
-      await world.underWay.deliverAtStep(step.label);
-      await this.#executor.act(step, plan);
-      await world.releases.goOn();
+      await world.inFlight.deliverAtStep(step.label);
+      await this.#executor.execute(step, plan);
+      await world.lockWaits.resumeSenders();
     });
     checkWaits(this.checker, step, recorder.events.slice(firstEvent));
     this.#open.push({ number: this.#step, step, plan, firstEvent });
@@ -85,7 +85,7 @@ export class Player {
    */
   async finish(drain: boolean): Promise<void> {
     const { world } = this;
-    if (!drain && world.underWay.size === 0) {
+    if (!drain && world.inFlight.size === 0) {
       // Also check the steps that will never get a reply because their sender is frozen or blocked.
       await this.#checkFinishedSteps(() => true);
       return;
@@ -93,11 +93,11 @@ export class Player {
     const subject = drain ? { count: world.processes.size } : {};
     this.#begin({ line: null, actor: null, action: drain ? 'drain' : 'arrivals', subject, ask: null, say: null });
     await this.#runGuarded(null, async () => {
-      await world.underWay.arriveAll();
-      await world.releases.goOn();
+      await world.inFlight.deliverAll();
+      await world.lockWaits.resumeSenders();
       await this.#checkFinishedSteps(() => true);
       if (drain) await this.#executor.drain();
-      await world.releases.goOn();
+      await world.lockWaits.resumeSenders();
     });
     await this.#end();
   }
@@ -121,7 +121,7 @@ export class Player {
   /** Whether the step's process or session still waits for a reply. */
   #isWaiting(step: Step): boolean {
     if (step.action !== 'run' && step.action !== 'sql') return false;
-    const actor = this.world.actor(step.actor);
+    const actor = this.world.participant(step.actor);
     if (actor instanceof Actor) return step.action === 'sql' && actor.waitsIn(step.session);
     return actor.waiting;
   }
@@ -135,9 +135,9 @@ export class Player {
       }
       const events = recorder.events.slice(firstEvent);
       // Query the invariants only now, so that they see the changes of a delayed request.
-      const queried = !step.expect?.state.violates || (await this.world.askInvariants());
+      const queried = !step.expect?.state.violates || (await this.world.queryInvariants());
       checkStep(this.checker, queried ? step : withoutViolates(step), events);
-      recorder.notes.push(...errorNotes(step, number, events, recorder.serverWords));
+      recorder.notes.push(...errorNotes(step, number, events, recorder.serverMessages));
     }
     this.#open = this.#open.filter((open) => !isFinished(open));
   }

@@ -1,5 +1,5 @@
 import { present } from '../base/assert.js';
-import { turnIfDue } from '../base/event-loop.js';
+import { yieldIfDue } from '../base/event-loop.js';
 import type { Outcome } from '../model/names.js';
 import type { Database } from '../postgres/ports.js';
 import type { ConsumedRecord, Ports, Request } from '../programs/ports.js';
@@ -87,7 +87,7 @@ export class Process extends Participant<ProcessLife> {
   }
 
   /** The request that the process sends next; null unless it is paused. */
-  get next(): ServerCall | null {
+  get nextCall(): ServerCall | null {
     return this.life?.pausedCall?.call ?? null;
   }
 
@@ -97,14 +97,14 @@ export class Process extends Participant<ProcessLife> {
   }
 
   /** The program's memory and the state of its clients, for inspection; null if the process is dead. */
-  get belongings(): VolatileState | null {
+  get volatileState(): VolatileState | null {
     if (!this.life) return null;
     const { memory, connections, stream, request, ids } = this.life;
     return { memory, connection: connections.latest(), stream, request, ids };
   }
 
   /** Hands the process an incoming request. Null keeps the pending one. */
-  ask(request: Request | null): void {
+  submitRequest(request: Request | null): void {
     if (request) this.requireLife().request = request;
   }
 
@@ -135,7 +135,7 @@ export class Process extends Participant<ProcessLife> {
         life.pausedCall = signal;
         return 'paused';
       }
-      await turnIfDue();
+      await yieldIfDue();
       const sender = this.createSender(life, {
         unit: unit.number,
         onError: (error, operation) => this.#errorSources.set(error, operation),

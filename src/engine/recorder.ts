@@ -1,7 +1,7 @@
 import { Watch } from '../invariants/registry.js';
 import type { SqlValue } from '../model/sql.js';
 import type { BranchSpec } from '../scenario/scenario.js';
-import type { Concluded, TraceEvent } from '../trace/event.js';
+import type { RecordConcluded, TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 
 /**
@@ -30,10 +30,10 @@ export interface Statement {
 export class Recorder {
   readonly events: TraceEvent[] = [];
   readonly watch: Watch;
-  lastConcluded: Concluded | null = null;
+  lastConcluded: RecordConcluded | null = null;
   readonly notes: ErrorNote[] = [];
   /** The server's error messages, by operation id. */
-  readonly serverWords = new Map<number, string>();
+  readonly serverMessages = new Map<number, string>();
   #lastOperation = 0;
 
   constructor(

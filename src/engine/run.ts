@@ -7,12 +7,12 @@ import { announcedFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
-import { Judge } from './expectations.js';
+import { ExpectationChecker } from './expectations.js';
 import { Player } from './player.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
 import { World } from './world.js';
 
-export interface JudgedInvariant {
+export interface CheckedInvariant {
   readonly name: string;
   readonly verdict: InvariantVerdict;
   /** False if the invariant applies only to programs that claim it, and no program in this run does. */
@@ -38,7 +38,7 @@ export interface Run {
   readonly trace: readonly TraceEvent[];
   /** The final state of the databases and Kafka. */
   readonly world: WorldState;
-  readonly invariants: readonly JudgedInvariant[];
+  readonly invariants: readonly CheckedInvariant[];
   readonly verdict: RunVerdict;
   readonly notes: readonly ErrorNote[];
 }
@@ -68,11 +68,11 @@ export async function runBranch(
   const recorder = new Recorder(branch, onEvent, onStatement);
   const world = await World.create({ scenario, branch, variant, server, recorder });
   const defaultVariant = scenario.processes[0]?.variant;
-  const player = new Player(world, new Judge(recorder, variant, defaultVariant, branch.end.violates));
+  const player = new Player(world, new ExpectationChecker(recorder, variant, defaultVariant, branch.end.violates));
   const end = await playToTheEnd(scenario, branch, world, player, visit);
   const complete = end !== 'stopped';
   if (complete) {
-    recorder.emit({ kind: 'run-ended', unfinished: world.unfinished(), blocked: world.blocked() });
+    recorder.emit({ kind: 'run-ended', unfinished: world.unfinishedParticipants(), blocked: world.blockedSessions() });
     player.checker.checkState(end === 'complete' ? branch.end : { ...branch.end, violates: null });
   }
   const expected = announcedFor(branch.end.violates, variant);
@@ -81,7 +81,7 @@ export async function runBranch(
   const invariants = recorder.watch
     .verdicts()
     .map((invariant) => (complete ? invariant : partialVerdict(invariant)))
-    .map((invariant): JudgedInvariant => {
+    .map((invariant): CheckedInvariant => {
       const isExpected = expected.includes(invariant.name);
       return { ...invariant, needed: invariant.applies && (isExpected || !showsBug), announced: isExpected };
     });
@@ -112,7 +112,7 @@ async function playToTheEnd(
     visit?.(world);
     await player.finish(invariants.includes('drained'));
     await world.verifyTables();
-    return (await world.askInvariants()) ? 'complete' : 'invariants-skipped';
+    return (await world.queryInvariants()) ? 'complete' : 'invariants-skipped';
   } catch (error) {
     // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
     const hasUserSql =
@@ -136,12 +136,12 @@ function partialVerdict<V extends NamedVerdict>(invariant: V): V {
 }
 
 /** Whether the run had any invariant or expectation to check. */
-export function isJudged(trace: readonly TraceEvent[], invariants: readonly JudgedInvariant[]): boolean {
+export function hasChecks(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): boolean {
   return invariants.length > 0 || trace.some(({ kind }) => kind === 'expectation');
 }
 
 /** An unexpected result takes precedence over an inconclusive one. */
-function runVerdict(trace: readonly TraceEvent[], invariants: readonly JudgedInvariant[]): RunVerdict {
+function runVerdict(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): RunVerdict {
   const unmet = trace.some((event) => event.kind === 'expectation' && !event.met);
   if (
     unmet ||
@@ -152,7 +152,7 @@ function runVerdict(trace: readonly TraceEvent[], invariants: readonly JudgedInv
     return 'not-as-announced';
   }
   const incomplete =
-    !isJudged(trace, invariants) ||
+    !hasChecks(trace, invariants) ||
     !trace.some(({ kind }) => kind === 'step-began') ||
     trace.some(({ kind }) => kind === 'fault-unfired' || kind === 'step-skipped' || kind === 'run-stopped');
   const unexercised = invariants.some(({ verdict, needed }) => verdict === 'not-exercised' && needed);

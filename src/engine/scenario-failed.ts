@@ -14,7 +14,7 @@ export type ScenarioProblem =
   | { readonly kind: 'no-column'; readonly table: string; readonly column: string; readonly known: readonly string[] };
 
 /** A statement and the position of its error, in characters from 1. */
-export interface PointedStatement {
+export interface FailedStatement {
   readonly text: string;
   readonly position: number | null;
 }
@@ -32,7 +32,7 @@ export class ScenarioFailed extends Error {
     /** The line of the scenario. */
     readonly line: number,
     readonly problem: ScenarioProblem,
-    readonly statement: PointedStatement | null,
+    readonly statement: FailedStatement | null,
   ) {
     super(`${subject}: ${problem.kind === 'postgres' ? problem.message : problem.kind}`);
   }

@@ -1,7 +1,7 @@
 import { Bug } from '../base/assert.js';
 import type { ActorAction, Step } from '../scenario/scenario.js';
 import { Actor } from './actor.js';
-import type { Judge } from './expectations.js';
+import type { ExpectationChecker } from './expectations.js';
 import { FaultPlan } from './fault-plan.js';
 import { ActorMemory, evaluateNumber, type Scope } from './memory.js';
 import { isActorStep } from './steps/actor-steps.js';
@@ -17,19 +17,19 @@ const emptyScope: Scope = { memory: new ActorMemory({}), item: null, lastFetched
 export class StepExecutor {
   constructor(
     readonly world: World,
-    readonly checker: Judge,
+    readonly checker: ExpectationChecker,
   ) {}
 
-  async act(step: Step, plan: FaultPlan): Promise<void> {
+  async execute(step: Step, plan: FaultPlan): Promise<void> {
     const { world, checker } = this;
-    if (step.action === 'run' || step.action === 'fetch') this.fetchFirst(step.actor, step.firstPartition);
+    if (step.action === 'run' || step.action === 'fetch') this.setFirstPartition(step.actor, step.firstPartition);
     if (isActorStep(step)) await this.#executeActorStep(step, plan);
     else await runWorldStep(step.action, step, { world, checker, plan });
   }
 
   /** Applies the `first-partition` modifier: the participant's next fetches read this partition first. */
-  fetchFirst(name: string, partition: number | null): void {
-    const { consumer } = this.world.actor(name);
+  setFirstPartition(name: string, partition: number | null): void {
+    const { consumer } = this.world.participant(name);
     if (consumer) consumer.firstPartition = partition;
   }
 
@@ -37,7 +37,7 @@ export class StepExecutor {
   async drain(): Promise<void> {
     const processes = [...this.world.processes.values()];
     this.world.recorder.emit({ kind: 'drain-began' });
-    for (const { name } of processes) this.fetchFirst(name, null);
+    for (const { name } of processes) this.setFirstPartition(name, null);
     // A live consumer first continues from its position in memory, which the restart discards.
     for (const process of processes) await runUnits(process, new FaultPlan([]));
     for (const process of processes) await process.restart();
@@ -49,7 +49,7 @@ export class StepExecutor {
   }
 
   async #executeActorStep(step: Step & ActorAction, plan: FaultPlan): Promise<void> {
-    const participant = this.world.actor(step.actor);
+    const participant = this.world.participant(step.actor);
     const state = participant instanceof Actor ? participant.stateFor(step) : participant.state;
     if (state !== 'ready') skipStep(this.world.recorder, { why: state, subject: step.actor });
     else if (participant instanceof Actor) await participant.runStep(step, plan);

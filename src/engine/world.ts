@@ -38,8 +38,8 @@ export interface WorldOptions {
 export class World implements ProcessWorld {
   readonly cluster: Cluster;
   readonly broker = new Broker();
-  readonly underWay = new InFlight();
-  readonly releases = new LockWaits();
+  readonly inFlight = new InFlight();
+  readonly lockWaits = new LockWaits();
   readonly replication: Replication;
   readonly slots: Slots;
   readonly processes = new Map<string, Process>();
@@ -76,7 +76,7 @@ export class World implements ProcessWorld {
     const end = this.#clock + milliseconds;
     for (;;) {
       const replay = this.replication.nextInstant(end);
-      const arrival = this.underWay.nextInstant(replay ?? end) ?? replay;
+      const arrival = this.inFlight.nextInstant(replay ?? end) ?? replay;
       const timeout = this.#nextTimeout(arrival ?? end) ?? arrival;
       const due = this.cluster.nextInstant(timeout ?? end) ?? timeout;
       if (due === null) break;
@@ -84,7 +84,7 @@ export class World implements ProcessWorld {
       this.cluster.tick(this.#clock);
       this.recordKafkaEvents();
       await this.replication.replayDue();
-      await this.underWay.deliverDue(due);
+      await this.inFlight.deliverDue(due);
       await this.#fireTimeouts();
     }
     this.#setClock(end);
@@ -104,14 +104,14 @@ export class World implements ProcessWorld {
       const { timeout, owner, session } = connection;
       if (!timeout || timeout.instant > this.#clock) continue;
       await connection.timeOut(timeout);
-      this.releases.recordResults();
+      this.lockWaits.recordResults();
       if (timeout.ends === 'statement') continue;
       const name = session.name === owner ? '' : session.name.slice(owner.length + 1);
       this.recorder.emit({ kind: 'session-ended', actor: owner, session: name, timeout: timeout.setting });
     }
   }
 
-  get idsGiven(): number {
+  get idCount(): number {
     return this.#ids;
   }
 
@@ -121,12 +121,12 @@ export class World implements ProcessWorld {
     return `00000000-0000-4000-8000-${id}`;
   }
 
-  actor(name: string): Actor | Process {
+  participant(name: string): Actor | Process {
     return present(this.processes.get(name) ?? this.#actors.get(name), `process or actor ${name}`);
   }
 
   connect(database: Database, owner: string, session = owner): Connection {
-    const connection = new Connection(database, owner, session, this.releases);
+    const connection = new Connection(database, owner, session, this.lockWaits);
     this.#connections.add(connection);
     return connection;
   }
@@ -142,18 +142,18 @@ export class World implements ProcessWorld {
   }
 
   /** The participants that have an open transaction or wait for a reply. */
-  unfinished(): string[] {
+  unfinishedParticipants(): string[] {
     const waiting = [...this.processes.values(), ...this.#actors.values()].filter(({ waiting }) => waiting);
     return [...new Set([...this.#openConnections().map(({ owner }) => owner), ...waiting.map(({ name }) => name)])];
   }
 
   /** The sessions that wait for a lock. */
-  blocked(): string[] {
+  blockedSessions(): string[] {
     return [...this.#connections].filter(({ blocked }) => blocked).map(({ session }) => session.name);
   }
 
   /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
-  async askInvariants(): Promise<boolean> {
+  async queryInvariants(): Promise<boolean> {
     const { ownInvariants } = this.options.branch;
     const [open] = this.#openConnections();
     if (open && ownInvariants.length > 0) {

@@ -2,7 +2,7 @@
 // new list of steps, which is played from the start.
 
 import { present } from '../base/assert.js';
-import { canonical } from '../base/canonical.js';
+import { canonicalJson } from '../base/canonical.js';
 import { StepRefused } from '../engine/player.js';
 import type { Statement } from '../engine/recorder.js';
 import { type Run, runBranch } from '../engine/run.js';
@@ -16,7 +16,7 @@ import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
 import type { Place, ScheduledFault, ScheduledStep } from '../scenario/schedule.js';
 import type { TraceEvent } from '../trace/event.js';
-import { type Counterexample, textOf, toScenario } from './counterexample.js';
+import { type Counterexample, scheduleToYaml, toScenario } from './counterexample.js';
 import { branchOf } from './stage.js';
 import type { Stop } from './stops.js';
 
@@ -70,7 +70,7 @@ function isAt({ operation, occurrence }: Place, place: Place): boolean {
  * Inserts `other` at `stop`, splitting a `run` step in two if the stop is inside it. Returns null if that step cannot
  * be split because it runs until idle.
  */
-export function withBefore(
+export function insertBefore(
   steps: readonly ScheduledStep[],
   branch: BranchSpec,
   stop: Stop,
@@ -105,7 +105,7 @@ export function stepsUpTo(
 ): readonly ScheduledStep[] | null {
   if (!stop) return steps;
   const end: ScheduledStep = { yaml: '' };
-  const split = withBefore(steps, branch, stop, end);
+  const split = insertBefore(steps, branch, stop, end);
   return split?.slice(0, split.indexOf(end)) ?? null;
 }
 
@@ -141,7 +141,7 @@ export async function scenarioToSave(
     const played = await playByHand(world, steps, server);
     if ('problems' in played) return null;
     const cleaned = withoutFirstMiss(steps, played.run);
-    if (!cleaned || canonical(cleaned) === canonical(steps))
+    if (!cleaned || canonicalJson(cleaned) === canonicalJson(steps))
       return toScenario({ ...world, asWritten: true }, { steps, without: {} }, server);
     steps = cleaned;
   }
@@ -167,16 +167,16 @@ function withoutFirstMiss(steps: readonly ScheduledStep[], { branch, trace }: Ru
   return null;
 }
 
-export interface PlayedByHand {
+export interface ManualRun {
   readonly scenario: Scenario;
   readonly run: Run;
-  readonly said: readonly SentStatement[];
+  readonly statements: readonly SentStatement[];
   /** The servers' error messages, by the id of the operation. */
   readonly messages: ReadonlyMap<number, string>;
 }
 
 /** Why an edited schedule cannot be played. */
-export interface NotPlayed {
+export interface PlayFailure {
   /** Errors from loading the edited scenario. */
   readonly problems: readonly Diagnostic[];
   /** The engine's refusal; null if the scenario did not load. */
@@ -189,8 +189,8 @@ export async function playByHand(
   steps: readonly ScheduledStep[],
   server: DatabaseServer,
   visit?: (world: World) => void,
-): Promise<PlayedByHand | NotPlayed> {
-  const loaded = loadScenario(textOf({ ...world, asWritten: true }, { steps, without: {} }, {}));
+): Promise<ManualRun | PlayFailure> {
+  const loaded = loadScenario(scheduleToYaml({ ...world, asWritten: true }, { steps, without: {} }, {}));
   if (loaded.kind !== 'scenario') {
     return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
   }
@@ -202,16 +202,16 @@ export async function playByHand(
   };
   const onStatement = (statement: Statement) => void statements.push({ at, ...statement });
   const branch = present(scenario.branches[0], 'branch');
-  let messages: PlayedByHand['messages'] = new Map();
+  let messages: ManualRun['messages'] = new Map();
   const atEnd = (played: World) => {
-    messages = played.recorder.serverWords;
+    messages = played.recorder.serverMessages;
     visit?.(played);
   };
   try {
     const run = await runBranch(scenario, branch, server, { visit: atEnd, onEvent, onStatement });
     // A manual run has no expectations, not even the implicit one that steps succeed.
     const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
-    return { scenario, run: { ...run, trace }, said: statements, messages };
+    return { scenario, run: { ...run, trace }, statements: statements, messages };
   } catch (error) {
     if (error instanceof StepRefused) return { problems: [], refused: error };
     throw error;

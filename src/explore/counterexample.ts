@@ -10,7 +10,7 @@ import { type FreeWorld, scenarioText } from '../scenario/scenario-text.js';
 import type { Schedule, ScheduledStep } from '../scenario/schedule.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type Description, describeRun } from './counterexample/description.js';
-import { RememberedServers } from './remembered-servers.js';
+import { CachingServerPool } from './remembered-servers.js';
 import { type RunSetup, runsWrongVariant } from './stage.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
@@ -41,7 +41,7 @@ async function isCausedByVariant(
   { invariant }: Violation,
   serverFor: ServerFor,
 ): Promise<boolean> {
-  const corrected = await play(textOf({ ...world, mended: true }, schedule, {}), serverFor);
+  const corrected = await play(scheduleToYaml({ ...world, mended: true }, schedule, {}), serverFor);
   if (!corrected || corrected === 'refused') return false;
   return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
@@ -63,19 +63,19 @@ export async function shrink(
 ): Promise<Counterexample | null> {
   const { world } = setup;
   const hasWrongVariant = runsWrongVariant(setup);
-  const pool = new RememberedServers(server);
+  const pool = new CachingServerPool(server);
   const serverFor: ServerFor = (scenario) => pool.of(scenario);
   let schedule: Schedule = { steps, without: {} };
   const tried = new Set<string>();
   const isCounterexample = async (smaller: Schedule) => {
-    const text = textOf(world, smaller, {});
+    const text = scheduleToYaml(world, smaller, {});
     // Removing a name that the YAML does not define gives the same text again.
     if (tried.has(text)) return false;
     tried.add(text);
     if (!reproduces(violation, await play(text, serverFor))) return false;
     return !hasWrongVariant || isCausedByVariant(world, smaller, violation, serverFor);
   };
-  const first = await play(textOf(world, schedule, {}), serverFor);
+  const first = await play(scheduleToYaml(world, schedule, {}), serverFor);
   if (first === 'refused') return null;
   assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
   if (!(await isCounterexample(schedule))) return null;
@@ -172,7 +172,7 @@ export async function toScenario(
   schedule: Schedule,
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
-  const first = await playAgain(textOf(world, schedule, {}), server);
+  const first = await playAgain(scheduleToYaml(world, schedule, {}), server);
   // An invariant that the schedule does not exercise would make the scenario inconclusive.
   const notExercised = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
   const without = { ...schedule.without, invariants: notExercised.map(({ name }) => name) };
@@ -183,7 +183,7 @@ export async function toScenario(
   });
   const violated = first.run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
   const end = { ...finalStateOf(first.run.world), violates: violated };
-  const text = textOf(world, { steps, without }, end, describeRun(world, first.scenario, first.run));
+  const text = scheduleToYaml(world, { steps, without }, end, describeRun(world, first.scenario, first.run));
   const second = await playAgain(text, server);
   if (second.run.verdict !== 'as-announced') return null;
   const faults = steps.reduce((sum, step) => sum + ('run' in step ? (step.faults?.length ?? 0) : 0), 0);
@@ -234,7 +234,7 @@ function finalStateOf(world: WorldState): Readonly<Record<string, unknown>> {
 }
 
 /** Writes a schedule as a YAML scenario. `end` holds the final expectations. Pass `description` for a file to save. */
-export function textOf(
+export function scheduleToYaml(
   world: FreeWorld,
   { steps, without }: Schedule,
   end: Readonly<Record<string, unknown>>,

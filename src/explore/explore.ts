@@ -13,15 +13,15 @@ import { ScheduleRecorder } from './counterexample/schedule-recorder.js';
 import { shortestPaths } from './counterexample/shortest-paths.js';
 import { type Counterexample, shrink } from './counterexample.js';
 import { Explorer, violatedIn } from './explorer.js';
-import { RememberedServer } from './remembered-server.js';
+import { CachingServer } from './remembered-server.js';
 import type { Bound } from './search/bound.js';
 import {
   branchOf,
   finishAndJudge,
   notGuaranteedBy,
+  prepareSetup,
   type RunSetup,
   runsWrongVariant,
-  stageOf,
   startRun,
 } from './stage.js';
 import {
@@ -46,7 +46,7 @@ export interface Progress {
 export interface ExploreOptions {
   readonly bound: Bound;
   /** Polled during the search. True ends the search with a partial result. */
-  readonly enough: (progress: Progress) => boolean | Promise<boolean>;
+  readonly shouldStop: (progress: Progress) => boolean | Promise<boolean>;
   /** If given, it picks every move, and replaces the systematic search. */
   readonly chooser?: Chooser | undefined;
   /** Aborting stops shrinking: the counterexample is reported as it is. */
@@ -70,7 +70,7 @@ export interface Exploration {
   /** The number of schedules actually played. */
   readonly played: number;
   /** The number of queries that missed the reply cache. */
-  readonly questions: number;
+  readonly queries: number;
   readonly ends: readonly End[];
   /** The fault matrix. `cells` groups operations by name; `callSites` also by program and occurrence. */
   readonly cells: readonly Cell[];
@@ -82,11 +82,11 @@ export interface Exploration {
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
   readonly endless: number;
   /** The scenario's steps that a free run cannot take. */
-  readonly leftOut: readonly Step[];
+  readonly omittedSteps: readonly Step[];
   /** The expected result: `breaks` if a variant is wrong on purpose. Null if there are no processes. */
-  readonly meant: 'breaks' | 'holds' | null;
+  readonly expected: 'breaks' | 'holds' | null;
   /** Invariants that the running variants do not guarantee, even if they are correct. */
-  readonly beyond: readonly InvariantName[];
+  readonly notGuaranteed: readonly InvariantName[];
   readonly counterexample: Counterexample | null;
 }
 
@@ -94,14 +94,14 @@ export interface Exploration {
 export async function explore(
   world: FreeWorld,
   server: DatabaseServer,
-  { bound, enough, chooser, signal }: ExploreOptions,
+  { bound, shouldStop, chooser, signal }: ExploreOptions,
 ): Promise<Exploration> {
-  const setup = stageOf(world);
-  const cachingServer = new RememberedServer(server);
+  const setup = prepareSetup(world);
+  const cachingServer = new CachingServer(server);
   const explorer = await Explorer.open(setup, cachingServer, bound);
   const { root, space, played } = explorer;
   for (let more = true; more && space.size < limits.explore.states; ) {
-    if (await enough({ played: played.schedules, states: space.size, breaks: space.breaks })) break;
+    if (await shouldStop({ played: played.schedules, states: space.size, breaks: space.breaks })) break;
     more = await (chooser ? explorer.playChosen(chooser) : explorer.explore());
   }
   const states = postOrder(root);
@@ -120,13 +120,13 @@ export async function explore(
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),
     states: space.size,
     played: played.schedules,
-    questions: cachingServer.questions,
+    queries: cachingServer.queries,
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
     refused: space.refused,
     endless: space.endless,
-    leftOut: setup.script.omitted,
-    meant: setup.scenario.processes.length === 0 ? null : runsWrongVariant(setup) ? 'breaks' : 'holds',
-    beyond: notGuaranteedBy(setup),
+    omittedSteps: setup.script.omitted,
+    expected: setup.scenario.processes.length === 0 ? null : runsWrongVariant(setup) ? 'breaks' : 'holds',
+    notGuaranteed: notGuaranteedBy(setup),
   };
 }
 
@@ -139,7 +139,7 @@ async function findCounterexample(
   root: State,
   states: State[],
   ends: readonly End[],
-  cachingServer: RememberedServer,
+  cachingServer: CachingServer,
   server: DatabaseServer,
   signal: AbortSignal | undefined,
 ): Promise<Counterexample | null> {
@@ -149,7 +149,7 @@ async function findCounterexample(
     (violated.get(state)?.size ?? 0) > 0 && (runsWrongVariant(setup) || state.edges?.length === 0);
   let tries = 0;
   for (const moves of shortestPaths(root, isTarget)) {
-    if (++tries > limits.explore.waysTried || (tries > 1 && signal?.aborted)) break;
+    if (++tries > limits.explore.counterexampleCandidates || (tries > 1 && signal?.aborted)) break;
     const run = await startRun(setup, cachingServer);
     const recorder = new ScheduleRecorder(run);
     for (const move of moves) await recorder.take(move);

@@ -46,7 +46,7 @@ export class Explorer {
   async explore(): Promise<boolean> {
     const { space, root } = this;
     let path = space.findPathToUnknown(root, 0);
-    if (!path || space.pendingQueries.size >= limits.explore.questionsAtOnce) {
+    if (!path || space.pendingQueries.size >= limits.explore.queriesPerBatch) {
       await this.#runPendingQueries();
       return !root.done;
     }
@@ -74,7 +74,7 @@ export class Explorer {
   async #runPendingQueries(): Promise<void> {
     const pending = [...this.space.pendingQueries.values()];
     this.space.pendingQueries.clear();
-    await this.server.findAnswers(pending);
+    await this.server.loadReplies(pending);
   }
 
   /** Plays one schedule in which `chooser` picks every move. Returns false once the search is complete. */
@@ -114,9 +114,9 @@ export class Explorer {
     }
     const actual = this.interner.capture(run);
     assert(equalsIgnoringServer(actual, state.globalState), `${moveText(move)} starts in an unexpected state`);
-    this.server.takeAsked();
+    this.server.takeQueries();
     const result = await tryMove(run, move);
-    const queries = this.server.takeAsked();
+    const queries = this.server.takeQueries();
     const { events, wakesIdle } = typeof result === 'string' ? emptyResult : result;
     this.space.recordMove(state, edge, {
       to: typeof result === 'string' ? result : this.interner.capture(run),

@@ -6,13 +6,13 @@ import {
   type Database,
   type DatabaseServer,
   EngineRefusal,
-  type Executed,
   type Replica,
-  type Resumed,
+  type ResumedStatement,
   type SavedState,
+  type SessionResult,
   type TableRows,
 } from '../postgres/ports.js';
-import { refusedBeside } from '../postgres/sessions/refused-beside.js';
+import { concurrencyRefusalOf } from '../postgres/sessions/refused-beside.js';
 import { BackingServer } from './reply-cache/backing-server.js';
 import { CachingSession, type SessionHost } from './reply-cache/caching-session.js';
 import { initialStateId, ReplyCache } from './reply-cache/reply-cache.js';
@@ -33,7 +33,7 @@ const endPattern = /^\s*(commit|rollback)\s*;?\s*$/i;
  * A database server that replies from a {@link ReplyCache} and queries PostgreSQL only on a miss. It serves one fixed
  * set of databases; `reset` returns to their initial state and keeps the cache.
  */
-export class RememberedServer implements DatabaseServer, StateTracker, SessionHost {
+export class CachingServer implements DatabaseServer, StateTracker, SessionHost {
   readonly #backing: BackingServer;
   readonly #cache: ReplyCache;
   readonly #sessions = new Map<string, CachingSession>();
@@ -51,7 +51,7 @@ export class RememberedServer implements DatabaseServer, StateTracker, SessionHo
   }
 
   /** The number of cache misses. */
-  get questions(): number {
+  get queries(): number {
     return this.#cache.misses;
   }
 
@@ -67,22 +67,22 @@ export class RememberedServer implements DatabaseServer, StateTracker, SessionHo
     }));
   }
 
-  takeAsked(): readonly Query[] | null {
+  takeQueries(): readonly Query[] | null {
     const queries = this.#recentQueries;
     this.#recentQueries = [];
     return queries;
   }
 
-  answerIn(state: number, query: Query): ReturnType<StateTracker['answerIn']> {
+  cachedReply(state: number, query: Query): ReturnType<StateTracker['cachedReply']> {
     return this.#cache.cachedReply(state, query);
   }
 
-  async findAnswers(pending: readonly PendingQuery[]): Promise<void> {
+  async loadReplies(pending: readonly PendingQuery[]): Promise<void> {
     await this.#cache.loadReplies(pending);
     this.#backing.startFrom(this.#current);
   }
 
-  rowsIn(state: number): number {
+  rowsIdOf(state: number): number {
     return this.#cache.rowsIdOf(state);
   }
 
@@ -155,7 +155,7 @@ export class RememberedServer implements DatabaseServer, StateTracker, SessionHo
     }
   }
 
-  async send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<Executed> {
+  async send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<SessionResult> {
     this.#refuseIfConcurrent(session, request);
     const current = await this.#currentState();
     const handled = this.#handleEmptyTransaction(session, request, current);
@@ -170,7 +170,7 @@ export class RememberedServer implements DatabaseServer, StateTracker, SessionHo
     if (cached && !found.holdsNothing) this.#backing.skip(query, found.to);
     if (!found.holdsNothing) session.deferredBegin = null;
     const resumed = found.reply.resumed.map(({ session: other, database: _, ...rest }) => ({
-      ...(rest as Omit<Resumed, 'session'>),
+      ...(rest as Omit<ResumedStatement, 'session'>),
       session: present(this.#sessions.get(other), `session ${other}`),
     }));
     return { ...found.reply, answer: this.#sortBlockers(found.reply.answer), resumed };
@@ -181,7 +181,7 @@ export class RememberedServer implements DatabaseServer, StateTracker, SessionHo
    * deferred, so the refusal has to come from here.
    */
   #refuseIfConcurrent(session: CachingSession, { kind, text }: Pick<Query, 'kind' | 'text'>): void {
-    const reason = kind === 'execute' ? refusedBeside(text) : null;
+    const reason = kind === 'execute' ? concurrencyRefusalOf(text) : null;
     if (!reason) return;
     this.#recentQueries = null;
     const other = [...this.#sessions.values()].find((each) => each !== session && each.deferredBegin !== null);
@@ -196,7 +196,7 @@ export class RememberedServer implements DatabaseServer, StateTracker, SessionHo
   }
 
   /** Closes a session. This takes a query only if the server has a transaction or session state for it. */
-  async end(session: CachingSession): Promise<readonly Resumed[]> {
+  async end(session: CachingSession): Promise<readonly ResumedStatement[]> {
     const { key } = session;
     const { open = [], sessionStatements } = this.#current ?? {};
     const hasServerState = open.some((each) => each.session === key) || sessionStatements?.has(key) === true;
@@ -223,7 +223,7 @@ export class RememberedServer implements DatabaseServer, StateTracker, SessionHo
     session: CachingSession,
     { kind, text }: Pick<Query, 'kind' | 'text'>,
     { open }: ServerState,
-  ): Executed | null {
+  ): SessionResult | null {
     if (kind !== 'execute' || open.some((each) => each.session === session.key)) return null;
     if (session.deferredBegin === null) {
       if (!beginPattern.test(text)) return null;

@@ -1,15 +1,15 @@
 import { definitionsOf } from '../engine/databases.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { RememberedServer } from './remembered-server.js';
+import { CachingServer } from './remembered-server.js';
 
 /**
  * Keeps one caching server per set of database definitions, all over the same PostgreSQL. Similar scenarios, such as
  * the candidates for a counterexample, then share their cached replies.
  */
-export class RememberedServers {
-  readonly #byDefinitions = new Map<string, RememberedServer>();
-  #last: RememberedServer | null = null;
+export class CachingServerPool {
+  readonly #byDefinitions = new Map<string, CachingServer>();
+  #last: CachingServer | null = null;
 
   constructor(readonly server: DatabaseServer) {}
 
@@ -18,7 +18,7 @@ export class RememberedServers {
     const definitions = definitionsOf(scenario, variant);
     const key = JSON.stringify(definitions);
     // A replica cannot be restored, so a scenario with one runs uncached.
-    const found = definitions && (this.#byDefinitions.get(key) ?? new RememberedServer(this.server));
+    const found = definitions && (this.#byDefinitions.get(key) ?? new CachingServer(this.server));
     if (found) this.#byDefinitions.set(key, found);
     if (found !== this.#last) this.#last?.release();
     this.#last = found;

@@ -3,7 +3,7 @@ import { limits } from '../base/limits.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
 import type { Schedule } from '../scenario/schedule.js';
-import { type Counterexample, textOf } from './counterexample.js';
+import { type Counterexample, scheduleToYaml } from './counterexample.js';
 
 /** Increment this when the meaning of a token changes. */
 const version = '1';
@@ -14,7 +14,7 @@ interface TokenPayload extends Schedule, Pick<FreeWorld, 'branch' | 'variant' | 
 }
 
 /** Encodes a schedule for `run --replay`. The token includes the scenario's hash and works only with that text. */
-export function tokenOf(
+export function encodeReplayToken(
   { scenario, branch, variant, processes }: FreeWorld,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
 ): string {
@@ -27,7 +27,7 @@ export function tokenOf(
 export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario';
 
 /** Rewrites the scenario's source so that its steps play the token's schedule. */
-export function replayedText(
+export function applyReplayToken(
   source: string,
   scenario: Scenario,
   token: string,
@@ -40,7 +40,7 @@ export function replayedText(
   if (!payload || !scenario.branches.some(({ name }) => name === payload.branch)) return { problem: 'no-token' };
   const { branch, variant, processes, violates, steps, without } = payload;
   try {
-    return { text: textOf({ source, scenario, branch, variant, processes }, { steps, without }, { violates }) };
+    return { text: scheduleToYaml({ source, scenario, branch, variant, processes }, { steps, without }, { violates }) };
   } catch {
     return { problem: 'no-token' };
   }

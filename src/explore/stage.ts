@@ -1,5 +1,5 @@
 import { assert, present } from '../base/assert.js';
-import { Judge } from '../engine/expectations.js';
+import { ExpectationChecker } from '../engine/expectations.js';
 import { Recorder } from '../engine/recorder.js';
 import { variantOf } from '../engine/variant.js';
 import { World } from '../engine/world.js';
@@ -39,7 +39,7 @@ export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[
 }
 
 /** Reduces the branch to actors' steps and clients' requests, and loads the result as an ordinary scenario. */
-export function stageOf(world: FreeWorld): RunSetup {
+export function prepareSetup(world: FreeWorld): RunSetup {
   const original = scriptOf(world.scenario, branchOf(world));
   const scripted = [...original.steps.values()].flat().toSorted((one, other) => one.index - other.index);
   const requestSteps = [...original.requests].flatMap(([run, requests]) =>
@@ -66,7 +66,11 @@ export function stageOf(world: FreeWorld): RunSetup {
 export async function startRun({ scenario, branch, script }: RunSetup, server: DatabaseServer): Promise<FreeRun> {
   const recorder = new Recorder(branch);
   const options = { scenario, branch, variant: undefined, server, recorder };
-  const run = new FreeRun(await World.create(options), new Judge(recorder, undefined, undefined, null), script);
+  const run = new FreeRun(
+    await World.create(options),
+    new ExpectationChecker(recorder, undefined, undefined, null),
+    script,
+  );
   await run.begin();
   return run;
 }
@@ -74,6 +78,6 @@ export async function startRun({ scenario, branch, script }: RunSetup, server: D
 /** Drains the run and returns the verdicts of its invariants. */
 export async function finishAndJudge(run: FreeRun): Promise<readonly NamedVerdict[]> {
   await run.drain();
-  await run.world.askInvariants();
+  await run.world.queryInvariants();
   return run.world.recorder.watch.verdicts();
 }

@@ -138,7 +138,7 @@ function* stuckThings(state: State, world: WorldState): Generator<Evidence<Code>
     }
   }
   for (const group of world.groups.values()) {
-    if (world.readers(group.name).length === 0) continue;
+    if (world.consumersOf(group.name).length === 0) continue;
     for (const log of world.partitions.get(group.topic) ?? []) {
       if (log.end === log.start) continue;
       const position = restartPosition(world, group, log.partition);

@@ -33,7 +33,7 @@ export const honestOutcome: BuiltInInvariant<Findings<Code>, Code> = {
   step: (findings, event, world) => {
     if (event.kind !== 'concluded' || event.outcome === 'unknown' || event.record.event === null) return;
     const group = world.processes.get(event.process)?.group;
-    const effects = group == null ? [] : world.effectsOf(group);
+    const effects = group == null ? [] : world.effectTablesOf(group);
     if (effects.length === 0) return;
     findings.exercised = true;
     const id = event.record.event;

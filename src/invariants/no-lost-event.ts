@@ -96,7 +96,7 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
         const group = world.groups.get(process?.group ?? '');
         if (event.state === 'started' || !group) break;
         for (const { partition } of world.partitions.get(group.topic) ?? []) {
-          if (world.hasPosition(event.name, group.topic, partition)) {
+          if (world.everHadPosition(event.name, group.topic, partition)) {
             state.gone[partitionKey(group.name, group.topic, partition)] = world.step;
           }
         }
@@ -125,7 +125,9 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
 function readsFrom(world: WorldState, group: GroupInfo, partition: number): number {
   const afterRestart = restartPosition(world, group, partition) ?? Number.POSITIVE_INFINITY;
   if (world.committed(group.name, group.topic, partition) !== null) return afterRestart;
-  const live = world.readers(group.name).flatMap((reader) => world.position(reader.name, group.topic, partition) ?? []);
+  const live = world
+    .consumersOf(group.name)
+    .flatMap((reader) => world.position(reader.name, group.topic, partition) ?? []);
   return Math.min(afterRestart, ...live);
 }
 
@@ -189,7 +191,9 @@ function judgeSources(findings: Findings<Code>, state: State, world: WorldState)
 /** Whether a record carried the event to somebody whose work can be judged, even if the log has lost it since. */
 function isLeftToGroups({ carried }: State, world: WorldState, event: string): boolean {
   const topic = carried[event]?.topic;
-  return [...world.groups.values()].some((group) => group.topic === topic && world.effectsOf(group.name).length > 0);
+  return [...world.groups.values()].some(
+    (group) => group.topic === topic && world.effectTablesOf(group.name).length > 0,
+  );
 }
 
 function judgeGroup(
@@ -199,7 +203,7 @@ function judgeGroup(
   group: GroupInfo,
   pending: Set<string>,
 ): void {
-  const effects = world.effectsOf(group.name);
+  const effects = world.effectTablesOf(group.name);
   if (effects.length === 0) return;
   for (const event of world.eventsInLog()) {
     const known = world.recordsOf(event);

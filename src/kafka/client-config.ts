@@ -72,14 +72,14 @@ export const consumerSettings: Settings<typeof consumerTable> = {
 export type ConsumerConfig = ResolvedConfig<typeof consumerTable>;
 export type ConsumerOverrides = Overrides<typeof consumerTable>;
 
-export function consumerConflict(config: ConsumerConfig): SettingConflict | null {
+export function findConsumerConflict(config: ConsumerConfig): SettingConflict | null {
   return config['heartbeat.interval.ms'] >= config['session.timeout.ms'] ? 'heartbeat' : null;
 }
 
 /** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */
 export function configureConsumer(overrides: ConsumerOverrides): ConsumerConfig {
   const config = configure(consumerSettings, overrides);
-  if (consumerConflict(config)) {
+  if (findConsumerConflict(config)) {
     throw new KafkaRefusal('ConfigException', 'heartbeat.interval.ms must be lower than session.timeout.ms');
   }
   return config;
@@ -125,7 +125,7 @@ export type ProducerOverrides = Overrides<typeof producerTable>;
  * one of the first two conditions is no conflict: it silently turns idempotence off
  * (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
  */
-export function idempotenceConflict(overrides: ProducerOverrides): SettingConflict | null {
+export function findIdempotenceConflict(overrides: ProducerOverrides): SettingConflict | null {
   const config = configure(producerSettings, overrides);
   if (!config['enable.idempotence']) return null;
   const isExplicit = overrides['enable.idempotence'] !== undefined;
@@ -136,7 +136,7 @@ export function idempotenceConflict(overrides: ProducerOverrides): SettingConfli
 
 /** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */
 export function configureProducer(overrides: ProducerOverrides): ProducerConfig {
-  const conflict = idempotenceConflict(overrides);
+  const conflict = findIdempotenceConflict(overrides);
   if (conflict) throw new KafkaRefusal('ConfigException', conflict);
   const config = configure(producerSettings, overrides);
   const isIdempotent = config['enable.idempotence'] && config.retries > 0 && awaitsAllReplicas(config);

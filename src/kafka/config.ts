@@ -45,7 +45,7 @@ export type SettingProblem =
   | { readonly kind: 'wrong-value'; readonly expected: Setting };
 
 /** Returns null if the setting is valid. Pass durations in milliseconds. */
-export function problemWithSetting(settings: Settings, name: string, value: unknown): SettingProblem | null {
+export function validateSetting(settings: Settings, name: string, value: unknown): SettingProblem | null {
   const reason = Object.hasOwn(settings.notSimulated, name) ? settings.notSimulated[name] : undefined;
   if (reason !== undefined) return { kind: 'not-simulated', setting: name, reason };
   const setting = Object.hasOwn(settings.known, name) ? settings.known[name] : undefined;
@@ -87,7 +87,7 @@ function defaultsOf(settings: Settings): Readonly<Record<string, unknown>> {
 export function configure<T extends SettingTable>(settings: Settings<T>, overrides: Overrides<T>): ResolvedConfig<T> {
   const config: Record<string, unknown> = { ...defaultsOf(settings) };
   for (const [name, value] of Object.entries(overrides)) {
-    const problem = problemWithSetting(settings, name, value);
+    const problem = validateSetting(settings, name, value);
     if (problem) throw new KafkaRefusal('ConfigException', `${problem.kind}: ${name}`);
     config[name] = value;
   }

@@ -120,7 +120,7 @@ export class Consumer implements BackgroundClient {
    * partition read last and wraps around, so that no partition starves.
    * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException if the policy is `none` (rule C5).
    */
-  ready(now: Instant): readonly number[] {
+  readyPartitions(now: Instant): readonly number[] {
     return this.#positions.readyPartitions(now);
   }
 
@@ -180,7 +180,7 @@ export class Consumer implements BackgroundClient {
   }
 
   /** Updates the membership after a broker error and returns the exception that the application gets. */
-  commitRefused(commit: SentCommit, kind: 'sync' | 'async', code: string): string {
+  handleCommitError(commit: SentCommit, kind: 'sync' | 'async', code: string): string {
     return this.#membership?.handleCommitError(code, commit.member) ?? commitException(code, kind);
   }
 
@@ -194,7 +194,7 @@ export class Consumer implements BackgroundClient {
   }
 
   /** Stops without notifying the broker. The group notices when the session expires (rule G4). */
-  die(now: Instant): void {
+  crash(now: Instant): void {
     this.#catchUp(now);
     this.#membership?.crash(now);
     this.#markClosed();
@@ -288,7 +288,7 @@ export class Consumer implements BackgroundClient {
       return this.cluster.commitOffset(group, topic, partition, offset, { metadata, member, now });
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;
-      throw new KafkaRefusal(error.code, error.message, this.commitRefused(commit, kind, error.code));
+      throw new KafkaRefusal(error.code, error.message, this.handleCommitError(commit, kind, error.code));
     }
   }
 }

@@ -93,7 +93,7 @@ export function exceptionOf(code: string): string {
  * The errors that a scenario can inject, by operation. Each means that the broker did not apply the request. That
  * excludes REQUEST_TIMED_OUT and NOT_ENOUGH_REPLICAS_AFTER_APPEND, after which the record or offset may be stored.
  */
-export const brokerErrors = {
+export const injectableErrors = {
   fetch: [
     'CORRUPT_MESSAGE',
     'GROUP_AUTHORIZATION_FAILED',
@@ -139,5 +139,6 @@ export const brokerErrors = {
   ],
 } as const;
 
-export type InjectedErrorOf<Operation extends keyof typeof brokerErrors> = (typeof brokerErrors)[Operation][number];
-type InjectedErrorName = InjectedErrorOf<keyof typeof brokerErrors>;
+export type InjectedErrorOf<Operation extends keyof typeof injectableErrors> =
+  (typeof injectableErrors)[Operation][number];
+type InjectedErrorName = InjectedErrorOf<keyof typeof injectableErrors>;

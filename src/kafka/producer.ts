@@ -10,7 +10,7 @@ import { recordBatchBytes } from './record-size.js';
 import { TopicMetadata } from './topic-metadata.js';
 
 /** A record that the producer has accepted and given a partition. It may never reach the broker. */
-export interface Enqueued {
+export interface EnqueuedRecord {
   readonly record: NewRecord & { readonly partition: number };
   /** The producer's timestamp; null means the time of arrival at the broker. */
   readonly createTime: Instant | null;
@@ -22,7 +22,7 @@ export interface Enqueued {
 /** The result of delivering a record to the broker. */
 export interface Acknowledgement {
   /** Stays `pending` while acks=all waits for the follower. Call `ack` again later to get the reply. */
-  readonly enqueued: Enqueued;
+  readonly enqueued: EnqueuedRecord;
   /** The record in the log; null if the broker rejected it and acks=0 hides the error. */
   readonly appended: LogRecord | null;
   /** The broker recognised a retry and appended nothing (rule P5). */
@@ -71,10 +71,10 @@ export class Producer {
    * Accepts a record and chooses its partition (rules P1, P2).
    * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION; KafkaException after a fatal error.
    */
-  enqueue(record: NewRecord, createTime: Instant | null = null): Enqueued {
+  enqueue(record: NewRecord, createTime: Instant | null = null): EnqueuedRecord {
     const partition = this.#partitionFor(record);
     if (this.#hasFatalError) throw new KafkaRefusal('KafkaException', 'the producer is unusable after a fatal error');
-    const enqueued: Enqueued = {
+    const enqueued: EnqueuedRecord = {
       record: { ...record, partition },
       createTime,
       state: 'pending',
@@ -90,7 +90,7 @@ export class Producer {
    * flight (rule P5).
    * @throws KafkaRefusal max.in.flight.requests.per.connection
    */
-  checkInFlight({ record, send }: Pick<Enqueued, 'record' | 'send'>): void {
+  checkInFlight({ record, send }: Pick<EnqueuedRecord, 'record' | 'send'>): void {
     const max = this.config['max.in.flight.requests.per.connection'];
     if (this.#inFlightOf(record).indexOf(send) < max) return;
     throw new KafkaRefusal(
@@ -104,7 +104,7 @@ export class Producer {
    * @throws KafkaRefusal the broker's error, unless acks=0. After OUT_OF_ORDER_SEQUENCE_NUMBER the client keeps the
    * record, to retry it after the earlier one.
    */
-  ack(enqueued: Enqueued, now: Instant): Acknowledgement {
+  ack(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
     const { record, createTime } = enqueued;
     const log = this.cluster.partition(record.topic, record.partition);
     const identity = this.config['enable.idempotence'] ? this.#assignSequence(enqueued) : null;
@@ -126,7 +126,7 @@ export class Producer {
     } catch (error) {
       if (!(error instanceof KafkaRefusal) || this.config.acks !== '0') throw error;
       this.#removeFromInFlight(enqueued);
-      const acked: Enqueued = { ...enqueued, state: 'acked' };
+      const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
       return { enqueued: acked, appended: null, duplicate: false, offset: -1, refusal: error };
     }
   }
@@ -135,7 +135,7 @@ export class Producer {
    * Abandons a send after a permanent error or after `delivery.timeout.ms`. An idempotent producer starts a new epoch
    * for the partition and renumbers the remaining sends (KIP-360).
    */
-  nack(enqueued: Enqueued): Enqueued {
+  nack(enqueued: EnqueuedRecord): EnqueuedRecord {
     this.#removeFromInFlight(enqueued);
     const sequences = this.#sequencesOf(enqueued);
     const abandoned = sequences.sends.get(enqueued.send);
@@ -156,7 +156,7 @@ export class Producer {
    * Abandons the send. CLUSTER_AUTHORIZATION_FAILED is also fatal for an idempotent producer
    * (`TransactionManager.maybeTransitionToErrorState`).
    */
-  refused(enqueued: Enqueued, code: string): void {
+  handleSendError(enqueued: EnqueuedRecord, code: string): void {
     this.nack(enqueued);
     this.#hasFatalError ||= code === 'CLUSTER_AUTHORIZATION_FAILED' && this.config['enable.idempotence'];
   }
@@ -170,14 +170,14 @@ export class Producer {
       throw new KafkaRefusal('ClusterAuthorizationException', 'the producer has dropped its queue');
   }
 
-  #inFlightOf({ topic, partition }: Enqueued['record']): number[] {
+  #inFlightOf({ topic, partition }: EnqueuedRecord['record']): number[] {
     const name = JSON.stringify([topic, partition]);
     const sends = this.#inFlight.get(name) ?? [];
     this.#inFlight.set(name, sends);
     return sends;
   }
 
-  #removeFromInFlight({ record, send }: Enqueued): void {
+  #removeFromInFlight({ record, send }: EnqueuedRecord): void {
     const sends = this.#inFlightOf(record);
     if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
   }
@@ -187,7 +187,7 @@ export class Producer {
   }
 
   /** Gives a new send the next sequence number. A retry keeps its number. */
-  #assignSequence(enqueued: Enqueued): BatchIdentity {
+  #assignSequence(enqueued: EnqueuedRecord): BatchIdentity {
     const sequences = this.#sequencesOf(enqueued);
     const known = sequences.sends.get(enqueued.send);
     const send = known ?? { epoch: sequences.epoch, sequence: sequences.next++, settled: false };
@@ -195,7 +195,7 @@ export class Producer {
     return { producerId: this.#producerId, epoch: send.epoch, sequence: send.sequence };
   }
 
-  #sequencesOf({ record }: Enqueued): Sequences {
+  #sequencesOf({ record }: EnqueuedRecord): Sequences {
     const name = JSON.stringify([record.topic, record.partition]);
     const sequences: Sequences = this.#sequences.get(name) ?? { epoch: 0, next: 0, sends: new Map() };
     this.#sequences.set(name, sequences);

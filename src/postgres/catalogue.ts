@@ -19,7 +19,7 @@ export interface DatabaseState {
   readonly definition: string;
   readonly roles: DatabaseRoles;
   /** Whether a later scenario may reuse the database: once emptied, it equals a newly created one. */
-  mayStand: boolean;
+  reusable: boolean;
   /** Fixed once the definition has run. */
   tables: readonly Table[];
   /** The OIDs of each table's column types, in `SELECT *` order. */
@@ -31,18 +31,18 @@ export interface DatabaseState {
   /** Whether its functions may lock rows. */
   readonly locksRows: boolean;
   /** Whether it may generate UUIDs, which come from a sequence here. */
-  readonly makesIds: boolean;
+  readonly generatesUuids: boolean;
   /** Whether its definition may expose or compare transaction ids. */
   readonly showsIds: boolean;
 }
 
 /** The state before the definition runs. The flags are cautious guesses from its text. */
-export function newState(definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
+export function newDatabaseState(definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
   return {
-    ...{ definition, roles, readOnly, mayStand: false, tables: [], columnTypes: new Map() },
+    ...{ definition, roles, readOnly, reusable: false, tables: [], columnTypes: new Map() },
     changesSettings: mayChangeSettings(definition),
     locksRows: lockingRead.test(definition),
-    makesIds: /uuid/i.test(definition),
+    generatesUuids: /uuid/i.test(definition),
     showsIds: transactionIdPattern.test(definition),
   };
 }
@@ -66,7 +66,7 @@ export function readTables(backend: Backend, tables: readonly Table[]): TypedTab
 }
 
 /** Installs the triggers that record every row change in `inbox_sim.capture`. Returns the tables in creation order. */
-export function captureChanges(backend: Backend, database: string, roles: DatabaseRoles): Table[] {
+export function installCapture(backend: Backend, database: string, roles: DatabaseRoles): Table[] {
   const { rows } = backend.runInternal(tablesQuery(database));
   const columnLists = needsColumnLists(rows) ? backend.runInternal(columnListsQuery(database)).rows : [];
   const { tables, statements } = captureStatements(rows, columnLists, { database, shared: 'inbox_sim', roles });

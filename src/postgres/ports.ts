@@ -16,16 +16,16 @@ export type Answer =
   | { readonly kind: 'blocked'; readonly by: readonly string[] };
 
 /** A statement that was blocked and has now finished. */
-export interface Resumed {
+export interface ResumedStatement {
   /** The same object that executed the statement, so callers can compare by identity. */
   readonly session: Session;
   readonly answer: Exclude<Answer, { kind: 'blocked' }>;
   /** The changes that it committed, in write order. Only a COMMIT or a statement outside a transaction has any. */
   readonly changes: readonly RowChange[];
-  readonly transaction: Executed['transaction'];
+  readonly transaction: SessionResult['transaction'];
 }
 
-export interface Executed {
+export interface SessionResult {
   readonly answer: Answer;
   /** The changes that this call committed, in write order; empty while a transaction stays open. */
   readonly changes: readonly RowChange[];
@@ -38,7 +38,7 @@ export interface Executed {
    * Statements of other sessions that this call unblocked, directly or indirectly, in the order they finished. If
    * PostgreSQL does not determine that order, they come in the order they blocked.
    */
-  readonly resumed: readonly Resumed[];
+  readonly resumed: readonly ResumedStatement[];
 }
 
 /** The engine cannot reproduce PostgreSQL's behaviour for a request, so it refuses instead of giving a wrong result. */
@@ -110,25 +110,25 @@ export class EngineBroken extends Error {
  */
 export interface Session {
   readonly name: string;
-  begin(): Promise<Executed>;
+  begin(): Promise<SessionResult>;
   /** One statement; `parameters` fill `$1`, `$2`, ... as text. */
-  execute(statement: string, parameters?: readonly SqlValue[]): Promise<Executed>;
-  commit(): Promise<Executed>;
-  rollback(): Promise<Executed>;
+  execute(statement: string, parameters?: readonly SqlValue[]): Promise<SessionResult>;
+  commit(): Promise<SessionResult>;
+  rollback(): Promise<SessionResult>;
   /** Raises SQLSTATE `code` inside PostgreSQL, which aborts an open transaction. */
-  raise(code: string): Promise<Executed>;
+  raise(code: string): Promise<SessionResult>;
   /**
    * Fails the blocked statement with this error, as a PostgreSQL timeout would. Returns that statement and the ones
    * that it unblocked.
    */
-  cancel(code: string, message: string): Promise<readonly Resumed[]>;
+  cancel(code: string, message: string): Promise<readonly ResumedStatement[]>;
   /** The changes of this session's open transaction, which other sessions cannot see yet. */
   uncommitted(): Promise<readonly RowChange[]>;
   /**
    * Closes the connection, even in mid-statement, and waits for the rollback. Returns the statements that this
    * unblocked.
    */
-  close(): Promise<readonly Resumed[]>;
+  close(): Promise<readonly ResumedStatement[]>;
 }
 
 export interface TableRows {

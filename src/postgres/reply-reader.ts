@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 
-export interface AnswerBounds {
+export interface ReplyLimits {
   readonly rowsPerAnswer: number;
   readonly answerBytes: number;
 }
@@ -13,8 +13,8 @@ const dataRow = 'D'.charCodeAt(0);
  * the limits without parsing them, so a huge result cannot exhaust memory; `overflow` then names the limit.
  */
 export class ReplyReader {
-  overflow: keyof AnswerBounds | null = null;
-  #bounds: AnswerBounds | null;
+  overflow: keyof ReplyLimits | null = null;
+  #bounds: ReplyLimits | null;
   #rows = 0;
   #bytes = 0;
   /** The chunks of an incomplete message, their total size, and the size needed to continue. */
@@ -25,7 +25,7 @@ export class ReplyReader {
   #bytesToSkip = 0;
 
   constructor(
-    bounds: AnswerBounds | null,
+    bounds: ReplyLimits | null,
     /** Must not keep the bytes: they may be overwritten after the call. */
     readonly onMessages: (messages: Uint8Array) => void,
   ) {
@@ -33,7 +33,7 @@ export class ReplyReader {
   }
 
   /** Resets the counters and sets the limits for the next reply. */
-  nextAnswer(bounds: AnswerBounds | null): void {
+  beginReply(bounds: ReplyLimits | null): void {
     this.#bounds = bounds;
     this.overflow = null;
     this.#rows = 0;

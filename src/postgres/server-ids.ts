@@ -39,7 +39,7 @@ export class ServerIds {
   }
 
   /** Records the numbers in scenario texts that mention transaction ids, to tell them from ids the server assigned. */
-  follow(...texts: readonly (string | null)[]): void {
+  recordLiterals(...texts: readonly (string | null)[]): void {
     if (!texts.some((text) => transactionIdPattern.test(text ?? ''))) return;
     for (const text of texts) for (const [number] of (text ?? '').matchAll(/\d+/g)) this.#literals.add(number);
   }
@@ -65,13 +65,13 @@ export class ServerIds {
   }
 
   /** If the result has id columns, `own` keeps the original rows, for values that are sent back to PostgreSQL. */
-  inResult({ tag, columns, rows, types }: TypedResult): SqlResult {
+  renumberResult({ tag, columns, rows, types }: TypedResult): SqlResult {
     return holdsIds(types)
-      ? { tag, columns, rows: rows.map((row) => this.inRow(row, types)), own: rows }
+      ? { tag, columns, rows: rows.map((row) => this.renumberRow(row, types)), own: rows }
       : { tag, columns, rows };
   }
 
-  inRow(row: Row, types: readonly number[]): Row {
+  renumberRow(row: Row, types: readonly number[]): Row {
     if (!holdsIds(types)) return row;
     return row.map((value, index) => {
       const kind = kindOfType.get(types[index] ?? 0);

@@ -1,5 +1,5 @@
 import type { SqlValue } from '../model/sql.js';
-import type { AnswerBounds } from './reply-reader.js';
+import type { ReplyLimits } from './reply-reader.js';
 import { literal } from './sql/quote.js';
 
 /** A request to a session. For `raise`, `text` is the SQLSTATE and the optional parameter is the message. */
@@ -12,14 +12,14 @@ export interface SessionCall {
 /** PGlite's synchronous backend or an asynchronous server connection. */
 interface SqlRunner<Reply> {
   script(text: string): Reply;
-  statement(text: string, values: readonly SqlValue[], bounds: AnswerBounds): Reply;
+  statement(text: string, values: readonly SqlValue[], bounds: ReplyLimits): Reply;
 }
 
 /** `backend` must already have the session's role and search path. */
-export function perform<Reply>(
+export function sendCall<Reply>(
   backend: SqlRunner<Reply>,
   { kind, text, parameters }: SessionCall,
-  bounds: AnswerBounds,
+  bounds: ReplyLimits,
 ): Reply {
   switch (kind) {
     case 'begin':

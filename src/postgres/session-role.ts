@@ -13,21 +13,21 @@ const alwaysCheckedCount = 2;
  * Switches the session user, which also locks the session into `role`: SET ROLE checks the session user's memberships,
  * and a session role has none. RESET and DEFAULT do nothing, because PGlite's backend never had a login.
  */
-export function authorize(role: string): string {
+export function authorizeSql(role: string): string {
   return setConfig('session_authorization', role);
 }
 
 /** Sets a session's search path and role. */
-export function belongings(database: string, role: string): string {
-  return `${setConfig('search_path', `${identifier(database)}, inbox_sim, pg_catalog`)}, ${authorize(role)}`;
+export function sessionIdentitySql(database: string, role: string): string {
+  return `${setConfig('search_path', `${identifier(database)}, inbox_sim, pg_catalog`)}, ${authorizeSql(role)}`;
 }
 
 /** Makes later transactions read-only, as on a standby, or writable again. */
-export function readOnlyFromNow(readOnly: boolean): string {
+export function defaultReadOnlySql(readOnly: boolean): string {
   return setConfig('default_transaction_read_only', readOnly ? 'on' : 'off');
 }
 
-export function clock(instant: string): string {
+export function setClockSql(instant: string): string {
   return setConfig('inbox_sim.now', instant);
 }
 
@@ -37,14 +37,16 @@ function setConfig(name: string, value: string): string {
 }
 
 /** Select-list items that read the protected settings. Put them last, where {@link settingsIn} expects them. */
-export const allSettings = protectedSettings.map((name) => `pg_catalog.current_setting('${name}', true)`).join(', ');
+export const readSettingsSql = protectedSettings
+  .map((name) => `pg_catalog.current_setting('${name}', true)`)
+  .join(', ');
 
 export function settingsIn(result: SqlResult | undefined): Row {
   return present(result?.rows[0], 'settings').slice(-protectedSettings.length);
 }
 
 /** The name of the first protected setting that has changed; null if none has. */
-export function settingChanged(before: Row, now: Row, status: 'I' | 'T' | 'E'): string | null {
+export function findChangedSetting(before: Row, now: Row, status: 'I' | 'T' | 'E'): string | null {
   // Inside a transaction, SET LOCAL may change the output formats.
   const checked = status === 'I' ? protectedSettings : protectedSettings.slice(0, alwaysCheckedCount);
   return checked.find((_, index) => (before[index] || null) !== (now[index] || null)) ?? null;

@@ -49,14 +49,14 @@ export class Watchdog {
     this.bounds = bounds;
   }
 
-  scenarioBegins(): void {
+  beginScenario(): void {
     this.#busyBefore = noTime;
     if (this.#busySince !== null) this.#busySince = this.#now();
   }
 
   /** Also ends the previous statement, if there is one. */
-  statementBegins(): void {
-    if (this.#busySince !== null) this.rests();
+  beginStatement(): void {
+    if (this.#busySince !== null) this.pause();
     this.#statementSince = this.#now();
     this.#statement++;
     this.#busySince = this.#statementSince;
@@ -64,14 +64,14 @@ export class Watchdog {
   }
 
   /** Stops counting time until the next statement. */
-  rests(): void {
+  pause(): void {
     this.#busyBefore = this.#busyTime();
     this.#busySince = null;
   }
 
   #schedulePoll(): void {
     this.#polling = true;
-    this.host.later(pollMilliseconds, () => {
+    this.host.setTimer(pollMilliseconds, () => {
       this.#polling = false;
       this.#poll();
       if (this.#busySince !== null) this.#schedulePoll();

@@ -1,7 +1,7 @@
 import { formatDuration } from '../base/time.js';
 import { StepRefused } from '../engine/player.js';
 import type { ErrorNote } from '../engine/recorder.js';
-import type { PointedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../engine/scenario-failed.js';
+import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../engine/scenario-failed.js';
 import { LimitExceeded } from '../postgres/ports.js';
 import type { RunStopped, StopReason } from '../trace/end-event.js';
 import { statementFrame } from './statement-frame.js';
@@ -106,7 +106,7 @@ export function notesText(notes: readonly ErrorNote[], file: string, { failure }
     .join('');
 }
 
-function frameLines(statement: PointedStatement | null): string[] {
+function frameLines(statement: FailedStatement | null): string[] {
   if (!statement) return [];
   const { text, position } = statement;
   const [line = '', caret = ''] = statementFrame(text, position ?? 1, frameColumns - frameIndent.length);

@@ -3,7 +3,7 @@ import type { Run } from '../engine/run.js';
 import { lsnText } from '../model/lsn.js';
 import type { Row, TableInfo } from '../model/sql.js';
 import type { Language } from '../model/text.js';
-import { wholeVerdict } from '../suite/play.js';
+import { overallVerdict } from '../suite/play.js';
 import type {
   BranchDocument,
   ChangesDocument,
@@ -45,7 +45,7 @@ export function traceDocument({ scenario, runs, options }: Report): TraceDocumen
       server: options.server ?? null,
     },
     ...(first as BranchDocument),
-    verdict: wholeVerdict(runs),
+    verdict: overallVerdict(runs),
     branches: others,
   };
 }
@@ -103,7 +103,7 @@ function operationDocument(event: OperationDone): OperationDocument {
 }
 
 function replicaDocuments(world: WorldState): NonNullable<FinalDocument['replicas']> {
-  const lsn = (database: string) => lsnText(world.positions.get(database) ?? 0);
+  const lsn = (database: string) => lsnText(world.commitCounts.get(database) ?? 0);
   return Object.fromEntries(
     [...world.replicas].map(([name, { of }]) => [name, { of, replayLsn: lsn(name), currentLsn: lsn(of) }]),
   );

@@ -1,4 +1,4 @@
-import { isJudged, type Run } from '../engine/run.js';
+import { hasChecks, type Run } from '../engine/run.js';
 import type { ProblemDocument } from '../trace/document.js';
 import type { Expectation, StepBegan } from '../trace/event.js';
 import { differenceLines, unmetInShort } from './difference.js';
@@ -47,7 +47,7 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
       found.push({ code: 'stopped', line, text, unmetInStep: null });
     }
   }
-  if (!isJudged(trace, invariants) && !found.some(({ code }) => code === 'stopped')) {
+  if (!hasChecks(trace, invariants) && !found.some(({ code }) => code === 'stopped')) {
     found.push({ code: 'nothing-judged', line: null, text: wording.nothingJudged, unmetInStep: null });
   }
   return found;

@@ -1,5 +1,5 @@
 import { limits } from '../base/limits.js';
-import type { JudgedInvariant, Run } from '../engine/run.js';
+import type { CheckedInvariant, Run } from '../engine/run.js';
 import { INVARIANTS } from '../model/names.js';
 import type { ProblemDocument } from '../trace/document.js';
 import { eventsOf } from '../trace/steps.js';
@@ -51,13 +51,13 @@ function invariantFindings(run: Run, wording: ReportWords, shown: ShownCounts): 
 }
 
 /** Why an invariant was not judged. */
-export function whyNot({ name }: JudgedInvariant, { atEnd }: ReportWords): string {
+export function whyNot({ name }: CheckedInvariant, { atEnd }: ReportWords): string {
   const known = INVARIANTS.find((each) => each === name);
   return known ? atEnd.notExercised[known] : atEnd.notAsked;
 }
 
 function violation(
-  { name, evidence, furtherEvidence }: JudgedInvariant,
+  { name, evidence, furtherEvidence }: CheckedInvariant,
   { trace }: Run,
   wording: ReportWords,
   shown: ShownCounts,

@@ -1,4 +1,4 @@
-import { turnIfDue } from '../base/event-loop.js';
+import { yieldIfDue } from '../base/event-loop.js';
 import type { Run } from '../engine/run.js';
 import type { SuiteCase } from '../suite/cases.js';
 import { snapshotPieces } from './stored/report.js';
@@ -13,7 +13,7 @@ export async function renderSnapshotInTurns(suiteCase: SuiteCase, runs: readonly
   let all = '';
   for (const { text } of snapshotPieces(suiteCase, runs)) {
     all += text;
-    await turnIfDue();
+    await yieldIfDue();
   }
   return all;
 }

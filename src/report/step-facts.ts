@@ -1,7 +1,7 @@
 /** What the events of one step add up to, whichever layout prints them. */
 import { present } from '../base/assert.js';
 import type { Row } from '../model/sql.js';
-import type { Concluded, TraceEvent } from '../trace/event.js';
+import type { RecordConcluded, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { GroupChanged, PositionMoved } from '../trace/group-event.js';
 import type { PartitionState } from '../trace/partition-state.js';
@@ -72,7 +72,7 @@ export type CheckpointFate = { readonly past: number } | 'tried' | 'passed' | 's
 
 /** What became of a record's offset in its own unit of work, and whether the group is past it by now in any case. */
 export function checkpointFate(
-  { process, unit, record, outcome }: Concluded,
+  { process, unit, record, outcome }: RecordConcluded,
   events: readonly TraceEvent[],
   world: WorldState,
 ): CheckpointFate {

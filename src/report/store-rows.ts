@@ -51,7 +51,10 @@ export function ledgerRows({ ledger, step }: WorldState, most: number): StoreRow
 }
 
 /** How far each replica has come, beside the log that it repeats. */
-export function replicaRows({ replicas, positions }: WorldState, committed: readonly RowsCommitted[]): StoreRow[] {
+export function replicaRows(
+  { replicas, commitCounts: positions }: WorldState,
+  committed: readonly RowsCommitted[],
+): StoreRow[] {
   const lsn = (database: string) => lsnText(positions.get(database) ?? 0);
   return [...replicas].map(([name, { of }]) => {
     const moved = committed.some(({ database, position }) => position !== undefined && [name, of].includes(database));

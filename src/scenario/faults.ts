@@ -1,7 +1,7 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import { limits } from '../base/limits.js';
 import { parseDuration } from '../base/time.js';
-import { brokerErrors } from '../kafka/errors.js';
+import { injectableErrors } from '../kafka/errors.js';
 import type { ImpossibleFault } from '../model/diagnostic.js';
 import { type Arrival, FAULT_KINDS, type Fault, type FaultKind } from '../model/fault.js';
 import { KAFKA_OPERATIONS, type KafkaOperation, type Operation, SLOT_OPERATIONS } from '../model/names.js';
@@ -175,7 +175,7 @@ export function impossible(operation: Operation, fault: Fault): { why: Impossibl
   }
   if (fault.kind === 'error') {
     if (kafka) {
-      const known: readonly string[] = brokerErrors[operation as KafkaOperation];
+      const known: readonly string[] = injectableErrors[operation as KafkaOperation];
       return known.includes(fault.code) ? null : { why: 'broker-error', detail: known.join(', ') };
     }
     if (!/^[0-9A-Z]{5}$/.test(fault.code) || /^0[012]/.test(fault.code)) return { why: 'sqlstate', detail: fault.code };

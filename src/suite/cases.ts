@@ -11,7 +11,7 @@ export interface SuiteCase {
 }
 
 /** One case for the scenario as written, and one for each other variant named in its `violates`. */
-export function announcedCases(scenario: Scenario): SuiteCase[] {
+export function declaredCases(scenario: Scenario): SuiteCase[] {
   const named = scenario.branches.flatMap(({ end }) => Object.keys(end.violates?.byVariant ?? {}));
   const others = [...new Set(named)].filter((variant) => !isConfiguredVariant(scenario, variant));
   return [caseOf(scenario, null), ...others.map((variant) => caseOf(scenario, variant))];

@@ -3,7 +3,7 @@
  * once `deliver` returns false or `signal` is aborted. Work in flight is not cancelled, and after an abort it is not
  * awaited. Returns the number of results delivered.
  */
-export async function inOrder<Item, Worker, Result>(
+export async function runInOrder<Item, Worker, Result>(
   items: readonly Item[],
   workers: readonly Worker[],
   work: (item: Item, worker: Worker) => Promise<Result>,

@@ -1,8 +1,8 @@
 import type { Run } from '../engine/run.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import type { SuiteCase } from './cases.js';
-import { playScenario, wholeVerdict } from './play.js';
-import { compareSnapshot, type SnapshotPlace, type SnapshotPolicy, type SnapshotResult } from './snapshot.js';
+import { overallVerdict, playScenario } from './play.js';
+import { compareSnapshot, type SnapshotFile, type SnapshotPolicy, type SnapshotResult } from './snapshot.js';
 
 export interface PlayedCase {
   readonly runs: readonly Run[];
@@ -25,7 +25,7 @@ export interface RepeatMismatch {
 export interface CaseOptions {
   /** Renders the snapshot text. */
   readonly render: (suiteCase: SuiteCase, runs: readonly Run[]) => string | Promise<string>;
-  readonly place: SnapshotPlace;
+  readonly place: SnapshotFile;
   readonly policy: SnapshotPolicy;
   /** How many times to play the case. All runs must be identical, byte for byte. */
   readonly repeat: number;
@@ -48,7 +48,7 @@ export async function playCase(
     const inTrace = inText ?? firstDifference(serializeRuns(runs), serializeRuns(again));
     mismatch = inTrace && { ...inTrace, run, line: inText?.line ?? null };
   }
-  const isAsExpected = wholeVerdict(runs) === 'as-announced' && mismatch === null;
+  const isAsExpected = overallVerdict(runs) === 'as-announced' && mismatch === null;
   return { runs, text, mismatch, snapshot: await compareSnapshot(text, place, policy, isAsExpected) };
 }
 

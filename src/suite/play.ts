@@ -3,8 +3,8 @@ import type { DatabaseServer } from '../postgres/ports.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 
 export interface PlayOptions extends RunOptions {
-  readonly began?: (branch: BranchSpec) => void;
-  readonly ended?: (run: Run) => void;
+  readonly onBranchStart?: (branch: BranchSpec) => void;
+  readonly onBranchEnd?: (run: Run) => void;
 }
 
 /** Plays every branch of a scenario, each in a fresh world. Errors of {@link runBranch} propagate. */
@@ -15,16 +15,16 @@ export async function playScenario(
 ): Promise<readonly Run[]> {
   const runs: Run[] = [];
   for (const branch of scenario.branches) {
-    options.began?.(branch);
+    options.onBranchStart?.(branch);
     const run = await runBranch(scenario, branch, server, options);
     runs.push(run);
-    options.ended?.(run);
+    options.onBranchEnd?.(run);
   }
   return runs;
 }
 
 /** The worst verdict of any branch. */
-export function wholeVerdict(runs: readonly Run[]): RunVerdict {
+export function overallVerdict(runs: readonly Run[]): RunVerdict {
   const verdicts = runs.map(({ verdict }) => verdict);
   if (verdicts.includes('not-as-announced')) return 'not-as-announced';
   return verdicts.includes('inconclusive') ? 'inconclusive' : 'as-announced';

@@ -1,5 +1,5 @@
 /** A case's snapshot file. Failures are returned as messages, never thrown. `read` returns null for a missing file. */
-export interface SnapshotPlace {
+export interface SnapshotFile {
   /** The name of the file, for messages. */
   readonly name: string;
   read(): { readonly text: string } | { readonly reason: string } | null;
@@ -28,7 +28,7 @@ export type SnapshotResult =
 /** Compares `text` with the stored snapshot. Writes only if the policy allows it and the run went as expected. */
 export async function compareSnapshot(
   text: string,
-  file: SnapshotPlace,
+  file: SnapshotFile,
   policy: SnapshotPolicy,
   isAsExpected: boolean,
 ): Promise<SnapshotResult> {
@@ -45,7 +45,7 @@ export async function compareSnapshot(
   return line === null ? { kind: 'differs', stored: found.text } : { kind: 'conflict', line };
 }
 
-async function writeSnapshot(text: string, file: SnapshotPlace, kind: 'written' | 'updated'): Promise<SnapshotResult> {
+async function writeSnapshot(text: string, file: SnapshotFile, kind: 'written' | 'updated'): Promise<SnapshotResult> {
   const reason = await file.write(text);
   return reason === null ? { kind } : { kind: 'unwritable', reason };
 }

@@ -35,7 +35,7 @@ export type TraceEvent =
   | StepEnded
   | OperationDone
   | ProcessChanged
-  | Concluded
+  | RecordConcluded
   | RowsCommitted
   | RecordQueued
   | RecordAppended
@@ -82,7 +82,7 @@ export interface GroupInfo {
 }
 
 /** A process, which runs a program, or an actor, which the steps script. */
-export interface ProcessInfo {
+export interface ParticipantInfo {
   readonly name: string;
   /** Null for an actor, as is `variant`. */
   readonly program: string | null;
@@ -103,7 +103,7 @@ export interface WorldBegan {
   readonly databases: readonly DatabaseInfo[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   readonly groups: readonly GroupInfo[];
-  readonly processes: readonly ProcessInfo[];
+  readonly processes: readonly ParticipantInfo[];
 }
 
 export interface StepBegan {
@@ -247,7 +247,7 @@ export interface ProcessChanged {
 }
 
 /** A consumer finished handling a record. */
-export interface Concluded {
+export interface RecordConcluded {
   readonly kind: 'concluded';
   readonly process: string;
   readonly unit: number;

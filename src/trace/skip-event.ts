@@ -32,11 +32,11 @@ export interface StepSkipped {
   /** The step that started the skipped work, if a late reply resumed that work during another step. */
   readonly of?: { readonly step: number; readonly line: number };
   /** If an expression has no value, describes the value stored under its name. */
-  readonly holds?: Holds;
+  readonly holds?: ValueShape;
 }
 
 /** The shape of a value in an actor's memory. */
-export interface Holds {
+export interface ValueShape {
   readonly what: 'rows' | 'records';
   readonly count: number;
   readonly columns: readonly string[];

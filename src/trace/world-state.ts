@@ -2,7 +2,7 @@ import { present } from '../base/assert.js';
 import type { Instant } from '../base/time.js';
 import { type LogRecord, partitionKey } from '../model/record.js';
 import type { TableRole } from '../model/sql.js';
-import type { GroupInfo, ProcessInfo, ReplicaInfo, TraceEvent } from './event.js';
+import type { GroupInfo, ParticipantInfo, ReplicaInfo, TraceEvent } from './event.js';
 import { fetchedRecords } from './fetched-records.js';
 import type { GroupChanged } from './group-event.js';
 import { PartitionState, type StoredRecord } from './partition-state.js';
@@ -17,12 +17,12 @@ export class WorldState {
   readonly databases = new Map<string, Map<string, TableRows>>();
   readonly partitions = new Map<string, PartitionState[]>();
   readonly groups = new Map<string, GroupInfo>();
-  readonly processes = new Map<string, ProcessInfo & { alive: boolean }>();
+  readonly processes = new Map<string, ParticipantInfo & { alive: boolean }>();
   /** The latest state of each group that has or had members. */
   readonly memberships = new Map<string, GroupChanged>();
   readonly replicas = new Map<string, ReplicaInfo>();
   /** The number of commits that each replica has replayed or its primary has made. The setup counts as commit 1. */
-  readonly positions = new Map<string, number>();
+  readonly commitCounts = new Map<string, number>();
   /** The calls to outside systems, in order. */
   readonly ledger: (EffectDone & { readonly step: number })[] = [];
   /** The partitions of each group member, by participant name. */
@@ -43,7 +43,7 @@ export class WorldState {
           this.databases.set(name, new Map(tables.map((info) => [info.name, new TableRows(info)])));
           if (!replica) continue;
           this.replicas.set(name, replica);
-          for (const each of [name, replica.of]) this.positions.set(each, 1);
+          for (const each of [name, replica.of]) this.commitCounts.set(each, 1);
         }
         for (const { name, partitions } of event.topics) {
           this.partitions.set(name, []);
@@ -65,7 +65,7 @@ export class WorldState {
         break;
       }
       case 'rows-committed':
-        if (event.position !== undefined) this.positions.set(event.database, event.position);
+        if (event.position !== undefined) this.commitCounts.set(event.database, event.position);
         for (const change of event.changes) this.table(event.database, change.table).apply(change, this.step);
         break;
       case 'record-appended':
@@ -130,8 +130,8 @@ export class WorldState {
   }
 
   /** The tables with the role `effect` in the databases of the group's consumers, unless bound to another group. */
-  effectsOf(group: string): { readonly database: string; readonly table: TableRows }[] {
-    const databases = new Set(this.readers(group).flatMap(({ database }) => database ?? []));
+  effectTablesOf(group: string): { readonly database: string; readonly table: TableRows }[] {
+    const databases = new Set(this.consumersOf(group).flatMap(({ database }) => database ?? []));
     return [...databases]
       .flatMap((database) => this.tablesOf('effect', database))
       .filter(({ table: { info } }) => info.binding?.group === undefined || info.binding.group === group);
@@ -151,7 +151,7 @@ export class WorldState {
   }
 
   /** Stays true after the consumer crashes, stops or loses the partition. */
-  hasPosition(process: string, topic: string, partition: number): boolean {
+  everHadPosition(process: string, topic: string, partition: number): boolean {
     return this.#everPositioned.has(partitionKey(process, topic, partition));
   }
 
@@ -179,7 +179,7 @@ export class WorldState {
     return this.#recordsByEvent.keys();
   }
 
-  readers(group: string): (ProcessInfo & { alive: boolean })[] {
+  consumersOf(group: string): (ParticipantInfo & { alive: boolean })[] {
     return [...this.processes.values()].filter((process) => process.group === group);
   }
 
@@ -195,12 +195,12 @@ export class WorldState {
   fingerprint(): unknown {
     const logs = [...this.partitions.values()].flat().map(({ start, records }) => [start, records.map(plainRecord)]);
     const effects = this.ledger.map(({ effect, event }) => JSON.stringify([effect, event])).sort();
-    const maps = [this.#committed, this.memberships, this.positions];
+    const maps = [this.#committed, this.memberships, this.commitCounts];
     return [logs, effects, maps.map((map) => Object.fromEntries(map)), this.clock];
   }
 
   /** Like `fingerprint`, for the state of one participant. */
-  memoryOf(name: string): unknown {
+  fingerprintOf(name: string): unknown {
     const positions = Object.fromEntries(this.#fetchPositions.get(name) ?? []);
     return [this.processes.get(name)?.alive, this.#assigned.get(name), positions];
   }

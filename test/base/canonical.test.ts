@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { canonical } from '../../src/base/canonical.js';
+import { canonicalJson } from '../../src/base/canonical.js';
 
 describe('canonical text', () => {
   it('does not tell in which order keys came to be', () => {
     const one = { b: [1, { d: null, c: 'x' }], a: true };
     const other = { a: true, b: [1, { c: 'x', d: null }] };
-    expect(canonical(one)).toBe('{"a":true,"b":[1,{"c":"x","d":null}]}');
-    expect(canonical(other)).toBe(canonical(one));
+    expect(canonicalJson(one)).toBe('{"a":true,"b":[1,{"c":"x","d":null}]}');
+    expect(canonicalJson(other)).toBe(canonicalJson(one));
   });
 
   it('tells what differs: order in lists, texts from numbers, null from nothing', () => {
     const texts = [[1, 2], [2, 1], ['1', 2], { a: null }, { a: undefined }, null, 'null'].map((value) =>
-      canonical(value),
+      canonicalJson(value),
     );
     expect(new Set(texts).size).toBe(texts.length);
   });
 
   it('writes what stands in the place of a value', () => {
-    expect(canonical({ keep: 1, drop: 2 }, (key, value) => (key === 'drop' ? '-' : value))).toBe(
+    expect(canonicalJson({ keep: 1, drop: 2 }, (key, value) => (key === 'drop' ? '-' : value))).toBe(
       '{"drop":"-","keep":1}',
     );
   });

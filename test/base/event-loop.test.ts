@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { enableYielding, turnIfDue } from '../../src/base/event-loop.js';
+import { enableYielding, yieldIfDue } from '../../src/base/event-loop.js';
 import { play, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
@@ -25,7 +25,7 @@ function machine(milliseconds: number) {
 test('the event loop turns when the work has lasted 50 ms, and not before', async () => {
   const host = machine(10);
   enableYielding(host);
-  for (let work = 0; work < 50; work++) await turnIfDue();
+  for (let work = 0; work < 50; work++) await yieldIfDue();
   expect(host.turns).toBeGreaterThanOrEqual(8);
   expect(host.turns).toBeLessThanOrEqual(10);
 });

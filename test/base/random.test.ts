@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { randomNumbers } from '../../src/base/random.js';
+import { seededRandom } from '../../src/base/random.js';
 
 const drawn = (seed: number, count: number) => {
-  const next = randomNumbers(seed);
+  const next = seededRandom(seed);
   return Array.from({ length: 10 }, () => next(count));
 };
 
@@ -12,7 +12,7 @@ describe('random numbers', () => {
   });
 
   it('cover everything below their count, and nothing else', () => {
-    const next = randomNumbers(7);
+    const next = seededRandom(7);
     const seen = new Set(Array.from({ length: 1000 }, () => next(5)));
     expect([...seen].sort()).toEqual([0, 1, 2, 3, 4]);
   });

@@ -35,7 +35,7 @@ export async function sameEnds({ consumers, crashes }) {
   return { isSame: String(quick.ends) === String(naive.ends) && naive.complete, schedules: naive.played };
 }
 
-const columns = ['consumers', 'events', 'crashes', 'schedules', 'states', 'questions', 'seconds', 'states/s', 'MiB'];
+const columns = ['consumers', 'events', 'crashes', 'schedules', 'states', 'queries', 'seconds', 'states/s', 'MiB'];
 const widths = [9, 6, 7, 28, 8, 9, 7, 8, 5];
 
 /** What is covered of larger and larger worlds, a line for each as soon as it is known. */
@@ -47,11 +47,11 @@ export async function explorations(numbers, print) {
     for (const events of [1, 2, 3].slice(0, numbers.length)) {
       for (const crashes of [0, 1, 2].slice(0, numbers.length)) {
         const found = await explored(consumers, events, crashes, longest);
-        const { complete, schedules, states, questions, milliseconds, mebibytes } = found;
+        const { complete, schedules, states, queries, milliseconds, mebibytes } = found;
         const seconds = milliseconds / 1000;
         sum.states += states;
         sum.seconds += seconds;
-        const figures = [states, questions, seconds.toFixed(1), Math.round(states / seconds), Math.round(mebibytes)];
+        const figures = [states, queries, seconds.toFixed(1), Math.round(states / seconds), Math.round(mebibytes)];
         print(line([consumers, events, crashes, `${complete ? '' : '> '}${schedules}`, ...figures]));
       }
     }

@@ -1,8 +1,8 @@
 // One world, explored for as long as it may take: `node explored.mjs <consumers> <events> <crashes> <seconds> [naive]`.
 // Prints as JSON what was covered. `naive` plays every schedule by itself, to its end, on PGlite.
 import { Explorer } from '../../dist/explore/explorer.js';
-import { RememberedServer } from '../../dist/explore/remembered-server.js';
-import { stageOf } from '../../dist/explore/stage.js';
+import { CachingServer } from '../../dist/explore/remembered-server.js';
+import { prepareSetup } from '../../dist/explore/stage.js';
 import { endsOf } from '../../dist/explore/state-graph.js';
 import { PgliteServer } from '../../dist/postgres/pglite/pglite-server.js';
 import { loadScenario } from '../../dist/scenario/load.js';
@@ -23,9 +23,9 @@ steps:
 ${numbers.map((n) => `  - publisher: {produce: e${n}}`).join('\n')}`;
 
 const { scenario } = loadScenario(source);
-const stage = stageOf({ source, scenario, branch: null, variant: null, processes: consumers });
+const stage = prepareSetup({ source, scenario, branch: null, variant: null, processes: consumers });
 const plain = new PgliteServer({ limits: { scenarioMilliseconds: 3_600_000 } });
-const server = process.argv[6] === 'naive' ? neverBefore(plain) : new RememberedServer(plain);
+const server = process.argv[6] === 'naive' ? neverBefore(plain) : new CachingServer(plain);
 const bound = { faults: ['crash-before', 'crash-after'], maxFaults: crashes, crashes };
 // PostgreSQL starts before anything is measured.
 const explorer = await Explorer.open(stage, server, bound);
@@ -38,7 +38,7 @@ const ends = endsOf(explorer.root);
 const schedules = ends.reduce((sum, { count }) => sum + count, 0n);
 const found = {
   ...{ complete: !more, milliseconds, schedules: String(schedules), states: explorer.space.size },
-  ...{ played: explorer.played.schedules, questions: server.questions ?? null },
+  ...{ played: explorer.played.schedules, queries: server.queries ?? null },
   ends: ends.map(({ violated, count }) => `${count} ${violated.join(' ')}`.trim()),
 };
 process.stdout.write(JSON.stringify(found));
@@ -52,10 +52,10 @@ function neverBefore(real) {
       return ++state;
     },
     openSessions: [],
-    takeAsked: () => null,
-    answerIn: () => null,
-    findAnswers: async () => {},
-    rowsIn: () => ++state,
+    takeQueries: () => null,
+    cachedReply: () => null,
+    loadReplies: async () => {},
+    rowsIdOf: () => ++state,
   };
   return new Proxy(real, {
     get: (target, name) => {

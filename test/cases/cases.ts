@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { renderSnapshot } from '../../src/report/snapshot.js';
-import { wholeVerdict } from '../../src/suite/play.js';
+import { overallVerdict } from '../../src/suite/play.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
 import { realFailures } from '../support/suite.js';
@@ -12,7 +12,7 @@ afterAll(() => server.close());
 test.each(realFailures())('$name', async (suiteCase) => {
   const { name, scenario, variant } = suiteCase;
   const runs = await played(scenario, variant, server);
-  expect(wholeVerdict(runs)).toBe('as-announced');
+  expect(overallVerdict(runs)).toBe('as-announced');
   // test/releases compares the snapshots of its own copies.
   if (name.startsWith('case-')) return;
   const snapshot = fileURLToPath(new URL(`__snapshots__/${name}.txt`, import.meta.url));

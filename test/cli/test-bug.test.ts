@@ -6,7 +6,7 @@ import { runEntries, suiteCodes } from '../../src/cli/commands/test/test-suite.j
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { worstStatus } from '../../src/report/reporters/reporter.js';
 
-const quiet = { begin: () => '', see: () => '', end: () => '', finish: async () => {}, abandon: () => {} };
+const quiet = { begin: () => '', caseEnded: () => '', end: () => '', finish: async () => {}, abandon: () => {} };
 
 test('a bug ends one case, is told with what a report of it needs, and comes to code 70', async () => {
   const reset = async () => {

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { announcedCases } from '../../src/suite/cases.js';
+import { declaredCases } from '../../src/suite/cases.js';
 import { bundledScenarios, bundledText } from '../support/bundled.js';
 import { bin, cli, type Ended, ended, inFolder } from '../support/cli.js';
 
@@ -50,7 +50,7 @@ const snapshots = (folder: string) => readdirSync(join(folder, '__snapshots__'))
 describe('what belongs to the repository', () => {
   test('where nothing is named it is every bundled scenario, with every variant that it announces', async () => {
     const { code, out } = await cli(['test', '--list', '--reporter', 'json']);
-    const all = bundledScenarios().flatMap((scenario) => announcedCases(scenario).map(({ name }) => name));
+    const all = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
     expect([code, (JSON.parse(out) as { name: string }[]).map(({ name }) => name)]).toEqual([0, all]);
   });
 

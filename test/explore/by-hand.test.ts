@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { type Run, runBranch } from '../../src/engine/run.js';
-import { playByHand, stepsAsWritten, withBefore } from '../../src/explore/by-hand.js';
-import { RememberedServers } from '../../src/explore/remembered-servers.js';
+import { insertBefore, playByHand, stepsAsWritten } from '../../src/explore/by-hand.js';
+import { CachingServerPool } from '../../src/explore/remembered-servers.js';
 import { stopsOf } from '../../src/explore/stops.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import type { ScheduledStep } from '../../src/scenario/schedule.js';
@@ -11,10 +11,10 @@ import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
 let plain: DatabaseServer;
-let remembered: RememberedServers;
+let remembered: CachingServerPool;
 beforeAll(() => {
   plain = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
-  remembered = new RememberedServers(plain);
+  remembered = new CachingServerPool(plain);
 });
 afterAll(() => plain.close());
 
@@ -62,12 +62,12 @@ describe('what somebody plays by hand', () => {
       const whole = await play(steps);
       const nothing: ScheduledStep = { yaml: 'say: {en: nothing, ru: nothing}' };
       for (const stop of stopsOf(whole.trace)) {
-        const divided = withBefore(steps, branch, stop, nothing);
+        const divided = insertBefore(steps, branch, stop, nothing);
         if (divided === null) continue;
         const once = await play(divided);
         expect(endOf(once), `before event ${stop.at}`).toEqual(endOf(whole));
         const next = stopsOf(once.trace).find(({ at, done }) => at > stop.at && done.length > 0);
-        const again = next && withBefore(divided, branch, next, nothing);
+        const again = next && insertBefore(divided, branch, next, nothing);
         if (again) expect(endOf(await play(again)), `and before event ${next.at}`).toEqual(endOf(whole));
       }
     },

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.js';
-import { RememberedServer } from '../../src/explore/remembered-server.js';
-import { type DatabaseServer, EngineRefusal, type Executed, type Session } from '../../src/postgres/ports.js';
+import { CachingServer } from '../../src/explore/remembered-server.js';
+import { type DatabaseServer, EngineRefusal, type Session, type SessionResult } from '../../src/postgres/ports.js';
 import { type Schedule, schedules } from '../postgres/differential/schedule.js';
 import { begin, schema } from '../postgres/differential/schema.js';
 import { openServer } from '../support/server.js';
@@ -12,12 +12,12 @@ const definition = [schema, ...begin(schema).slice(1)].join(';\n').replace(/;\s*
 
 let plain: DatabaseServer;
 let asked: DatabaseServer;
-let remembered: RememberedServer;
+let remembered: CachingServer;
 beforeAll(() => {
   const limits = { scenarioMilliseconds: 3_600_000 };
   plain = openServer({ limits });
   asked = openServer({ limits });
-  remembered = new RememberedServer(asked);
+  remembered = new CachingServer(asked);
 });
 afterAll(async () => {
   await plain.close();
@@ -31,7 +31,7 @@ async function heard(server: DatabaseServer, schedule: Schedule): Promise<string
   const sessions = ['S0', 'S1', 'S2'].map((name) => database.session(name));
   const blocked = new Set<Session>();
   const lines: string[] = [];
-  const note = (session: Session, { answer, transaction, changes, resumed }: Executed) => {
+  const note = (session: Session, { answer, transaction, changes, resumed }: SessionResult) => {
     if (answer.kind === 'blocked') blocked.add(session);
     for (const each of resumed) blocked.delete(each.session);
     const told = [{ session, answer, transaction, changes }, ...resumed].map(({ session: { name }, ...rest }) => [
@@ -61,14 +61,14 @@ describe('a PostgreSQL that is never asked twice', () => {
     const property = fc.asyncProperty(schedules, async (schedule) => {
       const wanted = await heard(plain, schedule);
       expect(await heard(remembered, schedule)).toEqual(wanted);
-      const before = remembered.questions;
+      const before = remembered.queries;
       expect(await heard(remembered, schedule)).toEqual(wanted);
-      expect(remembered.questions).toBe(before);
+      expect(remembered.queries).toBe(before);
       answers += wanted.length;
     });
     await fc.assert(property, { numRuns: 30, seed: 20261217 });
     // Much of what different schedules ask is the same.
-    expect(remembered.questions).toBeLessThan(answers);
+    expect(remembered.queries).toBeLessThan(answers);
   }, 300_000);
 
   it('lets go on first who has waited longest, though the same sessions wait', async () => {

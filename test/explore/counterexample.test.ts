@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { seeded } from '../../src/choices/seeded.js';
-import { replayedText, tokenOf } from '../../src/explore/replay.js';
+import { createSeededChooser } from '../../src/choices/seeded.js';
+import { applyReplayToken, encodeReplayToken } from '../../src/explore/replay.js';
 import type { Bound } from '../../src/explore/search/bound.js';
-import type { DatabaseServer, Executed } from '../../src/postgres/ports.js';
+import type { DatabaseServer, SessionResult } from '../../src/postgres/ports.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { bundledText } from '../support/bundled.js';
 import { explored } from '../support/explore.js';
@@ -21,7 +21,7 @@ const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
 
 describe('what breaks', () => {
   test('is played on PostgreSQL itself: an answer that was remembered wrongly shows', async () => {
-    const silent = (truth: Executed): Executed => ({ ...truth, changes: [] });
+    const silent = (truth: SessionResult): SessionResult => ({ ...truth, changes: [] });
     const world = smallWorld('  - publisher: {produce: e1}', 'invariants: [no-lost-event]');
     const liar = lyingOnce(server, /^COMMIT/i, silent);
     await expect(explored(liar, world, { bound: noFaults })).rejects.toThrow(
@@ -42,7 +42,7 @@ describe('what breaks', () => {
       '  - publisher: {produce: e1}',
       'invariants: [{name: never, database: history, sql: SELECT 1, message: always}]',
     );
-    const { ends, counterexample, meant } = await explored(server, ledger, { bound: noFaults });
+    const { ends, counterexample, expected: meant } = await explored(server, ledger, { bound: noFaults });
     expect(ends).toEqual([{ violated: ['never'], count: 1n }]);
     expect([meant, counterexample?.violated]).toEqual(['holds', ['never']]);
   });
@@ -96,10 +96,10 @@ describe('a token', () => {
     { run: 'history', faults: [{ operation: 'commit', occurrence: 1, fault: { kind: 'crash-after' } }] },
   ] as const;
   const world = { source, scenario, branch: null, variant: null, processes: 1 };
-  const token = tokenOf(world, { schedule: { steps, without: {} }, violated: ['no-lost-event'] });
+  const token = encodeReplayToken(world, { schedule: { steps, without: {} }, violated: ['no-lost-event'] });
 
   test('brings back the schedule that it was made of', () => {
-    const told = replayedText(source, scenario, token);
+    const told = applyReplayToken(source, scenario, token);
     const loaded = loadScenario('text' in told ? told.text : '');
     expect(loaded.kind === 'scenario' && loaded.scenario.branches[0]?.steps.map(({ action }) => action)).toEqual([
       'produce',
@@ -116,19 +116,19 @@ describe('a token', () => {
     ['one of a later version', ['2', hash, packed].join('.'), 'other-version'],
     ['one of another text', [version, 'b4a732d23a40', packed].join('.'), 'other-scenario'],
   ])('is refused: %s', (_, text, problem) => {
-    expect(replayedText(source, scenario, text)).toEqual({ problem });
+    expect(applyReplayToken(source, scenario, text)).toEqual({ problem });
   });
 
   test('is refused when the scenario has been edited since', () => {
     const edited = `${source}\n# one more line\n`;
-    expect(replayedText(edited, scenarioOf(edited), token)).toEqual({ problem: 'other-scenario' });
+    expect(applyReplayToken(edited, scenarioOf(edited), token)).toEqual({ problem: 'other-scenario' });
   });
 });
 
 test('schedules at random hang on their seed alone', async () => {
   const sample = async (seed: number) => {
     const found = await explored(server, bundledText('split-transaction-bug'), {
-      ...{ bound: oneCrash, schedules: 12, chooser: seeded(seed) },
+      ...{ bound: oneCrash, schedules: 12, chooser: createSeededChooser(seed) },
     });
     return [found.states, found.ends];
   };

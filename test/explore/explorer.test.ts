@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Explorer } from '../../src/explore/explorer.js';
-import { RememberedServer } from '../../src/explore/remembered-server.js';
+import { CachingServer } from '../../src/explore/remembered-server.js';
 import type { StateTracker } from '../../src/explore/reply-cache/server-state.js';
 import type { Bound } from '../../src/explore/search/bound.js';
-import { stageOf } from '../../src/explore/stage.js';
+import { prepareSetup } from '../../src/explore/stage.js';
 import { endsOf } from '../../src/explore/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
@@ -26,10 +26,10 @@ function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
       return ++states;
     },
     openSessions: [],
-    takeAsked: () => null,
-    answerIn: () => null,
-    findAnswers: async () => {},
-    rowsIn: () => ++states,
+    takeQueries: () => null,
+    cachedReply: () => null,
+    loadReplies: async () => {},
+    rowsIdOf: () => ++states,
   };
   return new Proxy(plain, {
     get: (target, name) => {
@@ -43,7 +43,7 @@ async function explored(source: string, bound: Bound, on: DatabaseServer & State
   const scenario = scenarioOf(source);
   const [branch] = scenario.branches;
   const world = { source, scenario, branch: branch?.name ?? null, variant: null, processes };
-  const explorer = await Explorer.open(stageOf(world), on, bound);
+  const explorer = await Explorer.open(prepareSetup(world), on, bound);
   while (await explorer.explore());
   const { size: states, refused, endless } = explorer.space;
   return { ends: endsOf(explorer.root), played: explorer.played.schedules, states, refused, endless };
@@ -158,12 +158,12 @@ const oneEvent = smallWorld(
 
 describe('an exploration', () => {
   it('plays the scripts of actors in every order', async () => {
-    const { ends } = await explored(actors, noFaults, new RememberedServer(server));
+    const { ends } = await explored(actors, noFaults, new CachingServer(server));
     expect(ends).toEqual([{ violated: [], count: multinomial(3, 2, 1) }]);
   });
 
   it('lets two processes meet in every way', async () => {
-    const { ends, states } = await explored(apart, noFaults, new RememberedServer(server));
+    const { ends, states } = await explored(apart, noFaults, new CachingServer(server));
     // Six operations each. The second event comes once the first consumer has done none of them, one of them, and so on.
     const ways = Array.from({ length: 7 }, (_, done) => multinomial(6 - done, 6));
     expect(ends).toEqual([{ violated: [], count: ways.reduce((sum, count) => sum + count) }]);
@@ -172,13 +172,13 @@ describe('an exploration', () => {
 
   it('lets a session wait that empties a table which another one has read', async () => {
     const naive = await explored(emptied, noFaults, naively(server));
-    const quick = await explored(emptied, noFaults, new RememberedServer(server));
+    const quick = await explored(emptied, noFaults, new CachingServer(server));
     expect([quick.ends, quick.refused.size]).toEqual([naive.ends, 0]);
     expect(quick.ends).toEqual([{ violated: [], count: 4n }]);
   });
 
   it('gives up a schedule that has no end', async () => {
-    const { endless, ends } = await explored(again, noFaults, new RememberedServer(server));
+    const { endless, ends } = await explored(again, noFaults, new CachingServer(server));
     expect([endless, ends]).toEqual([1, []]);
   });
 
@@ -196,9 +196,9 @@ describe('an exploration', () => {
     'comes to the same as playing every schedule on PostgreSQL: %s',
     async (_, world, processes, bound, count) => {
       // Hundreds of schedules are played on its answers, which caching-server.test.ts compares with its own.
-      const postgres = count > 100n ? new RememberedServer(server) : server;
+      const postgres = count > 100n ? new CachingServer(server) : server;
       const naive = await explored(world, bound, naively(postgres), processes);
-      const quick = await explored(world, bound, new RememberedServer(server), processes);
+      const quick = await explored(world, bound, new CachingServer(server), processes);
       expect(quick.ends).toEqual(naive.ends);
       expect(naive).toMatchObject({ ends: [{ violated: [], count }], played: Number(count) });
       expect(quick.played).toBeLessThanOrEqual(naive.played);

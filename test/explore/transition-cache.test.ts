@@ -2,10 +2,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { Explorer, violatedIn } from '../../src/explore/explorer.js';
 import { type Move, moveText } from '../../src/explore/move.js';
-import { RememberedServer } from '../../src/explore/remembered-server.js';
+import { CachingServer } from '../../src/explore/remembered-server.js';
 import type { GlobalState } from '../../src/explore/search/global-state.js';
 import type { SearchState } from '../../src/explore/search/state-space.js';
-import { finishAndJudge, stageOf, startRun } from '../../src/explore/stage.js';
+import { finishAndJudge, prepareSetup, startRun } from '../../src/explore/stage.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { bundledText } from '../support/bundled.js';
@@ -41,8 +41,8 @@ describe('what an exploration knows of a move is what comes of it', () => {
     const source = bundledText(id);
     const scenario = scenarioOf(source);
     const branch = present(scenario.branches[0], 'branch').name;
-    const stage = stageOf({ source, scenario, branch, variant, processes });
-    const remembered = new RememberedServer(server);
+    const stage = prepareSetup({ source, scenario, branch, variant, processes });
+    const remembered = new CachingServer(server);
     const explorer = await Explorer.open(stage, remembered, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 });
     while (explorer.space.size < 800 && (await explorer.explore()));
 

@@ -53,7 +53,7 @@ describe('Consumer', () => {
 
   test('names its own partitions with something to read, beginning after the one read last', () => {
     const consumer = reader(clusterWith(2, 0, 1, 1), { reset: 'earliest', partitions: [0, 1, 2] });
-    expect(consumer.ready(0)).toEqual([0, 2]);
+    expect(consumer.readyPartitions(0)).toEqual([0, 2]);
     expect(readAll(consumer)).toEqual([`${topic}-0@0 a`, `${topic}-2@0 a`, `${topic}-0@1 b`]);
   });
 

@@ -6,7 +6,7 @@ import {
   consumerSettings,
   producerSettings,
 } from '../../src/kafka/client-config.js';
-import { configure, problemWithSetting, type Settings } from '../../src/kafka/config.js';
+import { configure, type Settings, validateSetting } from '../../src/kafka/config.js';
 import { answer } from './rules/lab.js';
 
 const all: readonly Settings[] = [topicSettings, brokerSettings, consumerSettings, producerSettings];
@@ -15,7 +15,7 @@ test.each(all.map((settings) => [settings.of, settings] as const))(
   'the defaults of a %s are allowed',
   (_, settings) => {
     for (const [name, setting] of Object.entries(settings.known))
-      expect([name, problemWithSetting(settings, name, setting.default)]).toEqual([name, null]);
+      expect([name, validateSetting(settings, name, setting.default)]).toEqual([name, null]);
   },
 );
 
@@ -88,11 +88,11 @@ describe('a setting', () => {
     [producerSettings, 'acks', '2', 'wrong-value'],
     [brokerSettings, 'log.retention.hours', 1, 'not-simulated'],
   ] as const)('of %# %s=%s is %s', (settings, name, value, kind) => {
-    expect(problemWithSetting(settings, name, value)?.kind).toBe(kind);
+    expect(validateSetting(settings, name, value)?.kind).toBe(kind);
   });
 
   test('that is not simulated is named with the reason', () => {
-    expect(problemWithSetting(consumerSettings, 'isolation.level', 'read_committed')).toEqual({
+    expect(validateSetting(consumerSettings, 'isolation.level', 'read_committed')).toEqual({
       kind: 'not-simulated',
       setting: 'isolation.level: read_committed',
       reason: 'transactions',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { brokerErrors, exceptionOf } from '../../src/kafka/errors.js';
+import { exceptionOf, injectableErrors } from '../../src/kafka/errors.js';
 import { commitException, pollException, produceException } from '../../src/kafka/seen-errors.js';
 
 test('each error that a scenario may inject has the name of its Java exception', () => {
-  const names = [...new Set(Object.values(brokerErrors).flat())].map((code) => [code, exceptionOf(code)]);
+  const names = [...new Set(Object.values(injectableErrors).flat())].map((code) => [code, exceptionOf(code)]);
   expect(names.filter(([code, exception]) => code === exception)).toEqual([]);
   expect(Object.fromEntries(names)).toMatchObject({
     CORRUPT_MESSAGE: 'CorruptRecordException',
@@ -17,11 +17,11 @@ test('each error that a scenario may inject has the name of its Java exception',
 
 test('an application sees what the Java client lets through after its own retries', () => {
   const seen = {
-    fetch: brokerErrors.fetch.map((code) => [code, pollException('fetch', code)]),
-    join: brokerErrors.join.map((code) => [code, pollException('join', code)]),
-    leave: brokerErrors.leave.map((code) => [code, pollException('leave', code)]),
-    commit: brokerErrors['commit-offset'].map((code) => [code, commitException(code, 'sync')]),
-    produce: brokerErrors.produce.map((code) => [code, produceException(code, 2 ** 31 - 1)]),
+    fetch: injectableErrors.fetch.map((code) => [code, pollException('fetch', code)]),
+    join: injectableErrors.join.map((code) => [code, pollException('join', code)]),
+    leave: injectableErrors.leave.map((code) => [code, pollException('leave', code)]),
+    commit: injectableErrors['commit-offset'].map((code) => [code, commitException(code, 'sync')]),
+    produce: injectableErrors.produce.map((code) => [code, produceException(code, 2 ** 31 - 1)]),
   };
   expect(Object.fromEntries(Object.entries(seen).map(([call, errors]) => [call, Object.fromEntries(errors)]))).toEqual({
     fetch: {

@@ -34,7 +34,7 @@ function chaos(seed: number): string[] {
         const next = new Consumer(cluster, { group: 'history', topic, partitions: null, reset: 'earliest', config });
         next.start(now);
         living.push(next);
-      } else if (act === 1) living.splice(living.indexOf(consumer), 1)[0]?.die(now);
+      } else if (act === 1) living.splice(living.indexOf(consumer), 1)[0]?.crash(now);
       else if (act === 2) living.splice(living.indexOf(consumer), 1)[0]?.close(now);
       else if (act === 3) consumer.freeze(now);
       else if (act === 4) consumer.thaw(now);
@@ -53,7 +53,7 @@ function chaos(seed: number): string[] {
     if (owned.join() !== '0,1,2,3') problems.push(`seed ${seed} step ${step}: ${JSON.stringify(view)}`);
   }
   // Once nobody comes and nobody dies, the group comes to rest with those who poll.
-  for (const consumer of living) consumer.die(now);
+  for (const consumer of living) consumer.crash(now);
   cluster.tick(now + 3_600_000);
   const rest = cluster.groups()[0]?.state ?? 'Empty';
   return rest === 'Empty' ? problems : [...problems, `seed ${seed} ends in ${rest}`];

@@ -1,5 +1,5 @@
 import { type Run, runBranch } from '../../src/engine/run.js';
-import type { RememberedServers } from '../../src/explore/remembered-servers.js';
+import type { CachingServerPool } from '../../src/explore/remembered-servers.js';
 import type { Program, ProgramVariant } from '../../src/programs/program.js';
 import { programs } from '../../src/programs/registry.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -25,7 +25,7 @@ export type Played = (run: Run, program: Program, place: string) => void;
 /** Plays every scenario with each variant of the programs that it has. */
 export async function playVariants(
   scenarios: readonly Scenario[],
-  servers: RememberedServers,
+  servers: CachingServerPool,
   played: Played,
 ): Promise<ProgramMatrix[]> {
   const violated = new Map<string, Map<string, readonly string[]>>();

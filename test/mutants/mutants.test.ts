@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RememberedServers } from '../../src/explore/remembered-servers.js';
+import { CachingServerPool } from '../../src/explore/remembered-servers.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { programs } from '../../src/programs/registry.js';
 import { runFindings } from '../../src/report/run-findings.js';
@@ -15,7 +15,7 @@ const unlike: string[] = [];
 const verdicts = new Set<string>();
 beforeAll(async () => {
   server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
-  matrix = await playVariants(bundledScenarios(), new RememberedServers(server), (run, { name }, place) => {
+  matrix = await playVariants(bundledScenarios(), new CachingServerPool(server), (run, { name }, place) => {
     verdicts.add(run.verdict);
     const hasFindings = runFindings([run], wordings.en).length > 0;
     if (hasFindings !== (run.verdict !== 'as-announced')) unlike.push(`${name} ${run.variant} in ${place}`);

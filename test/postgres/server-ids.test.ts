@@ -9,8 +9,8 @@ function shown(...ids: readonly number[]): string[] {
   let next = 700;
   numbers.begin(() => next);
   next = 710;
-  numbers.follow('INSERT INTO outbox (xid) VALUES (900000), (3), (4), (5)');
-  return ids.map((id) => numbers.inRow([String(id)], [xid8])[0] ?? '');
+  numbers.recordLiterals('INSERT INTO outbox (xid) VALUES (900000), (3), (4), (5)');
+  return ids.map((id) => numbers.renumberRow([String(id)], [xid8])[0] ?? '');
 }
 
 test.each([

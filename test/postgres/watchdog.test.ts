@@ -14,7 +14,7 @@ class FakeHost implements Host {
   residentBytes = () => 0;
   nextTurn = async () => {};
 
-  later(milliseconds: number, act: () => void): () => void {
+  setTimer(milliseconds: number, act: () => void): () => void {
     this.#next = { at: this.#now + milliseconds, act };
     return () => {
       this.#next = null;
@@ -45,7 +45,7 @@ function watched(changed: Partial<EngineLimits>): { host: FakeHost; watchdog: Wa
   const stopped: string[] = [];
   const watchdog = new Watchdog(host, { ...limits.engine, ...changed }, ({ limit }) => {
     stopped.push(`${limit} at ${host.milliseconds()}`);
-    watchdog.rests();
+    watchdog.pause();
   });
   return { host, watchdog, stopped };
 }
@@ -57,16 +57,16 @@ test.each([
   ['no CPU, because it sleeps', 0, 'statement-time at 10050'],
 ])('a statement that never ends and uses %s', (_, share, expected) => {
   const { host, watchdog, stopped } = watched({ statementMilliseconds: 1000 });
-  watchdog.statementBegins();
+  watchdog.beginStatement();
   host.pass(20_000, share);
   expect(stopped).toEqual([expected]);
 });
 
 test('a statement that gets little CPU time may take longer than its limit', () => {
   const { host, watchdog, stopped } = watched({ statementMilliseconds: 1000 });
-  watchdog.statementBegins();
+  watchdog.beginStatement();
   host.pass(9000, 0.1);
-  watchdog.rests();
+  watchdog.pause();
   host.pass(9000, 1);
   expect(stopped).toEqual([]);
 });
@@ -77,25 +77,25 @@ test.each([
 ])('the time of a scenario is that of all its statements: PostgreSQL %s', (_, share, expected) => {
   const { host, watchdog, stopped } = watched({ scenarioMilliseconds: 3000 });
   // What came before the scenario, and the pauses between its statements, do not count.
-  watchdog.statementBegins();
+  watchdog.beginStatement();
   host.pass(900, 1);
-  watchdog.scenarioBegins();
-  watchdog.rests();
+  watchdog.beginScenario();
+  watchdog.pause();
   for (let statement = 0; statement < 4; statement++) {
     host.pass(10_000, 1);
-    watchdog.statementBegins();
+    watchdog.beginStatement();
     host.pass(900, share);
-    watchdog.rests();
+    watchdog.pause();
   }
   expect(stopped).toEqual(expected);
 });
 
 test('short statements do not add up to the limit of a scenario, however many there are and however busy the machine is', () => {
   const { host, watchdog, stopped } = watched({ scenarioMilliseconds: 3000 });
-  watchdog.statementBegins();
+  watchdog.beginStatement();
   for (let statement = 0; statement < 10_000; statement++) {
     host.pass(5, 1);
-    watchdog.statementBegins();
+    watchdog.beginStatement();
   }
   expect(stopped).toEqual([]);
 });

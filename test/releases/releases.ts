@@ -12,7 +12,7 @@ import { loadScenario } from '../../src/scenario/load.js';
 import { readableText } from '../../src/scenario/readable-text.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { caseOf, caseOfVariant } from '../../src/suite/cases.js';
-import { compareSnapshot, type SnapshotPlace } from '../../src/suite/snapshot.js';
+import { compareSnapshot, type SnapshotFile } from '../../src/suite/snapshot.js';
 import { inFolder } from '../support/cli.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
@@ -54,7 +54,7 @@ function scenarioIn(path: string): Scenario {
 }
 
 /** A snapshot that can be compared and not written. */
-function placeOf(file: string): SnapshotPlace {
+function placeOf(file: string): SnapshotFile {
   return {
     name: file,
     read: () => ({ text: stored(file) }),

@@ -51,7 +51,9 @@ const summary: SuiteSummary = {
 
 function told(reporter: SuiteReporter, of: SuiteSummary = summary): string {
   const planned = of.results.length + of.notRun.length;
-  return [reporter.begin(planned), ...of.results.map((result) => reporter.see(result)), reporter.end(of)].join('');
+  return [reporter.begin(planned), ...of.results.map((result) => reporter.caseEnded(result)), reporter.end(of)].join(
+    '',
+  );
 }
 
 const plain = { columns: 80, color: 0, wraps: false } as const;

@@ -7,7 +7,7 @@ import { LANGUAGES } from '../../src/model/text.js';
 import { traceDocument } from '../../src/report/json.js';
 import { renderSnapshot } from '../../src/report/snapshot.js';
 import { renderText } from '../../src/report/story/render.js';
-import { wholeVerdict } from '../../src/suite/play.js';
+import { overallVerdict } from '../../src/suite/play.js';
 import { traceSchema } from '../../src/trace/document-schema.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
@@ -29,7 +29,7 @@ describe.each(cases)('$name', (suiteCase) => {
   });
 
   test('ends as it announces, and as its snapshot shows', async () => {
-    expect(wholeVerdict(runs)).toBe('as-announced');
+    expect(overallVerdict(runs)).toBe('as-announced');
     const snapshot = new URL(`../../scenarios/__snapshots__/${name}.txt`, import.meta.url);
     await expect(renderSnapshot(suiteCase, runs)).toMatchFileSnapshot(fileURLToPath(snapshot));
     // What a scenario says of its end is meant for its own variant.

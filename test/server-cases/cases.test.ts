@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { runFindings } from '../../src/report/run-findings.js';
 import { wordings } from '../../src/report/wording/wordings.js';
-import { playScenario, wholeVerdict } from '../../src/suite/play.js';
+import { overallVerdict, playScenario } from '../../src/suite/play.js';
 import { openSharedServer } from '../support/embedded-server.js';
 import { casesIn } from '../support/suite.js';
 
@@ -15,5 +15,5 @@ afterAll(() => server.close());
 /** The halves of the cases that only a server can run: levels above READ COMMITTED, and what a statement does not see that has waited. */
 test.each(casesIn(new URL('./', import.meta.url)))('$name', async ({ scenario }) => {
   const runs = await playScenario(scenario, server);
-  expect([wholeVerdict(runs), runFindings(runs, wordings.en)]).toEqual(['as-announced', []]);
+  expect([overallVerdict(runs), runFindings(runs, wordings.en)]).toEqual(['as-announced', []]);
 });

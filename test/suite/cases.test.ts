@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { announcedCases, caseOfVariant } from '../../src/suite/cases.js';
+import { caseOfVariant, declaredCases } from '../../src/suite/cases.js';
 import { bundledScenarios } from '../support/bundled.js';
 import { scenarioOf, smallWorld } from '../support/play.js';
 
-const names = (text: string) => announcedCases(scenarioOf(text)).map(({ name, variant }) => [name, variant]);
+const names = (text: string) => declaredCases(scenarioOf(text)).map(({ name, variant }) => [name, variant]);
 const run = '  - publisher: {produce: e1}\n  - run: p';
 
 describe('the cases of a scenario', () => {
@@ -36,7 +36,7 @@ describe('the cases of a scenario', () => {
   });
 
   test('every variant that a bundled scenario names is among them', () => {
-    const all = bundledScenarios().flatMap((scenario) => announcedCases(scenario).map(({ name }) => name));
+    const all = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
     expect(all).toHaveLength(90);
     expect(new Set(all).size).toBe(all.length);
   });

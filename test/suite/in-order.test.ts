@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { inOrder } from '../../src/suite/in-order.js';
+import { runInOrder } from '../../src/suite/in-order.js';
 
 /** Work that ends in the order in which the test says so. */
 class Bench {
@@ -26,7 +26,7 @@ function run(bench: Bench, workers: string[], stopAt: string | null = null, cont
     bench.delivered.push(result);
     return result !== stopAt;
   };
-  return inOrder(['a', 'b', 'c', 'd'], workers, bench.work, deliver, controller.signal);
+  return runInOrder(['a', 'b', 'c', 'd'], workers, bench.work, deliver, controller.signal);
 }
 
 describe('work in order', () => {
@@ -72,7 +72,7 @@ describe('work in order', () => {
 
   test('after an abort nothing begins', async () => {
     const bench = new Bench();
-    expect(await inOrder(['a'], ['x'], bench.work, () => true, AbortSignal.abort())).toBe(0);
+    expect(await runInOrder(['a'], ['x'], bench.work, () => true, AbortSignal.abort())).toBe(0);
     expect(bench.begun).toEqual([]);
   });
 
@@ -80,6 +80,6 @@ describe('work in order', () => {
     const failing = async () => {
       throw new Error('broken');
     };
-    await expect(inOrder(['a'], ['x'], failing, () => true, new AbortController().signal)).rejects.toThrow('broken');
+    await expect(runInOrder(['a'], ['x'], failing, () => true, new AbortController().signal)).rejects.toThrow('broken');
   });
 });

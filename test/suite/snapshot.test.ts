@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { compareSnapshot, type SnapshotPlace } from '../../src/suite/snapshot.js';
+import { compareSnapshot, type SnapshotFile } from '../../src/suite/snapshot.js';
 
 /** A place that holds `text`, and where writing fails for `reason`. */
-function place(found: ReturnType<SnapshotPlace['read']>, reason: string | null = null) {
+function place(found: ReturnType<SnapshotFile['read']>, reason: string | null = null) {
   const written: string[] = [];
   const write = async (text: string) => {
     if (reason === null) written.push(text);

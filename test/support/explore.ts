@@ -14,5 +14,5 @@ export function explored(server: DatabaseServer, source: string, wanted: Wanted)
   const scenario = scenarioOf(source);
   const branch = scenario.branches[0]?.name ?? null;
   const world = { source, scenario, branch, variant: null, processes: 1, ...rest };
-  return explore(world, server, { bound, chooser, enough: ({ played }) => played >= schedules });
+  return explore(world, server, { bound, chooser, shouldStop: ({ played }) => played >= schedules });
 }

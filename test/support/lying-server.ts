@@ -1,10 +1,10 @@
-import type { Database, DatabaseServer, Executed, Session } from '../../src/postgres/ports.js';
+import type { Database, DatabaseServer, Session, SessionResult } from '../../src/postgres/ports.js';
 
 /** A server that tells of one statement, the first that `about` fits, what `lie` makes of the truth. */
 export function lyingOnce(
   server: DatabaseServer,
   about: RegExp,
-  lie: (truth: Executed) => Executed,
+  lie: (truth: SessionResult) => SessionResult,
 ): DatabaseServer & { readonly hasLied: boolean } {
   let hasLied = false;
   const untrue = (session: Session): Session =>

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { filesBeside } from '../../src/app/scenario-files.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { announcedCases, type SuiteCase } from '../../src/suite/cases.js';
+import { declaredCases, type SuiteCase } from '../../src/suite/cases.js';
 
 /** The cases of all scenarios in `folder`, as `inbox-sim test` plays them. @throws where a scenario has so much as a warning. */
 export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
@@ -16,7 +16,7 @@ export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
     if (loaded.kind !== 'scenario' || diagnostics.length > 0)
       throw new Error(`${file}: ${JSON.stringify(diagnostics)}`);
     if (`${loaded.scenario.id}.yaml` !== file) throw new Error(`${file} has the scenario ${loaded.scenario.id}`);
-    return announcedCases(loaded.scenario);
+    return declaredCases(loaded.scenario);
   });
 }
 

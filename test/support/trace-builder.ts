@@ -8,8 +8,8 @@ import type {
   DatabaseInfo,
   GroupInfo,
   OperationDone,
+  ParticipantInfo,
   ProcessChanged,
-  ProcessInfo,
   TraceEvent,
   WorldBegan,
 } from '../../src/trace/event.js';
@@ -42,7 +42,7 @@ export function group(name: string, reset: ResetPolicy = 'earliest'): GroupInfo 
 }
 
 /** A History consumer that has its group, its database and its own name alike. */
-export function consumer(name: string, fields: Partial<ProcessInfo> = {}): ProcessInfo {
+export function consumer(name: string, fields: Partial<ParticipantInfo> = {}): ParticipantInfo {
   return {
     ...{ name, program: 'history', variant: 'inbox', group: name, database: name },
     ...{ partitions: [0, 1, 2], claims: ['repository-contract'] },

@@ -1,14 +1,14 @@
 import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange, SqlValue } from '../../model/sql.js';
-import type { Database, Executed, Resumed, Session } from '../../postgres/ports.js';
+import type { Database, ResumedStatement, Session, SessionResult } from '../../postgres/ports.js';
 import { type Failure, failureResult, type ReleaseHandler, type ServerResult } from '../operations/server-call.js';
 import type { LockWaits } from '../world/lock-waits.js';
 import { SessionTimeouts, type Timeout } from './session-timeouts.js';
 
 /** What a connection needs from a statement that waits for a lock. */
 interface Statement {
-  handleAnswer(resumed: Resumed): ServerResult;
+  handleAnswer(resumed: ResumedStatement): ServerResult;
   leavesTransactionOpen(): boolean;
 }
 
@@ -121,7 +121,7 @@ export class Connection {
     return this.sessionEnded ? null : this.#timeouts.next(this.blocked);
   }
 
-  execute(statement: string, parameters: readonly SqlValue[], now: Instant): Promise<Executed> {
+  execute(statement: string, parameters: readonly SqlValue[], now: Instant): Promise<SessionResult> {
     return this.#timeouts.execute(statement, parameters, now);
   }
 
@@ -138,7 +138,7 @@ export class Connection {
   }
 
   /** Records the result of the blocked statement. Returns the continuation of its sender. */
-  release(resumed: Resumed): () => Promise<void> {
+  release(resumed: ResumedStatement): () => Promise<void> {
     const backend = present(this.#backend, `backend of ${this.session.name}`);
     const { statement, onRelease } = present(backend.blocked, `blocked statement of ${this.session.name}`);
     backend.blocked = null;

@@ -4,7 +4,7 @@ import type { ConsumerEvent } from '../../kafka/consumer-event.js';
 import type { Outcome } from '../../model/names.js';
 import { eventIdOf, type LogRecord } from '../../model/record.js';
 import type { GroupSpec, ReaderSpec } from '../../scenario/scenario.js';
-import type { Concluded } from '../../trace/event.js';
+import type { RecordConcluded } from '../../trace/event.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
 type ConcludedRecord = Pick<LogRecord, 'topic' | 'partition' | 'offset' | 'value'>;
@@ -68,7 +68,7 @@ export class ConsumerSession {
   end(state: 'crashed' | 'stopped' | 'leave-lost'): void {
     const now = this.world.now();
     // A frozen consumer cannot shut down cleanly.
-    if (state === 'crashed' || this.#frozen) this.client.die(now);
+    if (state === 'crashed' || this.#frozen) this.client.crash(now);
     else this.client.close(now, state === 'stopped');
     this.recordEvents();
     this.world.recordKafkaEvents();
@@ -110,7 +110,7 @@ export class ConsumerSession {
     record: ConcludedRecord,
     outcome: Outcome,
     unit = 0,
-    error: Pick<Concluded, 'errorFrom' | 'reason'> = { errorFrom: null, reason: null },
+    error: Pick<RecordConcluded, 'errorFrom' | 'reason'> = { errorFrom: null, reason: null },
   ): void {
     const { topic, partition, offset, value } = record;
     this.world.recorder.emit({

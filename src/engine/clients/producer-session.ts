@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/time.js';
-import { idempotenceConflict } from '../../kafka/client-config.js';
-import { type Enqueued, Producer } from '../../kafka/producer.js';
+import { findIdempotenceConflict } from '../../kafka/client-config.js';
+import { type EnqueuedRecord, Producer } from '../../kafka/producer.js';
 import { eventIdOf, type NewRecord } from '../../model/record.js';
 import type { ConfigValues, RecordTemplate } from '../../scenario/scenario.js';
 import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../memory.js';
@@ -20,7 +20,7 @@ export class ProducerSession {
     readonly config: ConfigValues,
   ) {
     // Conflicting settings fail on the first send, not at the start.
-    if (idempotenceConflict(config) === null) this.#client = new Producer(world.cluster, config);
+    if (findIdempotenceConflict(config) === null) this.#client = new Producer(world.cluster, config);
   }
 
   /** @throws KafkaRefusal ConfigException */
@@ -49,18 +49,18 @@ export class ProducerSession {
    * Puts a record into the producer's buffer. The producer picks the partition.
    * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, ConfigException
    */
-  enqueue({ record, timestamp }: PreparedRecord): Enqueued {
+  enqueue({ record, timestamp }: PreparedRecord): EnqueuedRecord {
     return this.client.enqueue(record, timestamp);
   }
 
-  recordQueued(actor: string, { record }: Enqueued): void {
+  recordQueued(actor: string, { record }: EnqueuedRecord): void {
     const { topic, partition, key, value } = record;
     this.world.recorder.emit({ kind: 'record-queued', actor, topic, partition, key, event: eventIdOf(value) });
   }
 
   /** Fails a buffered record: the delivery report carries `error`, and nothing reaches the broker. */
-  giveUp(actor: string, enqueued: Enqueued, error: string): void {
-    this.client.refused(enqueued, error);
+  giveUp(actor: string, enqueued: EnqueuedRecord, error: string): void {
+    this.client.handleSendError(enqueued, error);
     const { recorder } = this.world;
     const event = eventIdOf(enqueued.record.value);
     recorder.emit({

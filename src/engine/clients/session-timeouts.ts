@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/time.js';
 import type { SqlValue } from '../../model/sql.js';
-import type { Executed, Session } from '../../postgres/ports.js';
+import type { Session, SessionResult } from '../../postgres/ports.js';
 import { describeStatement } from '../../postgres/sql/statement.js';
 import type { Failure } from '../operations/server-call.js';
 
@@ -60,7 +60,7 @@ export class SessionTimeouts {
 
   constructor(readonly session: Session) {}
 
-  async execute(statement: string, parameters: readonly SqlValue[], now: Instant): Promise<Executed> {
+  async execute(statement: string, parameters: readonly SqlValue[], now: Instant): Promise<SessionResult> {
     const usesTimeouts = mentionsTimeout.test(statement);
     if (usesTimeouts) await this.#setOnServer(this.#limits);
     const executed = await this.session.execute(statement, parameters);

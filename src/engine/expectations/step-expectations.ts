@@ -4,14 +4,14 @@ import type { Expected, ExpectedRecord, StepExpectation } from '../../scenario/e
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { Judge } from '../expectations.js';
+import type { ExpectationChecker } from '../expectations.js';
 import { printRecords, printRows } from './comparison-text.js';
 
 /**
  * Checks a finished step against its `expect`. `events` holds everything since the step began, because a late reply
  * belongs to the step that sent the request.
  */
-export function checkStep(checker: Judge, step: Step, events: readonly TraceEvent[]): void {
+export function checkStep(checker: ExpectationChecker, step: Step, events: readonly TraceEvent[]): void {
   const operations = operationsOf(step, events);
   if (step.expect) checkResults(checker, step, step.expect, operations, lastOutcome(step, events));
   checkUnexpectedErrors(checker, step, operations);
@@ -19,7 +19,7 @@ export function checkStep(checker: Judge, step: Step, events: readonly TraceEven
 }
 
 function checkResults(
-  checker: Judge,
+  checker: ExpectationChecker,
   step: Step,
   expect: StepExpectation,
   operations: readonly OperationDone[],
@@ -57,7 +57,7 @@ function checkResults(
 
 /** Compares the error code of every operation. For a `run` step, only the program's first error counts. */
 function checkExpectedErrors(
-  checker: Judge,
+  checker: ExpectationChecker,
   step: Step,
   { line, value }: Expected<readonly string[]>,
   operations: readonly OperationDone[],
@@ -71,7 +71,7 @@ function checkExpectedErrors(
 }
 
 /** An actor's operation must succeed unless the step expects an error or injects a fault. */
-function checkUnexpectedErrors(checker: Judge, step: Step, operations: readonly OperationDone[]): void {
+function checkUnexpectedErrors(checker: ExpectationChecker, step: Step, operations: readonly OperationDone[]): void {
   for (const { error } of unexpectedErrors(step, operations)) {
     checker.compare(step.line, 'error', ['-'], [error?.code ?? '-']);
   }

@@ -1,13 +1,13 @@
 import { rowCountOf } from '../../model/sql.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import type { Judge } from '../expectations.js';
+import type { ExpectationChecker } from '../expectations.js';
 
 /**
  * Checks `expect.blocked` and `expect.resumed`. Unlike other expectations, these do not wait for the step's reply.
  * `events` holds the events of this step only.
  */
-export function checkWaits(checker: Judge, step: Step, events: readonly TraceEvent[]): void {
+export function checkWaits(checker: ExpectationChecker, step: Step, events: readonly TraceEvent[]): void {
   if (!step.expect) return;
   const operations = events.filter((event) => event.kind === 'operation');
   const { blocked, resumed } = step.expect;

@@ -39,7 +39,9 @@ export class FetchCall extends KafkaCall {
     const { world, max } = this;
     const now = world.now();
     this.consumer.poll();
-    const ready = client.ready(now).filter((partition) => this.partition === null || partition === this.partition);
+    const ready = client
+      .readyPartitions(now)
+      .filter((partition) => this.partition === null || partition === this.partition);
     world.recordKafkaEvents();
     if (ready.length === 0) {
       client.waitInPoll();
@@ -125,7 +127,7 @@ export class CommitOffsetCall extends KafkaCall {
    */
   async refuse(code: string): Promise<ServerResult> {
     await this.loseConnection();
-    const exception = this.consumer.client.commitRefused(this.#sentCommit(), this.async ? 'async' : 'sync', code);
+    const exception = this.consumer.client.handleCommitError(this.#sentCommit(), this.async ? 'async' : 'sync', code);
     this.world.recordKafkaEvents();
     return injectedFailure(code, exception);
   }

@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
-import type { Acknowledgement, Enqueued } from '../../kafka/producer.js';
+import type { Acknowledgement, EnqueuedRecord } from '../../kafka/producer.js';
 import { produceException } from '../../kafka/seen-errors.js';
 import type { LogRecord } from '../../model/record.js';
 import type { SqlValue } from '../../model/sql.js';
@@ -12,14 +12,14 @@ import { type ServerResult, successResult } from './server-call.js';
 /** Sends one record to the broker. */
 export class ProduceCall extends KafkaCall {
   readonly name = 'produce';
-  #enqueued: Enqueued | null = null;
+  #enqueued: EnqueuedRecord | null = null;
 
   constructor(
     world: KafkaWorld,
     readonly producer: ProducerSession,
     override readonly subject: string | null,
     /** Enqueues the record, or returns one that is already in the producer's buffer. */
-    readonly enqueue: () => Enqueued,
+    readonly enqueue: () => EnqueuedRecord,
     /** Whether an unacknowledged record stays in the buffer for a retry. Otherwise the producer drops it. */
     readonly staysQueued: boolean,
   ) {
@@ -46,7 +46,7 @@ export class ProduceCall extends KafkaCall {
     const enqueued = this.#record();
     const refusal = world.broker.refusalOf(enqueued.record.topic, event);
     if (refusal !== null) {
-      producer.client.refused(enqueued, refusal);
+      producer.client.handleSendError(enqueued, refusal);
       if (producer.client.config.acks === '0') return this.#resultWithoutAck();
       return injectedFailure(refusal, this.#exceptionFor(refusal));
     }
@@ -64,7 +64,7 @@ export class ProduceCall extends KafkaCall {
   }
 
   /** Unless `staysQueued` is set, a rejected or unreplicated record is dropped with its sequence number. */
-  #append(enqueued: Enqueued): Acknowledgement {
+  #append(enqueued: EnqueuedRecord): Acknowledgement {
     const { client } = this.producer;
     try {
       const ack = client.ack(enqueued, this.world.now());
@@ -78,7 +78,7 @@ export class ProduceCall extends KafkaCall {
 
   async refuse(code: string): Promise<ServerResult> {
     const { client } = this.producer;
-    client.refused(this.#record(), code);
+    client.handleSendError(this.#record(), code);
     if (client.config.acks === '0') return injectedFailure(code, null, this.#resultWithoutAck());
     return injectedFailure(code, this.#exceptionFor(code));
   }
@@ -99,7 +99,7 @@ export class ProduceCall extends KafkaCall {
     if (!this.staysQueued) this.producer.client.nack(this.#record());
   }
 
-  #record(): Enqueued {
+  #record(): EnqueuedRecord {
     return present(this.#enqueued, 'enqueued record');
   }
 

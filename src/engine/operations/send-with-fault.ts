@@ -16,8 +16,8 @@ export type ClientResult =
 
 export interface OperationWorld {
   readonly recorder: Recorder;
-  readonly underWay: InFlight;
-  readonly releases: LockWaits;
+  readonly inFlight: InFlight;
+  readonly lockWaits: LockWaits;
   now(): number;
 }
 
@@ -72,13 +72,13 @@ export async function sendWithFault(
     case 'delay':
       record(operation, 'at-once', 'waiting', null);
       await call.setInFlight(true);
-      world.underWay.add(sender.name, fault.until, world.now(), () => deliverLateRequest(operation));
+      world.inFlight.add(sender.name, fault.until, world.now(), () => deliverLateRequest(operation));
       return { kind: 'waiting' };
     case 'late-reply': {
       const result = await call.apply();
       if (result.blocked) return waitForLock(operation, 'at-once', result);
       record(operation, 'at-once', 'waiting', result);
-      world.underWay.add(sender.name, fault.until, world.now(), () => deliverLateReply(operation, 'late', result));
+      world.inFlight.add(sender.name, fault.until, world.now(), () => deliverLateReply(operation, 'late', result));
       return { kind: 'waiting' };
     }
     case undefined: {
@@ -179,8 +179,8 @@ function record(
 ): void {
   const { world, sender, id } = operation;
   world.recorder.emit(operationEvent(operation, timing, client, result, error));
-  if (result?.failure) world.recorder.serverWords.set(id, result.failure.message);
+  if (result?.failure) world.recorder.serverMessages.set(id, result.failure.message);
   if (error) sender.onError?.(error, id);
   // Statements that this request unblocked follow it directly in the trace.
-  world.releases.recordResults();
+  world.lockWaits.recordResults();
 }

@@ -1,7 +1,7 @@
 import type { Arrival } from '../../model/fault.js';
 import type { SqlOperation } from '../../model/names.js';
 import { closesSession, type SentSql, type SqlResult, type SqlValue, textOffset } from '../../model/sql.js';
-import type { Database, Executed, Resumed } from '../../postgres/ports.js';
+import type { Database, ResumedStatement, SessionResult } from '../../postgres/ports.js';
 import { SqlError } from '../../programs/ports.js';
 import type { Connection } from '../clients/connection.js';
 import type { Replication } from '../world/replication.js';
@@ -80,7 +80,7 @@ export class SqlCall implements ServerCall {
     const { session } = this.connection;
     const endsTransaction = this.name === 'commit' || this.name === 'rollback';
     // COMMIT and ROLLBACK end the transaction even when they fail; an error of any other statement only aborts it.
-    if (endsTransaction) this.world.releases.addResumed((await session.rollback()).resumed);
+    if (endsTransaction) this.world.lockWaits.addResumed((await session.rollback()).resumed);
     const result = this.handleAnswer(await session.raise(code));
     if (endsTransaction) this.connection.inTransaction = false;
     if (closesSession(code)) {
@@ -93,7 +93,7 @@ export class SqlCall implements ServerCall {
   async loseConnection(noticed: Arrival | undefined): Promise<void> {
     this.connection.lose(this.leavesTransactionOpen());
     if (noticed)
-      this.world.underWay.add(this.connection.owner, noticed, this.world.now(), () => this.connection.close());
+      this.world.inFlight.add(this.connection.owner, noticed, this.world.now(), () => this.connection.close());
     else await this.connection.close();
   }
 
@@ -129,12 +129,12 @@ export class SqlCall implements ServerCall {
   }
 
   /** Updates the connection and records committed rows. Called again when a blocked statement finishes. */
-  handleAnswer(executed: Executed | Resumed): ServerResult {
+  handleAnswer(executed: SessionResult | ResumedStatement): ServerResult {
     const { answer, changes, transaction } = executed;
     this.connection.inTransaction = transaction !== 'none';
     // A blocked statement has written nothing yet.
     if (answer.kind !== 'blocked') this.connection.statementEnded(this.world.now());
-    if ('resumed' in executed) this.world.releases.addResumed(executed.resumed);
+    if ('resumed' in executed) this.world.lockWaits.addResumed(executed.resumed);
     if (changes.length > 0) {
       const { name: database } = this.connection.database;
       const committed = this.world.replication.addCommit(database);

@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
-import type { Enqueued } from '../../kafka/producer.js';
+import type { EnqueuedRecord } from '../../kafka/producer.js';
 import { eventIdOf, type NewRecord } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
 import {
@@ -107,7 +107,7 @@ function consumerClient({ name }: Owner, life: Clients, send: Send): ConsumerCli
 
 function producerClient({ name, world, topic }: Owner, life: Clients, send: Send): ProducerClient {
   const producer = () => present(life.producer, `producer of ${name}`);
-  const deliver = async (event: string | null, getRecord: () => Enqueued) =>
+  const deliver = async (event: string | null, getRecord: () => EnqueuedRecord) =>
     void (await send(new ProduceCall(world, producer(), event, getRecord, false)));
   const enqueue = (record: NewRecord) => producer().enqueue({ record, timestamp: null });
   return {

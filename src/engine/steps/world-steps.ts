@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import type { WorldStep } from '../../model/names.js';
 import type { BrokerChange, Step } from '../../scenario/scenario.js';
 import type { BrokerChanged } from '../../trace/event.js';
-import type { Judge } from '../expectations.js';
+import type { ExpectationChecker } from '../expectations.js';
 import type { FaultPlan } from '../fault-plan.js';
 import { sessionName } from '../session-name.js';
 import { brokerText } from '../step-subject.js';
@@ -12,7 +12,7 @@ import { originOf, skipStep } from './skip-step.js';
 
 interface Context {
   readonly world: World;
-  readonly checker: Judge;
+  readonly checker: ExpectationChecker;
   readonly plan: FaultPlan;
 }
 
@@ -24,36 +24,37 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
     const process = present(world.processes.get(step.actor), `process ${step.actor}`);
     if (process.state !== 'ready') return skipStep(world.recorder, { why: process.state, subject: step.actor });
     const origin = originOf(world.recorder, step);
-    process.ask(step.request);
+    process.submitRequest(step.request);
     if (step.until === 'idle') await runUntilIdle(process, plan, origin);
     else await runOneUnit(process, plan, step.until, origin);
   },
 
   async crash({ actor }, { world }) {
-    const participant = world.actor(actor);
+    const participant = world.participant(actor);
     if (participant.state === 'dead') skipStep(world.recorder, { why: 'dead', subject: actor });
     else await participant.end('crashed');
   },
 
   async restart({ actor }, { world }) {
-    await world.actor(actor).restart();
+    await world.participant(actor).restart();
   },
 
   freeze({ actor }, { world }) {
-    const participant = world.actor(actor);
+    const participant = world.participant(actor);
     const { state } = participant;
     if (state === 'dead' || state === 'frozen') skipStep(world.recorder, { why: state, subject: actor });
     else participant.freeze();
   },
 
   async thaw({ actor }, { world }) {
-    const participant = world.actor(actor);
+    const participant = world.participant(actor);
     if (participant.state === 'frozen') await participant.thaw();
     else skipStep(world.recorder, { why: 'not-frozen', subject: actor });
   },
 
   async 'kill-session'({ actor, session }, { world }) {
-    if (await world.actor(actor).killSession(session)) world.recorder.emit({ kind: 'session-ended', actor, session });
+    if (await world.participant(actor).killSession(session))
+      world.recorder.emit({ kind: 'session-ended', actor, session });
     else skipStep(world.recorder, { why: 'no-session', subject: sessionName(actor, session) });
   },
 
@@ -91,7 +92,7 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
   },
 
   async check({ state }, { world, checker }) {
-    const canCheckAll = !state.violates || (await world.askInvariants());
+    const canCheckAll = !state.violates || (await world.queryInvariants());
     checker.checkState(canCheckAll ? state : { ...state, violates: null });
   },
 

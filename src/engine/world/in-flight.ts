@@ -42,13 +42,13 @@ export class InFlight {
   }
 
   /** Delivers the oldest message of `sender`. */
-  async arriveFrom(sender: string): Promise<void> {
+  async deliverNextFrom(sender: string): Promise<void> {
     const first = this.#messages.find((message) => message.sender === sender);
     await this.#deliver((message) => message === first);
   }
 
   /** Also delivers the messages that are sent meanwhile. */
-  async arriveAll(): Promise<void> {
+  async deliverAll(): Promise<void> {
     while (this.#messages.length > 0) await this.#deliver(() => true);
   }
 

@@ -1,11 +1,11 @@
 import { present } from '../../base/assert.js';
-import type { Resumed, Session } from '../../postgres/ports.js';
+import type { ResumedStatement, Session } from '../../postgres/ports.js';
 
 /** A connection whose statement waits for a lock. */
 export interface Waiter {
   readonly session: Session;
   /** Records the statement's result and returns the continuation of its sender. */
-  release(resumed: Resumed): () => Promise<void>;
+  release(resumed: ResumedStatement): () => Promise<void>;
 }
 
 /**
@@ -14,7 +14,7 @@ export interface Waiter {
  */
 export class LockWaits {
   readonly #waiters = new Map<Session, Waiter>();
-  #resumed: Resumed[] = [];
+  #resumed: ResumedStatement[] = [];
   #continuations: (() => Promise<void>)[] = [];
 
   addWaiter(waiter: Waiter): void {
@@ -22,7 +22,7 @@ export class LockWaits {
   }
 
   /** Queues the statements that an operation has unblocked, until that operation is in the trace. */
-  addResumed(resumed: readonly Resumed[]): void {
+  addResumed(resumed: readonly ResumedStatement[]): void {
     this.#resumed.push(...resumed);
   }
 
@@ -41,7 +41,7 @@ export class LockWaits {
   }
 
   /** Phase two: resumes their senders one by one, and then the senders that these unblock. */
-  async goOn(): Promise<void> {
+  async resumeSenders(): Promise<void> {
     this.recordResults();
     for (let next = this.#continuations.shift(); next; next = this.#continuations.shift()) {
       await next();

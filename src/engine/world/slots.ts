@@ -43,7 +43,7 @@ export class Slots {
   }
 
   /** The confirmed position and the rows after it, for the explorer to compare; null if `owner` has no slot. */
-  leftFor(owner: string): unknown {
+  backlogOf(owner: string): unknown {
     const slot = this.#slots.get(owner);
     if (!slot) return null;
     const rows = this.commitsAfter(slot.database, slot.confirmed, Number.POSITIVE_INFINITY).map(

@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/time.js';
 import type { ActorSpec, BranchSpec, ProcessSpec, Scenario } from '../../scenario/scenario.js';
-import type { DatabaseInfo, ProcessInfo, WorldBegan } from '../../trace/event.js';
+import type { DatabaseInfo, ParticipantInfo, WorldBegan } from '../../trace/event.js';
 import { variantOf } from '../variant.js';
 
 /** The first event of a trace. It lists the databases, topics, groups and participants. */
@@ -24,7 +24,7 @@ export function worldBeganEvent(
   };
 }
 
-function processInfo(spec: ProcessSpec, override: string | undefined): ProcessInfo {
+function processInfo(spec: ProcessSpec, override: string | undefined): ParticipantInfo {
   const { variant } = variantOf(spec, override);
   return {
     name: spec.name,
@@ -37,7 +37,7 @@ function processInfo(spec: ProcessSpec, override: string | undefined): ProcessIn
   };
 }
 
-function actorInfo({ name, reader, sessions }: ActorSpec): ProcessInfo {
+function actorInfo({ name, reader, sessions }: ActorSpec): ParticipantInfo {
   const [database = null] = Object.values(sessions);
   return {
     name,

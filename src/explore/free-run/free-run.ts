@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import { Actor } from '../../engine/actor.js';
-import type { Judge } from '../../engine/expectations.js';
+import type { ExpectationChecker } from '../../engine/expectations.js';
 import { FaultPlan } from '../../engine/fault-plan.js';
 import { NoValue } from '../../engine/memory.js';
 import type { Process, RunEnd } from '../../engine/process.js';
@@ -62,7 +62,7 @@ export class FreeRun {
 
   constructor(
     readonly world: World,
-    judge: Judge,
+    judge: ExpectationChecker,
     { steps, requests }: Script,
   ) {
     this.#executor = new StepExecutor(world, judge);
@@ -82,17 +82,17 @@ export class FreeRun {
   /** Actors first, then processes, in a fixed order. */
   get participants(): readonly ParticipantSessions[] {
     return [...this.#scripts.keys(), ...this.#loops.keys()].map((name) => {
-      const actor = this.world.actor(name);
+      const actor = this.world.participant(name);
       const sessions = actor instanceof Actor ? [...actor.databases.keys()] : [''];
       return { name, sessions: sessions.map((session) => sessionName(name, session)) };
     });
   }
 
   get shared(): SharedState {
-    const { recorder, underWay, idsGiven, slots, processes } = this.world;
+    const { recorder, inFlight: underWay, idCount: idsGiven, slots, processes } = this.world;
     const { world } = recorder.watch;
     const logs = [...world.partitions.values()].flat();
-    const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.leftFor(name));
+    const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
     return {
       memory: [world.fingerprint(), idsGiven, changes],
       ends: Object.fromEntries(logs.map(({ topic, partition, end }) => [`${topic}-${partition}`, end])),
@@ -109,11 +109,11 @@ export class FreeRun {
     const next = loop ? nextActionOf(loop.process) : this.#canStep(name, script[0]) ? 'step' : null;
     const step = next === 'step' ? script[0]?.step : undefined;
     const isMember = state.processes.get(name)?.partitions === null;
-    const actor = this.world.actor(name);
+    const actor = this.world.participant(name);
     return {
       memory: [
         memory,
-        state.memoryOf(name),
+        state.fingerprintOf(name),
         !loop && !this.#replies.hasPolled(name) && mayStartAtOtherOffset(state, name),
       ],
       next,
@@ -128,15 +128,15 @@ export class FreeRun {
   async take({ actor, action, fault, firstPartition }: Move): Promise<MoveResult> {
     const { world } = this;
     const from = world.recorder.events.length;
-    if (action === 'fetch') this.#executor.fetchFirst(actor, firstPartition ?? null);
+    if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
     if (action === 'step') await this.#step(actor, firstPartition ?? null);
-    else if (action === 'arrival') await world.underWay.arriveFrom(actor);
+    else if (action === 'arrival') await world.inFlight.deliverNextFrom(actor);
     else if (action === 'restart') {
       const loop = this.#loopOf(actor);
       loop.process.start();
       Object.assign(loop, initialLoopState);
     } else await this.#operate(this.#loopOf(actor), fault);
-    await world.releases.goOn();
+    await world.lockWaits.resumeSenders();
     for (const event of world.recorder.events.slice(from)) {
       if (event.kind === 'operation' && touchedRows(event)) this.#lastUnitWithRows.set(event.actor, event.unit);
     }
@@ -153,11 +153,15 @@ export class FreeRun {
   /** Delivers all requests in flight, restarts every process once and runs until all are idle. */
   async drain(): Promise<void> {
     const { world } = this;
-    await world.underWay.arriveAll();
-    await world.releases.goOn();
+    await world.inFlight.deliverAll();
+    await world.lockWaits.resumeSenders();
     await this.#executor.drain();
-    await world.releases.goOn();
-    world.recorder.emit({ kind: 'run-ended', unfinished: world.unfinished(), blocked: world.blocked() });
+    await world.lockWaits.resumeSenders();
+    world.recorder.emit({
+      kind: 'run-ended',
+      unfinished: world.unfinishedParticipants(),
+      blocked: world.blockedSessions(),
+    });
   }
 
   get processes(): readonly string[] {
@@ -169,7 +173,7 @@ export class FreeRun {
     return {
       unit: process.unit,
       request: currentRequest,
-      next: process.next?.name ?? null,
+      next: process.nextCall?.name ?? null,
       waits: process.state === 'waiting',
     };
   }
@@ -182,7 +186,7 @@ export class FreeRun {
   /** Everything in a process that can affect its later moves. The search merges states that are equal in this. */
   #memoryOf(loop: ProcessLoop): unknown {
     const { process, requests, currentRequest, isIdle, isStopped, hadFault, memory, failedAttempts } = loop;
-    const { name, unit, state, belongings } = loop.process;
+    const { name, unit, state, volatileState: belongings } = loop.process;
     const { connection, stream, request, ids } = belongings ?? {};
     const client = connection && [connection.lostInTransaction, connection.killed, connection.clientInTransaction];
     const status = [state, requests, currentRequest, isIdle, isStopped, hadFault, failedAttempts, request, ids];
@@ -201,7 +205,7 @@ export class FreeRun {
 
   /** Whether the actor's state allows the step. A fetch also needs an unread record, which the search checks. */
   #canStep(name: string, next: ScriptedStep | undefined): boolean {
-    const actor = this.world.actor(name);
+    const actor = this.world.participant(name);
     if (!next || !(actor instanceof Actor)) return false;
     const { step } = next;
     if (step.action === 'restart' || step.action === 'crash') return true;
@@ -214,7 +218,7 @@ export class FreeRun {
     const [next, ...rest] = this.#scripts.get(actor) ?? [];
     this.#scripts.set(actor, rest);
     try {
-      await this.#executor.act({ ...present(next, `step of ${actor}`).step, firstPartition }, new FaultPlan([]));
+      await this.#executor.execute({ ...present(next, `step of ${actor}`).step, firstPartition }, new FaultPlan([]));
     } catch (error) {
       if (error instanceof NoValue || error instanceof KafkaRefusal) throw new StepNotReady(error.message);
       throw error;
@@ -222,7 +226,7 @@ export class FreeRun {
   }
 
   async #operate(loop: ProcessLoop, kind: FaultKind | null): Promise<void> {
-    const { name } = present(loop.process.next, `operation of ${loop.process.name}`);
+    const { name } = present(loop.process.nextCall, `operation of ${loop.process.name}`);
     const faults = kind === null ? [] : [{ line: 0, operation: name, fault: faultOf(kind, name), occurrence: 1 }];
     loop.hadFault ||= kind !== null;
     this.#afterRun(loop, await loop.process.runUnit(new FaultPlan(faults), 'next'));
@@ -230,12 +234,12 @@ export class FreeRun {
 
   async #runToNextOperation(loop: ProcessLoop): Promise<void> {
     const { process } = loop;
-    while (process.state === 'ready' && !process.next && !loop.isIdle && !loop.isStopped) {
+    while (process.state === 'ready' && !process.nextCall && !loop.isIdle && !loop.isStopped) {
       const [request = null, ...requests] = loop.requests;
-      process.ask(request);
+      process.submitRequest(request);
       loop.currentRequest = request;
       loop.requests = requests;
-      loop.memory = JSON.stringify(process.belongings?.memory);
+      loop.memory = JSON.stringify(process.volatileState?.memory);
       this.#afterRun(loop, await process.runUnit(new FaultPlan([]), 'next'));
     }
   }
@@ -268,7 +272,7 @@ export class FreeRun {
       record,
       times: record === '' ? 0 : record === failedAttempts.record ? failedAttempts.times + 1 : 1,
     };
-    loop.isStopped ||= loop.failedAttempts.times >= limits.explore.attemptsInVain;
+    loop.isStopped ||= loop.failedAttempts.times >= limits.explore.failedAttempts;
   }
 }
 

@@ -50,7 +50,7 @@ export interface LocalState {
 }
 
 /** Null if the process is waiting, frozen or idle. */
-export function nextActionOf({ state, next }: Process): MoveAction | null {
+export function nextActionOf({ state, nextCall: next }: Process): MoveAction | null {
   if (state === 'dead') return 'restart';
   return state === 'ready' ? (next?.name ?? null) : null;
 }
@@ -71,7 +71,7 @@ export function mayStartAtOtherOffset(state: WorldState, name: string): boolean 
   const group = state.groups.get(state.processes.get(name)?.group ?? '');
   if (!group) return false;
   const lacksOffset = state.partitionsOf(name).some((each) => state.committed(group.name, group.topic, each) === null);
-  return state.readers(group.name).length > 1 || (lacksOffset && group.reset !== 'earliest');
+  return state.consumersOf(group.name).length > 1 || (lacksOffset && group.reset !== 'earliest');
 }
 
 /** Whether the process's program may read from a replication slot. */

@@ -3,10 +3,10 @@ import type { RowChange } from '../../model/sql.js';
 import type {
   Database,
   DatabaseServer,
-  Executed,
-  Resumed,
+  ResumedStatement,
   SavedState,
   Session,
+  SessionResult,
   TableRows,
 } from '../../postgres/ports.js';
 import { type Route, routeBetween } from './route.js';
@@ -165,10 +165,10 @@ export class BackingServer {
   }
 
   /** Sends the deferred BEGIN, if any, and then the statement. Returns the replies in that order. */
-  #execute(query: Query): Promise<Executed>[] {
+  #execute(query: Query): Promise<SessionResult>[] {
     const { kind, text, parameters, beginAt, clock } = query;
     const session = this.#sessionOf(query);
-    const replies: Promise<Executed>[] = [];
+    const replies: Promise<SessionResult>[] = [];
     if (beginAt !== null) {
       this.server.setClock(beginAt);
       replies.push(session.execute('BEGIN'));
@@ -178,7 +178,7 @@ export class BackingServer {
     return replies;
   }
 
-  #close(query: Query): Promise<readonly Resumed[]> {
+  #close(query: Query): Promise<readonly ResumedStatement[]> {
     const session = this.#sessionOf(query);
     this.#sessions.delete(query.session);
     return session.close();
@@ -206,7 +206,7 @@ export class BackingServer {
     return present(found, `database ${name}`).database;
   }
 
-  #withSessionKeys(resumed: readonly Resumed[]): Reply['resumed'] {
+  #withSessionKeys(resumed: readonly ResumedStatement[]): Reply['resumed'] {
     const keys = new Map([...this.#sessions].map(([key, session]) => [session, key]));
     return resumed.map(({ session, ...rest }) => {
       const key = present(keys.get(session), `session ${session.name}`);

@@ -1,15 +1,15 @@
 import { Bug } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange, SqlValue } from '../../model/sql.js';
-import type { Executed, Resumed, Session } from '../../postgres/ports.js';
+import type { ResumedStatement, Session, SessionResult } from '../../postgres/ports.js';
 import type { Query } from './server-state.js';
 
 /** The part of the caching server that its sessions call. */
 export interface SessionHost {
   /** Registers a session and returns a key that is unique among the open sessions. */
   open(session: CachingSession): string;
-  send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<Executed>;
-  end(session: CachingSession): Promise<readonly Resumed[]>;
+  send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<SessionResult>;
+  end(session: CachingSession): Promise<readonly ResumedStatement[]>;
   uncommitted(session: CachingSession): Promise<readonly RowChange[]>;
 }
 
@@ -26,27 +26,27 @@ export class CachingSession implements Session {
     this.key = server.open(this);
   }
 
-  begin(): Promise<Executed> {
+  begin(): Promise<SessionResult> {
     return this.execute('BEGIN');
   }
 
-  execute(text: string, parameters: readonly SqlValue[] = []): Promise<Executed> {
+  execute(text: string, parameters: readonly SqlValue[] = []): Promise<SessionResult> {
     return this.server.send(this, { kind: 'execute', text, parameters });
   }
 
-  commit(): Promise<Executed> {
+  commit(): Promise<SessionResult> {
     return this.execute('COMMIT');
   }
 
-  rollback(): Promise<Executed> {
+  rollback(): Promise<SessionResult> {
     return this.execute('ROLLBACK');
   }
 
-  raise(code: string): Promise<Executed> {
+  raise(code: string): Promise<SessionResult> {
     return this.server.send(this, { kind: 'raise', text: code, parameters: [] });
   }
 
-  cancel(): Promise<readonly Resumed[]> {
+  cancel(): Promise<readonly ResumedStatement[]> {
     throw new Bug('cannot cancel a statement: time does not pass in an exploration');
   }
 
@@ -54,7 +54,7 @@ export class CachingSession implements Session {
     return this.server.uncommitted(this);
   }
 
-  close(): Promise<readonly Resumed[]> {
+  close(): Promise<readonly ResumedStatement[]> {
     return this.server.end(this);
   }
 }

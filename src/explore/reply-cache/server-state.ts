@@ -4,7 +4,7 @@
 import { compareStrings } from '../../base/compare.js';
 import type { Instant } from '../../base/time.js';
 import { type Row, type RowChange, rowCountOf, type SqlValue } from '../../model/sql.js';
-import type { Answer, EngineRefusal, Executed, SavedState, TableRows } from '../../postgres/ports.js';
+import type { Answer, EngineRefusal, SavedState, SessionResult, TableRows } from '../../postgres/ports.js';
 
 export interface CachedReply {
   /** See {@link fingerprintOf}. */
@@ -26,13 +26,13 @@ export interface StateTracker {
   /** `inTransaction` ignores a transaction that holds no locks or writes. */
   readonly openSessions: readonly { readonly key: string; readonly inTransaction: boolean }[];
   /** The queries since the last call; null if a reply depended on other sessions' deferred BEGINs. */
-  takeAsked(): readonly Query[] | null;
+  takeQueries(): readonly Query[] | null;
   /** The cached reply or refusal; null on a miss. */
-  answerIn(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
+  cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
   /** Runs each query in its state and caches the reply. */
-  findAnswers(pending: readonly PendingQuery[]): Promise<void>;
+  loadReplies(pending: readonly PendingQuery[]): Promise<void>;
   /** An id that is equal for states with the same committed rows. */
-  rowsIn(state: number): number;
+  rowsIdOf(state: number): number;
 }
 
 /** A call on a session: a statement, an injected error (`raise`, with its code in `text`), or a disconnect. */
@@ -48,8 +48,11 @@ export interface Query {
 }
 
 /** The reply to a query, with resumed sessions given by key. */
-export interface Reply extends Omit<Executed, 'resumed'> {
-  readonly resumed: readonly (Omit<Executed, 'resumed'> & { readonly session: string; readonly database: string })[];
+export interface Reply extends Omit<SessionResult, 'resumed'> {
+  readonly resumed: readonly (Omit<SessionResult, 'resumed'> & {
+    readonly session: string;
+    readonly database: string;
+  })[];
 }
 
 /** A restorable state, saved when no transaction was open. */
@@ -110,7 +113,7 @@ export type CacheEntry =
 export type NewState = Omit<ServerState, 'id' | 'rowsId' | 'replies' | 'tables'>;
 
 /** A successful reply without rows or changes. */
-export function emptyReply(tag: string): Executed & { readonly resumed: readonly [] } {
+export function emptyReply(tag: string): SessionResult & { readonly resumed: readonly [] } {
   const answer = { kind: 'done', result: { tag, columns: [], rows: [] } } as const;
   return { answer, changes: [], transaction: 'none', resumed: [] };
 }
@@ -201,7 +204,7 @@ export function keyOf(
 /** An aborted transaction holds nothing, so its history is dropped, unless it can roll back to a savepoint. */
 function collapseIfAborted(
   statements: readonly ExecutedStatement[],
-  transaction: Executed['transaction'],
+  transaction: SessionResult['transaction'],
 ): readonly ExecutedStatement[] {
   const isOver = transaction === 'aborted' && !statements.some(({ text }) => /savepoint/i.test(text));
   return isOver ? [{ text: 'aborted', blockedBy: [] }] : statements;

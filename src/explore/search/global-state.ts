@@ -1,4 +1,4 @@
-import { canonical } from '../../base/canonical.js';
+import { canonicalJson } from '../../base/canonical.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import type { LocalState, SharedState } from '../free-run/run-state.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
@@ -44,7 +44,7 @@ export class StateInterner {
     const { openSessions } = this.server;
     return {
       server: this.server.state,
-      shared: this.#shared.intern(canonical(shared), shared),
+      shared: this.#shared.intern(canonicalJson(shared), shared),
       locals: participants.map(({ name, sessions }) => {
         const local = run.localStateOf(name);
         // A first session outside a transaction is equivalent to one not yet opened.
@@ -54,11 +54,11 @@ export class StateInterner {
             ? [[databaseOfKey(key), index, numberOfKey(key), inTransaction]]
             : [];
         });
-        return this.#locals.intern(canonical([this.#kindOf(run, name), local, open]), local);
+        return this.#locals.intern(canonicalJson([this.#kindOf(run, name), local, open]), local);
       }),
       invariants: run.world.recorder.watch
         .fingerprints()
-        .map((fingerprint) => this.#invariants.intern(canonical(fingerprint, withoutDetails), null)),
+        .map((fingerprint) => this.#invariants.intern(canonicalJson(fingerprint, withoutDetails), null)),
     };
   }
 

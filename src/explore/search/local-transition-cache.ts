@@ -18,7 +18,7 @@ export interface LocalTransition {
 }
 
 export interface ReplySource {
-  answerIn(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
+  cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
 }
 
 /** `pending`: the lookup needs the reply to `query` before it can continue. */
@@ -63,7 +63,7 @@ export class LocalTransitionCache {
       if (!query) break;
       const name = present(sessions[query.sessionIndex], 'session');
       const key = `${server} ${name}`;
-      const reply = replies.get(key) ?? this.replies.answerIn(server, resolveQuery(query, name));
+      const reply = replies.get(key) ?? this.replies.cachedReply(server, resolveQuery(query, name));
       if (reply === null) return { kind: 'pending', server, query: resolveQuery(query, name) };
       if (typeof reply === 'string') return { kind: 'refused', reason: reply };
       replies.set(key, reply);
@@ -90,7 +90,7 @@ export class LocalTransitionCache {
       const sessionIndex = sessions.indexOf(nameOfKey(session));
       if (sessionIndex < 0) return null;
       node.query ??= { body: rest, sessionIndex, number: numberOfKey(session) };
-      const reply = this.replies.answerIn(server, query);
+      const reply = this.replies.cachedReply(server, query);
       if (reply === null || typeof reply === 'string' || reply.unblocksOthers) return null;
       server = reply.to;
       const next = node.next.get(reply.fingerprint) ?? createNode();

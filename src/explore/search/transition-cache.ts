@@ -160,7 +160,7 @@ export class TransitionCache {
   ): string | null {
     const interest = interests[index] ?? 'everything';
     if (interest === 'nothing') return null;
-    const rows = interest === 'rows' || interest === 'everything' ? this.server.rowsIn(from.server) : '';
+    const rows = interest === 'rows' || interest === 'everything' ? this.server.rowsIdOf(from.server) : '';
     const logs = interest === 'logs' || interest === 'everything' ? from.shared.id : '';
     return `${id} ${name} ${rows} ${logs}`;
   }

@@ -1,4 +1,4 @@
-import { randomNumbers } from '../../base/random.js';
+import { seededRandom } from '../../base/random.js';
 import type { Instant } from '../../base/time.js';
 import type { ProducerConfig } from '../client-config.js';
 import type { PartitionerName } from './partitioner.js';
@@ -34,7 +34,7 @@ export class KeylessPartitioner {
     readonly config: ProducerConfig,
     seed: number,
   ) {
-    this.#random = randomNumbers(seed);
+    this.#random = seededRandom(seed);
   }
 
   /** Picks the partition for a record of size `bytes`. */

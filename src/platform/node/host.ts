@@ -10,7 +10,7 @@ export const nodeHost: Host = {
     const { user, system } = process.cpuUsage();
     return (user + system) / 1000;
   },
-  later: (milliseconds, callback) => {
+  setTimer: (milliseconds, callback) => {
     const timer = setTimeout(callback, milliseconds).unref();
     return () => clearTimeout(timer);
   },

@@ -11,7 +11,7 @@ import { parseRowText } from './row-text.js';
 export const captureColumns = 'seq, database, relation, kind, before, after';
 
 /** Reads PGlite's capture table and reports each committed change exactly once. */
-export class Captured {
+export class CaptureReader {
   /** The `seq` of each change that has been reported but is still in the table. */
   readonly #reported = new Set<string>();
 
@@ -28,15 +28,15 @@ export class Captured {
     // Do not delete inside an open transaction: it may be read-only, and the error would abort it.
     const take = status === 'I' ? 'DELETE FROM inbox_sim.capture RETURNING' : 'SELECT';
     const from = status === 'I' ? '' : ' FROM inbox_sim.capture';
-    const statement = this.identity.aside(`${take} ${captureColumns}${from}`);
+    const statement = this.identity.wrapAsServerSql(`${take} ${captureColumns}${from}`);
     let reply = this.backend.script(statement);
     if (reply.failure?.code === '25006') {
       // The session has made its transactions read-only by default, which applies to this one too.
       reply = this.backend.script(`SET LOCAL transaction_read_only = off; ${statement}`);
     }
-    this.identity.check(session, reply.results.at(-3), status);
+    this.identity.checkSettings(session, reply.results.at(-3), status);
     const { rows } = present(reply.results.at(-2), 'captured rows');
-    const fresh = this.fresh(rows);
+    const fresh = this.unreported(rows);
     if (status === 'I') for (const [seq] of rows) this.#reported.delete(present(seq, 'number'));
     else for (const [seq] of fresh) this.#reported.add(present(seq, 'number'));
     this.onCommit(database, fresh);
@@ -46,12 +46,12 @@ export class Captured {
   /** The captured rows of the backend's current transaction; null if it is aborted and cannot be queried. */
   uncommitted(): Row[] | null {
     const reply = this.backend.script(
-      this.identity.aside(`SELECT ${captureColumns} FROM inbox_sim.capture ORDER BY seq`),
+      this.identity.wrapAsServerSql(`SELECT ${captureColumns} FROM inbox_sim.capture ORDER BY seq`),
     );
-    return reply.failure ? null : this.fresh(present(reply.results[1], 'captured rows').rows);
+    return reply.failure ? null : this.unreported(present(reply.results[1], 'captured rows').rows);
   }
 
-  fresh(captured: readonly Row[]): Row[] {
+  unreported(captured: readonly Row[]): Row[] {
     return captured.filter(([seq]) => !this.#reported.has(present(seq, 'number')));
   }
 
@@ -60,7 +60,7 @@ export class Captured {
     return toRowChanges(captured, database, (row, table) => {
       const types = present(columnTypes.get(table), `columns of ${table}`);
       // A row without columns prints as "()", which would parse as one null.
-      return types.length === 0 ? [] : this.ids.inRow(parseRowText(row), types);
+      return types.length === 0 ? [] : this.ids.renumberRow(parseRowText(row), types);
     });
   }
 

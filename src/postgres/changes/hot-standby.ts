@@ -1,4 +1,4 @@
-import type { Executed } from '../ports.js';
+import type { SessionResult } from '../ports.js';
 import type { Token } from '../sql/lexer.js';
 import { isWord, splitStatements } from '../sql/split.js';
 
@@ -22,11 +22,11 @@ const allowedLockModes = [
  * more than they do (PostgreSQL documentation, "Hot Standby", "User's Overview"). For those statements, `raise` raises
  * the standby's error in the session.
  */
-export async function onStandby(
+export async function executeOnStandby(
   text: string,
-  send: () => Promise<Executed>,
-  raise: (code: string, message: string) => Promise<Executed>,
-): Promise<Executed> {
+  send: () => Promise<SessionResult>,
+  raise: (code: string, message: string) => Promise<SessionResult>,
+): Promise<SessionResult> {
   const error = standbyErrorOf(text);
   if (!error) return send();
   if (error.immediate) return raise(error.code, error.message);

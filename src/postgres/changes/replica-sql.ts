@@ -4,7 +4,7 @@
 import { present } from '../../base/assert.js';
 import type { Row, SqlValue } from '../../model/sql.js';
 import { identifier, literal } from '../sql/quote.js';
-import { positionFunctions } from '../sql/wall-clock.js';
+import { walPositionFunctions } from '../sql/wall-clock.js';
 import { firstPosition } from './commit-log.js';
 import { parseRowText } from './row-text.js';
 
@@ -133,7 +133,7 @@ function constant(value: SqlValue): string {
 export function primarySql(schema: string): string[] {
   return [
     createSequenceSql(schema, positionSequence, firstPosition),
-    ...positionFunctions.map((name) => positionFunction(schema, name, schema)),
+    ...walPositionFunctions.map((name) => positionFunction(schema, name, schema)),
   ];
 }
 
@@ -150,7 +150,7 @@ export function standbySql(schema: string, primary: string): string[] {
     `CREATE FUNCTION ${quoted}.pg_last_xact_replay_timestamp() RETURNS timestamptz LANGUAGE sql VOLATILE SECURITY DEFINER
      RETURN (SELECT CASE WHEN last_value > 0 THEN pg_catalog.to_timestamp(last_value / 1000.0) END
              FROM ${quoted}.${identifier(replayedAtSequence)})`,
-    ...positionFunctions.map(
+    ...walPositionFunctions.map(
       (name) => `CREATE FUNCTION ${quoted}.${name}() RETURNS pg_lsn LANGUAGE plpgsql AS $$
 BEGIN
   RAISE EXCEPTION USING ERRCODE = '55000', MESSAGE = 'recovery is in progress',

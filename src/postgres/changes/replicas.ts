@@ -3,7 +3,7 @@ import type { Row, RowChange } from '../../model/sql.js';
 import type { DatabaseState } from '../catalogue.js';
 import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
-import type { Captured } from './captured.js';
+import type { CaptureReader } from './captured.js';
 import { type CommitLog, firstPosition } from './commit-log.js';
 import {
   makePassiveSql,
@@ -27,12 +27,12 @@ interface ReplicaState {
 interface ReplicaContext {
   readonly backend: Backend;
   readonly identity: BackendIdentity;
-  readonly captured: Captured;
+  readonly captured: CaptureReader;
   stateOf(database: string): DatabaseState;
 }
 
 /** The replicas of a scenario in PGlite, with their replay positions. */
-export class Replicas {
+export class PgliteReplicas {
   readonly #replicas = new Map<string, ReplicaState>();
   /** The position that each primary's sessions currently see. */
   readonly #published = new Map<string, number>();
@@ -80,7 +80,7 @@ export class Replicas {
   }
 
   /** Updates `pg_current_wal_lsn()` on each primary. Inside a transaction, the update is left to a later call. */
-  tell(inTransaction: boolean): void {
+  publishPositions(inTransaction: boolean): void {
     if (inTransaction) return;
     const { backend, identity } = this.context;
     for (const [primary, published] of this.#published) {
@@ -89,7 +89,7 @@ export class Replicas {
       this.#published.set(primary, position);
       // The session may have made its transactions read-only by default, which applies to this one too.
       backend.runInternal(
-        `SET LOCAL transaction_read_only = off; ${identity.aside(setPositionSql(primary, position))}`,
+        `SET LOCAL transaction_read_only = off; ${identity.wrapAsServerSql(setPositionSql(primary, position))}`,
       );
     }
   }

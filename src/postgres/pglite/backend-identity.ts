@@ -2,13 +2,13 @@ import { type Instant, isoInstant, scenarioStart } from '../../base/time.js';
 import type { Row, SqlResult } from '../../model/sql.js';
 import { EngineRefusal } from '../ports.js';
 import {
-  allSettings,
-  authorize,
-  belongings,
-  clock,
-  readOnlyFromNow,
+  authorizeSql,
+  defaultReadOnlySql,
+  findChangedSetting,
+  readSettingsSql,
   serverRole,
-  settingChanged,
+  sessionIdentitySql,
+  setClockSql,
   settingsIn,
 } from '../session-role.js';
 import type { Backend, TransactionStatus } from './backend.js';
@@ -43,7 +43,7 @@ export class BackendIdentity {
   constructor(readonly backend: Backend) {}
 
   /** Discards the previous session's state and applies the given identity. Call it between transactions. */
-  give({ owner, database, role, readOnly, clock: now }: SessionIdentity): void {
+  switchTo({ owner, database, role, readOnly, clock: now }: SessionIdentity): void {
     const isSwitch = this.#current?.owner !== owner;
     // Sequence state (`currval`, cached values) must go even if the session left nothing else.
     const discardSequences = isSwitch && this.#current !== null && !this.#dirty ? 'DISCARD SEQUENCES; ' : '';
@@ -53,54 +53,54 @@ export class BackendIdentity {
     this.#current = { owner, database, role, readOnly };
     this.#dirty = isSwitch ? owner === 'definition' : this.#dirty;
     const assignments = [
-      ...(this.#clockSetting === now ? [] : [clock(isoInstant(now))]),
-      ...(this.#applied ? [] : [belongings(database, role)]),
-      ...(readOnly !== wasReadOnly || (readOnly && !this.#applied) ? [readOnlyFromNow(readOnly)] : []),
+      ...(this.#clockSetting === now ? [] : [setClockSql(isoInstant(now))]),
+      ...(this.#applied ? [] : [sessionIdentitySql(database, role)]),
+      ...(readOnly !== wasReadOnly || (readOnly && !this.#applied) ? [defaultReadOnlySql(readOnly)] : []),
     ];
     this.#applied = true;
     this.#clockSetting = now;
     if (assignments.length === 0) return;
     this.#settings = settingsIn(
-      this.backend.runInternal(`${discardSequences}SELECT ${[...assignments, allSettings].join(', ')}`),
+      this.backend.runInternal(`${discardSequences}SELECT ${[...assignments, readSettingsSql].join(', ')}`),
     );
   }
 
   /** Call this when the session may have changed state that outlives its transaction. */
-  leavesTraces(): void {
+  markDirty(): void {
     this.#dirty = true;
   }
 
   /** Refuses a session that changed a protected setting. Dynamic SQL can hide that from the checks of the SQL text. */
-  check(session: string, found: SqlResult | undefined, status: TransactionStatus): void {
-    const changed = settingChanged(this.#settings, settingsIn(found), status);
+  checkSettings(session: string, found: SqlResult | undefined, status: TransactionStatus): void {
+    const changed = findChangedSetting(this.#settings, settingsIn(found), status);
     if (changed !== null) throw new EngineRefusal('setting', [session, changed]);
   }
 
   /** Restores the role and search path: at once inside a transaction, otherwise before the next statement. */
-  settle(status: TransactionStatus): void {
+  reapply(status: TransactionStatus): void {
     const { database, role, readOnly } = this.#current ?? { database: '', role: serverRole, readOnly: false };
-    const mode = readOnly ? `, ${readOnlyFromNow(true)}` : '';
-    if (status === 'T') this.backend.runInternal(`SELECT ${belongings(database, role)}${mode}`);
+    const mode = readOnly ? `, ${defaultReadOnlySql(true)}` : '';
+    if (status === 'T') this.backend.runInternal(`SELECT ${sessionIdentitySql(database, role)}${mode}`);
     this.#applied = status === 'T';
     this.#clockSetting = null;
   }
 
   /** Wraps internal statements so that they run as the server, inside the session's transaction if one is open. */
-  aside(statements: string): string {
+  wrapAsServerSql(statements: string): string {
     const role = this.#current?.role ?? serverRole;
-    return `SELECT ${authorize(serverRole)}, ${allSettings}; ${statements}; SELECT ${authorize(role)}`;
+    return `SELECT ${authorizeSql(serverRole)}, ${readSettingsSql}; ${statements}; SELECT ${authorizeSql(role)}`;
   }
 
   /** SQL that switches to the server's role. The caller must run it. */
   asServerSql(): string {
     this.#applied = false;
-    return `SELECT ${authorize(serverRole)}`;
+    return `SELECT ${authorizeSql(serverRole)}`;
   }
 
   /** SQL that switches back to the session's role. The caller must run it. */
   asSessionSql(): string {
     this.#applied = true;
-    return `SELECT ${authorize(this.#current?.role ?? serverRole)}`;
+    return `SELECT ${authorizeSql(this.#current?.role ?? serverRole)}`;
   }
 
   /** Resets the backend to the state of a new connection. Call it between transactions. */
@@ -114,7 +114,7 @@ export class BackendIdentity {
   }
 
   #discard(): void {
-    this.backend.runInternal(`SELECT ${authorize(serverRole)}`);
+    this.backend.runInternal(`SELECT ${authorizeSql(serverRole)}`);
     this.backend.runInternal('DISCARD ALL');
     this.#current = null;
     this.#clockSetting = scenarioStart;

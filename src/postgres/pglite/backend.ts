@@ -5,9 +5,9 @@ import { Bug } from '../../base/assert.js';
 import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
 import { serverSettings } from '../bootstrap.js';
 import { EngineBroken } from '../ports.js';
-import { type AnswerBounds, ReplyReader } from '../reply-reader.js';
+import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
-import { LockWaits } from '../sessions/lock-waits.js';
+import { LockWaitDetector } from '../sessions/lock-waits.js';
 
 /** The status in ReadyForQuery: idle, in a transaction, in an aborted transaction. */
 export type TransactionStatus = 'I' | 'T' | 'E';
@@ -18,10 +18,10 @@ export interface BackendReply {
   readonly failure: SqlFailure | null;
   readonly status: TransactionStatus;
   /** The limit that the reply exceeded; rows beyond it were dropped. */
-  readonly overflow: keyof AnswerBounds | null;
+  readonly overflow: keyof ReplyLimits | null;
 }
 
-export interface LocalReply extends BackendReply {
+export interface PgliteReply extends BackendReply {
   /** The error's CONTEXT lines, innermost first; empty if there are none. */
   readonly context: string;
 }
@@ -57,7 +57,7 @@ export class Backend {
 
   private constructor(
     pglite: PGlite,
-    readonly waits: LockWaits,
+    readonly waits: LockWaitDetector,
   ) {
     this.#pglite = pglite;
   }
@@ -78,16 +78,16 @@ export class Backend {
         ...(module ? { pgliteWasmModule: module } : {}),
         ...(archive ? { loadDataDir: new ZeroCopyBlob(archive) } : { initDbStartParams: ['--wal-segsize=1'] }),
       });
-    return new Backend(...(await LockWaits.around(start, waitOffset)));
+    return new Backend(...(await LockWaitDetector.install(start, waitOffset)));
   }
 
   /** One or more statements without parameters, in the simple query protocol. */
-  script(text: string, bounds: AnswerBounds | null = null): LocalReply {
+  script(text: string, bounds: ReplyLimits | null = null): PgliteReply {
     return this.#send(platform.concatBytes([serialize.query(text), ...copyFailFor(text)]), bounds);
   }
 
   /** One statement in the extended query protocol, with all values as text. Without bounds it keeps all rows. */
-  statement(text: string, values: readonly SqlValue[], bounds: AnswerBounds | null = null): LocalReply {
+  statement(text: string, values: readonly SqlValue[], bounds: ReplyLimits | null = null): PgliteReply {
     return this.#send(
       platform.concatBytes([
         serialize.parse({ text }),
@@ -111,7 +111,7 @@ export class Backend {
     return this.#resultsOf(this.script(statements.join(';\n')));
   }
 
-  #resultsOf({ failure, results }: LocalReply): readonly TypedResult[] {
+  #resultsOf({ failure, results }: PgliteReply): readonly TypedResult[] {
     if (failure) throw new Bug(`PostgreSQL answered ${failure.code}: ${failure.message}`);
     return results;
   }
@@ -133,7 +133,7 @@ export class Backend {
     await this.#pglite.close();
   }
 
-  #send(message: Uint8Array, bounds: AnswerBounds | null = null): LocalReply {
+  #send(message: Uint8Array, bounds: ReplyLimits | null = null): PgliteReply {
     const results: TypedResult[] = [];
     let columns: readonly string[] = [];
     let types: readonly number[] = [];

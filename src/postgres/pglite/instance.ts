@@ -3,20 +3,20 @@ import { limits } from '../../base/limits.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
 import { bootstrapSql, type DatabaseRoles, databaseRoles } from '../bootstrap.js';
-import { captureChanges, type DatabaseState, newState, readTables } from '../catalogue.js';
-import { Captured } from '../changes/captured.js';
+import { type DatabaseState, installCapture, newDatabaseState, readTables } from '../catalogue.js';
+import { CaptureReader } from '../changes/captured.js';
 import { CommitLog } from '../changes/commit-log.js';
-import { Replicas } from '../changes/replicas.js';
+import { PgliteReplicas } from '../changes/replicas.js';
 import { failureOfDefinition, refusalOfDefinition } from '../definition-failed.js';
-import { EngineRefusal, type Executed, type SavedState, type TableRows } from '../ports.js';
-import type { AnswerBounds } from '../reply-reader.js';
+import { EngineRefusal, type SavedState, type SessionResult, type TableRows } from '../ports.js';
+import type { ReplyLimits } from '../reply-reader.js';
 import { ServerIds } from '../server-ids.js';
 import type { SessionCall } from '../session-call.js';
 import { Parking } from '../sessions/parking.js';
 import { SessionScheduler } from '../sessions/session-scheduler.js';
 import type { SessionState } from '../sessions/session-state.js';
-import { lockersOf } from '../sessions/table-locks.js';
-import { type Ended, Waiting } from '../sessions/waiting.js';
+import { exclusiveHoldersOf } from '../sessions/table-locks.js';
+import { type ResumedCall, WaitQueue } from '../sessions/waiting.js';
 import { identifier } from '../sql/quote.js';
 import type { Backend } from './backend.js';
 import { BackendIdentity } from './backend-identity.js';
@@ -26,8 +26,8 @@ import { createsOnlyTables, ReusableDatabases } from './reusable-databases.js';
 import { SavedRows } from './saved-state.js';
 
 /** The result of a call as it crosses threads: resumed statements name their sessions by id. */
-export interface WorkerCallResult extends Omit<Executed, 'resumed'> {
-  readonly resumed: readonly Ended[];
+export interface WorkerCallResult extends Omit<SessionResult, 'resumed'> {
+  readonly resumed: readonly ResumedCall[];
 }
 
 /**
@@ -45,17 +45,17 @@ export class Instance {
   #clock: Instant = scenarioStart;
   readonly #saved: SavedRows;
   readonly #identity: BackendIdentity;
-  readonly #captured: Captured;
-  readonly #replicas: Replicas;
+  readonly #captured: CaptureReader;
+  readonly #replicas: PgliteReplicas;
   readonly #parking: Parking;
   readonly #scheduler: SessionScheduler;
-  readonly #waiting: Waiting;
-  readonly #bounds: AnswerBounds;
+  readonly #waiting: WaitQueue;
+  readonly #bounds: ReplyLimits;
 
   constructor(
     readonly backend: Backend,
     bootstrapped: boolean,
-    bounds: AnswerBounds,
+    bounds: ReplyLimits,
   ) {
     this.#bounds = { ...bounds };
     if (!bootstrapped) backend.runInternal(bootstrapSql);
@@ -63,11 +63,11 @@ export class Instance {
     this.#saved = new SavedRows(backend, this.#databases);
     this.#identity = new BackendIdentity(backend);
     const log = new CommitLog();
-    this.#captured = new Captured(backend, this.#identity, this.#ids, (database, rows) =>
+    this.#captured = new CaptureReader(backend, this.#identity, this.#ids, (database, rows) =>
       log.add(database, rows, this.#clock),
     );
     const stateOf = (database: string) => this.#database(database);
-    this.#replicas = new Replicas({ backend, identity: this.#identity, captured: this.#captured, stateOf }, log);
+    this.#replicas = new PgliteReplicas({ backend, identity: this.#identity, captured: this.#captured, stateOf }, log);
     this.#parking = new Parking(backend, this.#identity, this.#captured, stateOf);
     const shared = {
       ...{
@@ -81,7 +81,7 @@ export class Instance {
       ...{ ids: this.#ids, sessions: this.#sessions, now: () => this.#clock },
     };
     this.#scheduler = new SessionScheduler(shared);
-    this.#waiting = new Waiting(shared, this.#scheduler);
+    this.#waiting = new WaitQueue(shared, this.#scheduler);
   }
 
   /** A database is a schema with its own roles, so PostgreSQL itself denies access to others. Returns its tables. */
@@ -90,7 +90,7 @@ export class Instance {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     const roles = this.#nextRoles();
     if (this.#databases.size === 0) this.#ids.begin(() => this.backend.waits.nextXid());
-    this.#ids.follow(definition);
+    this.#ids.recordLiterals(definition);
     this.#used = true;
     this.#saved.markChanged(name);
     const reused = this.#reusable.take(name, definition, roles);
@@ -111,7 +111,7 @@ export class Instance {
     this.#asServer();
     this.#reusable.drop();
     const original = this.#database(primary);
-    original.mayStand = false;
+    original.reusable = false;
     const replica = this.#register(name, original.definition, this.#nextRoles(), true);
     this.#replicas.create(name, primary, () => this.#define(name, original.definition));
     replica.tables = original.tables.map((table) => ({
@@ -134,23 +134,23 @@ export class Instance {
   }
 
   #register(name: string, definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
-    const database = newState(definition, roles, readOnly);
+    const database = newDatabaseState(definition, roles, readOnly);
     this.#databases.set(name, database);
     this.#restartPolicy.recordDatabase();
     return database;
   }
 
   #finishCreation(name: string, database: DatabaseState): TableRows[] {
-    database.tables = captureChanges(this.backend, name, database.roles);
+    database.tables = installCapture(this.backend, name, database.roles);
     const initial = this.#read(database);
-    database.mayStand = createsOnlyTables(database.definition) && initial.every(({ rows }) => rows.length === 0);
+    database.reusable = createsOnlyTables(database.definition) && initial.every(({ rows }) => rows.length === 0);
     return initial;
   }
 
   #define(name: string, definition: string): void {
     const { owner: role } = this.#database(name).roles;
     this.backend.runInternal(`CREATE SCHEMA ${identifier(name)} AUTHORIZATION ${role}`);
-    this.#identity.give({ owner: 'definition', database: name, role, readOnly: false, clock: this.#clock });
+    this.#identity.switchTo({ owner: 'definition', database: name, role, readOnly: false, clock: this.#clock });
     const { results, failure, status } = this.backend.script(definition, this.#bounds);
     if (failure) this.backend.checkAlive();
     if (status !== 'I') this.backend.runInternal('ROLLBACK');
@@ -160,29 +160,29 @@ export class Instance {
   }
 
   openSession(id: number, database: string, name: string): void {
-    this.#sessions.set(id, { id, name, database, transaction: null, prepared: null, blocked: null, place: null });
+    this.#sessions.set(id, { id, name, database, transaction: null, prepared: null, blocked: null, retryOrder: null });
   }
 
   call(id: number, call: SessionCall): WorkerCallResult {
     const session = this.#session(id);
     assert(session.blocked === null, `the statement of ${session.name} is blocked`);
     this.#restartPolicy.recordSql(call.text);
-    this.#ids.follow(call.text, ...call.parameters);
+    this.#ids.recordLiterals(call.text, ...call.parameters);
     this.#reusable.drop();
-    this.#waiting.check(session, call);
+    this.#waiting.checkQueueJump(session, call);
     const turn = this.#scheduler.run(session, call, this.#clock);
-    const { outcome, releases } = turn.wait
+    const { result, releases } = turn.wait
       ? this.#waiting.block(session, call, turn.wait, this.#clock)
-      : { outcome: { ...turn.executed, answer: present(turn.executed.answer, 'answer') }, releases: turn.releases };
-    this.#waiting.committed(session.database, outcome.changes);
-    if (releases) this.#waiting.released(session);
+      : { result: { ...turn.executed, answer: present(turn.executed.answer, 'answer') }, releases: turn.releases };
+    this.#waiting.applyCommitted(session.database, result.changes);
+    if (releases) this.#waiting.wakeWaitersOf(session);
     const resumed = this.#resume();
-    if (outcome.changes.length > 0) this.#saved.markChanged(session.database);
-    return { ...outcome, resumed };
+    if (result.changes.length > 0) this.#saved.markChanged(session.database);
+    return { ...result, resumed };
   }
 
   /** Fails the blocked statement of session `id` with the given error. */
-  cancel(id: number, code: string, message: string): Ended[] {
+  cancel(id: number, code: string, message: string): ResumedCall[] {
     const ended = this.#waiting.cancel(this.#session(id), code, message, this.#clock);
     return [ended, ...this.#resume()];
   }
@@ -197,29 +197,29 @@ export class Instance {
     return rows === null ? [] : this.#captured.changes(rows, database, this.#database(database));
   }
 
-  closeSession(id: number): Ended[] {
+  closeSession(id: number): ResumedCall[] {
     const session = this.#sessions.get(id);
     if (!session) return [];
-    this.#scheduler.drop(session);
+    this.#scheduler.rollBack(session);
     this.#sessions.delete(id);
     this.#identity.release(id);
-    this.#waiting.released(session);
+    this.#waiting.wakeWaitersOf(session);
     return this.#resume();
   }
 
   /** Resumes the statements that are no longer blocked, and publishes the replication positions. */
-  #resume(): Ended[] {
+  #resume(): ResumedCall[] {
     const resumed = this.#waiting.resume();
     for (const { session, changes } of resumed) {
       if (changes.length > 0) this.#saved.markChanged(this.#session(session).database);
     }
-    this.#replicas.tell(this.#scheduler.isOpen);
+    this.#replicas.publishPositions(this.#scheduler.isOpen);
     return resumed;
   }
 
   tables(database: string): TableRows[] {
     this.#asServer();
-    const lockers = lockersOf(database, this.#sessions.values());
+    const lockers = exclusiveHoldersOf(database, this.#sessions.values());
     if (lockers.length > 0) throw new EngineRefusal('locked-table', lockers);
     this.backend.checkAlive();
     return this.#read(this.#database(database));
@@ -228,7 +228,7 @@ export class Instance {
   #read({ tables, columnTypes }: DatabaseState): TableRows[] {
     return readTables(this.backend, tables).map(({ table, result }) => {
       columnTypes.set(table, result.types);
-      const { columns, rows } = this.#ids.inResult(result);
+      const { columns, rows } = this.#ids.renumberResult(result);
       return { table, columns, rows };
     });
   }
@@ -237,7 +237,7 @@ export class Instance {
     this.#clock = now;
   }
 
-  setLimits(bounds: AnswerBounds): void {
+  setLimits(bounds: ReplyLimits): void {
     // All parts of the instance share this object.
     Object.assign(this.#bounds, bounds);
   }
@@ -250,7 +250,7 @@ export class Instance {
   /** Rolls back every open transaction and restores a state from {@link save}. */
   restore(state: SavedState): void {
     for (const session of this.#sessions.values()) {
-      this.#scheduler.drop(session);
+      this.#scheduler.rollBack(session);
       // All transactions end together, so no blocked statement resumes.
       session.blocked = null;
     }
@@ -290,7 +290,7 @@ export class Instance {
 
   /** Parks any open transaction and switches to the server's role. */
   #asServer(): void {
-    this.#scheduler.makeRoom();
+    this.#scheduler.parkActive();
     this.#identity.clear();
   }
 }

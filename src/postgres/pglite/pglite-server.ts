@@ -119,7 +119,7 @@ export class PgliteServer implements DatabaseServer {
   async reset(): Promise<void> {
     if (this.#endReason || this.#mayBeTooLarge) await this.#restart();
     this.#sessions.clear();
-    this.#watchdog?.scenarioBegins();
+    this.#watchdog?.beginScenario();
     const isClean = await this.#request('reset');
     if (!isClean) await this.#restart();
   }
@@ -186,7 +186,7 @@ export class PgliteServer implements DatabaseServer {
     const reply = this.#awaitReply(id);
     if (!this.#endReason) {
       this.#worker.post({ id, method, args } satisfies WorkerRequest);
-      if (isFirst) this.#watchdog?.statementBegins();
+      if (isFirst) this.#watchdog?.beginStatement();
     }
     // Messages between threads are untyped; the method determines the type of the reply.
     return reply as Promise<WorkerValue<typeof method>>;
@@ -204,7 +204,7 @@ export class PgliteServer implements DatabaseServer {
     const pending = this.#pending.get(reply.id);
     this.#pending.delete(reply.id);
     // The next queued request begins now, so start-up does not count as statement time.
-    if (this.#pending.size > 0) this.#watchdog?.statementBegins();
+    if (this.#pending.size > 0) this.#watchdog?.beginStatement();
     else this.#becomeIdle();
     if (reply.kind === 'done') {
       pending?.resolve(reply.value);
@@ -229,7 +229,7 @@ export class PgliteServer implements DatabaseServer {
   }
 
   #becomeIdle(): void {
-    this.#watchdog?.rests();
+    this.#watchdog?.pause();
     this.#worker.keepAlive(false);
   }
 }

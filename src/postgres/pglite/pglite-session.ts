@@ -1,8 +1,8 @@
 import type { RowChange, SqlValue } from '../../model/sql.js';
-import { onStandby } from '../changes/hot-standby.js';
-import type { Executed, Resumed, Session } from '../ports.js';
+import { executeOnStandby } from '../changes/hot-standby.js';
+import type { ResumedStatement, Session, SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
-import type { Ended } from '../sessions/waiting.js';
+import type { ResumedCall } from '../sessions/waiting.js';
 import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.js';
 
 /** Calls a method of `Instance` in the worker thread. */
@@ -27,25 +27,27 @@ export class PgliteSession implements Session {
     this.#sessionOf = sessionOf;
   }
 
-  begin(): Promise<Executed> {
+  begin(): Promise<SessionResult> {
     return this.#call({ kind: 'begin', text: '', parameters: [] });
   }
 
-  execute(statement: string, parameters: readonly SqlValue[] = []): Promise<Executed> {
+  execute(statement: string, parameters: readonly SqlValue[] = []): Promise<SessionResult> {
     const send = () => this.#call({ kind: 'execute', text: statement, parameters });
     if (!this.standby) return send();
-    return onStandby(statement, send, (text, message) => this.#call({ kind: 'raise', text, parameters: [message] }));
+    return executeOnStandby(statement, send, (text, message) =>
+      this.#call({ kind: 'raise', text, parameters: [message] }),
+    );
   }
 
-  commit(): Promise<Executed> {
+  commit(): Promise<SessionResult> {
     return this.#call({ kind: 'commit', text: '', parameters: [] });
   }
 
-  rollback(): Promise<Executed> {
+  rollback(): Promise<SessionResult> {
     return this.#call({ kind: 'rollback', text: '', parameters: [] });
   }
 
-  raise(code: string): Promise<Executed> {
+  raise(code: string): Promise<SessionResult> {
     return this.#call({ kind: 'raise', text: code, parameters: [] });
   }
 
@@ -53,20 +55,20 @@ export class PgliteSession implements Session {
     return this.#request('uncommitted', this.#id);
   }
 
-  async cancel(code: string, message: string): Promise<readonly Resumed[]> {
+  async cancel(code: string, message: string): Promise<readonly ResumedStatement[]> {
     return this.#resolveSessions(await this.#request('cancel', this.#id, code, message));
   }
 
-  async close(): Promise<readonly Resumed[]> {
+  async close(): Promise<readonly ResumedStatement[]> {
     return this.#resolveSessions(await this.#request('closeSession', this.#id));
   }
 
-  async #call(call: SessionCall): Promise<Executed> {
+  async #call(call: SessionCall): Promise<SessionResult> {
     const { resumed, ...executed } = await this.#request('call', this.#id, call);
     return { ...executed, resumed: this.#resolveSessions(resumed) };
   }
 
-  #resolveSessions(ended: readonly Ended[]): Resumed[] {
+  #resolveSessions(ended: readonly ResumedCall[]): ResumedStatement[] {
     return ended.map(({ session, ...rest }) => ({ session: this.#sessionOf(session), ...rest }));
   }
 }

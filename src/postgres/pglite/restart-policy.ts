@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import { isIndelible } from '../sql/setting-words.js';
+import { maySurviveReset } from '../sql/setting-words.js';
 
 /** Tracks the changes that a reset cannot undo: catalogue bloat and settings that persist. */
 export class RestartPolicy {
@@ -14,7 +14,7 @@ export class RestartPolicy {
   }
 
   recordSql(text: string): void {
-    this.#hasLastingSetting ||= isIndelible(text);
+    this.#hasLastingSetting ||= maySurviveReset(text);
   }
 
   recordDatabase(): void {

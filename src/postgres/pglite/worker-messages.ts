@@ -1,13 +1,13 @@
 import { Bug } from '../../base/assert.js';
 import { DefinitionFailed } from '../definition-failed.js';
 import { EngineBroken, EngineRefusal, LimitExceeded } from '../ports.js';
-import type { AnswerBounds } from '../reply-reader.js';
+import type { ReplyLimits } from '../reply-reader.js';
 import type { Instance } from './instance.js';
 
 /** The start options of a worker. Without the archive it runs `initdb`. */
 export interface WorkerStart {
   readonly useArchive: boolean;
-  readonly bounds: AnswerBounds;
+  readonly bounds: ReplyLimits;
   /** The WASM module that an earlier thread compiled; null for the first thread. */
   readonly module: unknown;
 }

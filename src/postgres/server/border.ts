@@ -22,7 +22,11 @@ export type TranslatedError =
  * Translates the error for a schema-qualified name into PGlite's. On a server, a run's schemas have prefixed names, so
  * `other_database.table` is undefined there, whereas PGlite reports "permission denied" (42501).
  */
-export function atBorder(text: string, failure: SqlFailure, { own, others }: KnownSchemas): TranslatedError {
+export function translateSchemaError(
+  text: string,
+  failure: SqlFailure,
+  { own, others }: KnownSchemas,
+): TranslatedError {
   if (!undefinedNameCodes.includes(failure.code)) return { kind: 'error', failure };
   const qualifiers = qualifiersIn(text, failure);
   const other = qualifiers.find((name) => others.includes(name));

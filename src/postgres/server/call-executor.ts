@@ -2,13 +2,13 @@ import { assert, present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
 import { toRowChanges } from '../changes/row-changes.js';
 import { parseRowText } from '../changes/row-text.js';
-import { EngineBroken, EngineRefusal, type Executed, LimitExceeded, type Resumed } from '../ports.js';
-import { perform, type SessionCall } from '../session-call.js';
+import { EngineBroken, EngineRefusal, LimitExceeded, type ResumedStatement, type SessionResult } from '../ports.js';
+import { type SessionCall, sendCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
-import { atBorder } from './border.js';
+import { translateSchemaError } from './border.js';
 import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
-import { captureColumns, type EndedCall, inOrder } from './end-order.js';
+import { captureColumns, type EndedCall, sortByEndOrder } from './end-order.js';
 import type { ServerReplicas } from './replicas.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
 import { captureTable } from './run-schema.js';
@@ -17,7 +17,7 @@ import { checkSettings, initSession, refreshSession, settingsFor } from './sessi
 import { WaitDetector } from './wait-detector.js';
 
 type ConnectedSession = ServerSession & { readonly connection: ServerConnection };
-type CallResult = Omit<Resumed, 'session'>;
+type CallResult = Omit<ResumedStatement, 'session'>;
 
 const transactions = { I: 'none', T: 'open', E: 'aborted' } as const;
 
@@ -38,7 +38,7 @@ export class CallExecutor {
     this.#waits = new WaitDetector(run);
   }
 
-  async call(session: ServerSession, call: SessionCall): Promise<Executed> {
+  async call(session: ServerSession, call: SessionCall): Promise<SessionResult> {
     assert(!session.closed, `session ${session.name} is closed`);
     assert(session.sent === null, `session ${session.name} is blocked`);
     const { aborter } = this.run;
@@ -83,7 +83,7 @@ export class CallExecutor {
   }
 
   /** Cancels the blocked statement and replaces the server's cancellation error with `code` and `message`. */
-  async cancel(session: ServerSession, code: string, message: string): Promise<Resumed[]> {
+  async cancel(session: ServerSession, code: string, message: string): Promise<ResumedStatement[]> {
     assert(session.sent && session.connection, `session ${session.name} is not blocked`);
     await this.run.aborter.guard(cancelStatement(this.run.admin, session.connection.process));
     while (!session.sent.ended) await this.run.pause();
@@ -95,11 +95,11 @@ export class CallExecutor {
     );
     assert(own.answer.kind === 'error', `cancelling ${session.name} raised no error`);
     const failure = { ...own.answer.failure, code, message };
-    const cancelled: Resumed = { ...own, answer: { kind: 'error', failure } };
+    const cancelled: ResumedStatement = { ...own, answer: { kind: 'error', failure } };
     return [cancelled, ...resumed.filter((each) => each !== own)];
   }
 
-  async close(session: ServerSession): Promise<Resumed[]> {
+  async close(session: ServerSession): Promise<ResumedStatement[]> {
     if (session.closed) return [];
     session.closed = true;
     const { connection, sent } = session;
@@ -153,7 +153,7 @@ export class CallExecutor {
     const sent: SentCall = { call, ended: false, checksBefore, since: null, reply: null, error: null, blocked: null };
     session.sent = sent;
     session.waitsFor = [];
-    perform(connection, call, this.run.bounds)
+    sendCall(connection, call, this.run.bounds)
       .then(
         (reply) => {
           sent.reply = reply;
@@ -169,7 +169,7 @@ export class CallExecutor {
     return sent;
   }
 
-  async #collectResumed(): Promise<Resumed[]> {
+  async #collectResumed(): Promise<ResumedStatement[]> {
     const ended: EndedCall[] = [];
     const sessions = this.#connectedSessions().filter(({ sent }) => sent?.ended);
     for (const session of sessions) {
@@ -178,8 +178,8 @@ export class CallExecutor {
       const pending = sessions.length > 1 ? await this.#readUncommitted(session) : [];
       ended.push({ session, captured, written: [...captured, ...pending] });
     }
-    const resumed: Resumed[] = [];
-    for (const { session, captured } of inOrder(ended)) {
+    const resumed: ResumedStatement[] = [];
+    for (const { session, captured } of sortByEndOrder(ended)) {
       resumed.push({ session, ...(await this.#finish(session as ConnectedSession, captured)) });
     }
     return resumed;
@@ -206,7 +206,7 @@ export class CallExecutor {
     if (result) return { answer: { kind: 'done', result: normaliser.result(result) }, changes, transaction };
     const { name: own } = session.database;
     const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
-    const translated = atBorder(text, present(failure, 'failure'), { own, others });
+    const translated = translateSchemaError(text, present(failure, 'failure'), { own, others });
     if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
     return { answer: { kind: 'error', failure: normaliser.failure(translated.failure) }, changes, transaction };
   }

@@ -2,7 +2,7 @@ import pg from 'pg';
 import { assert, Bug, present } from '../../base/assert.js';
 import type { SqlValue } from '../../model/sql.js';
 import type { BackendReply, TransactionStatus } from '../pglite/backend.js';
-import { type AnswerBounds, ReplyReader } from '../reply-reader.js';
+import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { type ServerAddress, withoutSecrets } from './address.js';
 import { Exchange } from './exchange.js';
@@ -124,12 +124,12 @@ export class ServerConnection {
   }
 
   /** One or more statements without parameters, in the simple query protocol. */
-  script(text: string, bounds: AnswerBounds | null = null): Promise<BackendReply> {
+  script(text: string, bounds: ReplyLimits | null = null): Promise<BackendReply> {
     return this.#send(text, null, bounds);
   }
 
   /** One statement in the extended query protocol, with values as text. Without `bounds`, all rows are kept. */
-  statement(text: string, values: readonly SqlValue[], bounds: AnswerBounds | null = null): Promise<BackendReply> {
+  statement(text: string, values: readonly SqlValue[], bounds: ReplyLimits | null = null): Promise<BackendReply> {
     return this.#send(text, values, bounds);
   }
 
@@ -151,17 +151,17 @@ export class ServerConnection {
     this.#client.end().catch(() => {});
   }
 
-  async #send(text: string, values: readonly SqlValue[] | null, bounds: AnswerBounds | null): Promise<BackendReply> {
+  async #send(text: string, values: readonly SqlValue[] | null, bounds: ReplyLimits | null): Promise<BackendReply> {
     const before = this.#queue;
     const reply = before.then(() => this.#sendNow(text, values, bounds));
     this.#queue = reply.catch(() => {});
     return reply;
   }
 
-  async #sendNow(text: string, values: readonly SqlValue[] | null, bounds: AnswerBounds | null): Promise<BackendReply> {
+  async #sendNow(text: string, values: readonly SqlValue[] | null, bounds: ReplyLimits | null): Promise<BackendReply> {
     if (this.#lostError) throw this.#lostError;
     assert(this.#current === null, 'a query is already in flight');
-    this.#reader.nextAnswer(bounds);
+    this.#reader.beginReply(bounds);
     const exchange = new Exchange(text, values);
     this.#current = exchange;
     this.#client.query(exchange);

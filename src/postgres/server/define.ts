@@ -3,7 +3,7 @@ import { roleSql } from '../bootstrap.js';
 import type { TypedTable } from '../catalogue.js';
 import { type DefinitionFailed, failureOfDefinition, refusalOfDefinition } from '../definition-failed.js';
 import { identifier } from '../sql/quote.js';
-import { atBorder } from './border.js';
+import { translateSchemaError } from './border.js';
 import { waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
 import type { RunContext } from './run-context.js';
@@ -75,7 +75,7 @@ function translateFailure(
   failure: SqlFailure,
 ): SqlFailure {
   const others = [...run.names.databases.filter((other) => other !== name), 'inbox_sim'];
-  const translated = atBorder(definition, failure, { own: name, others });
+  const translated = translateSchemaError(definition, failure, { own: name, others });
   if (translated.kind === 'error') return run.normaliser.failure(translated.failure);
   return { ...failure, message: `on a server the database ${name} has another name: leave out "${name}."` };
 }

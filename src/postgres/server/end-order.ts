@@ -19,7 +19,7 @@ export interface EndedCall {
  * Reconstructs the order in which resumed statements finished. If two wrote the same row, the earlier writer comes
  * first. Otherwise a statement follows the ones it waited for. Remaining ties go by the order they blocked.
  */
-export function inOrder(ended: readonly EndedCall[]): EndedCall[] {
+export function sortByEndOrder(ended: readonly EndedCall[]): EndedCall[] {
   const remaining = ended.toSorted(
     ({ session: one }, { session: other }) => (one.sent?.blocked ?? 0) - (other.sent?.blocked ?? 0),
   );

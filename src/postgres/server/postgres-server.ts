@@ -18,7 +18,7 @@ import { RunNames } from './run-names.js';
 import { runSchemaSql } from './run-schema.js';
 import type { ServerFacts } from './server-facts.js';
 import { type ServerDatabase, ServerSession } from './server-session.js';
-import { Shown } from './shown.js';
+import { ReplyNormaliser } from './shown.js';
 import { readTables, TableLocked } from './tables.js';
 import { ServerUnavailable } from './unavailable.js';
 
@@ -155,7 +155,7 @@ export class PostgresServer implements DatabaseServer {
       this.#clock = scenarioStart;
       this.#calls = this.#newCalls();
       this.#aborter.reset();
-      this.#watchdog.scenarioBegins();
+      this.#watchdog.beginScenario();
     });
   }
 
@@ -186,14 +186,14 @@ export class PostgresServer implements DatabaseServer {
   #request<T>(act: () => Promise<T>): Promise<T> {
     return this.#enqueue(async () => {
       this.#aborter.throwIfAborted();
-      this.#watchdog.statementBegins();
+      this.#watchdog.beginStatement();
       try {
         return await act();
       } catch (error) {
         if (error instanceof ServerUnavailable) this.#aborter.abort(error);
         throw this.#aborter.error ?? error;
       } finally {
-        this.#watchdog.rests();
+        this.#watchdog.pause();
       }
     });
   }
@@ -203,7 +203,7 @@ export class PostgresServer implements DatabaseServer {
     const { host } = this.options;
     const names = new RunNames(run);
     return {
-      ...{ address: this.address, facts, names, normaliser: new Shown(names), admin, host },
+      ...{ address: this.address, facts, names, normaliser: new ReplyNormaliser(names), admin, host },
       ...{ aborter: this.#aborter, bounds: this.#bounds },
       now: () => this.#clock,
       pause: () => this.#pause(),
@@ -290,6 +290,6 @@ export class PostgresServer implements DatabaseServer {
   }
 
   #pause(): Promise<void> {
-    return new Promise((resolve) => void this.options.host.later(pollMilliseconds, resolve));
+    return new Promise((resolve) => void this.options.host.setTimer(pollMilliseconds, resolve));
   }
 }

@@ -7,7 +7,7 @@ import type { ServerAddress } from './address.js';
 import type { ServerConnection } from './connection.js';
 import type { RunNames } from './run-names.js';
 import type { ServerFacts } from './server-facts.js';
-import type { Shown } from './shown.js';
+import type { ReplyNormaliser } from './shown.js';
 
 /**
  * If one of the scenario's `texts` mentions transaction ids, gives the normaliser its literals and the server's next
@@ -30,7 +30,7 @@ export interface RunContext {
   readonly address: ServerAddress;
   readonly facts: ServerFacts;
   readonly names: RunNames;
-  readonly normaliser: Shown;
+  readonly normaliser: ReplyNormaliser;
   /** The engine's own connection, which reads system views and tables, and cleans up. */
   readonly admin: ServerConnection;
   readonly host: Host;

@@ -1,9 +1,9 @@
 import type { Instant } from '../../base/time.js';
 import type { Row, RowChange, SqlValue } from '../../model/sql.js';
 import type { DatabaseRoles } from '../bootstrap.js';
-import { onStandby } from '../changes/hot-standby.js';
+import { executeOnStandby } from '../changes/hot-standby.js';
 import type { BackendReply } from '../pglite/backend.js';
-import type { Executed, Resumed, Session } from '../ports.js';
+import type { ResumedStatement, Session, SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
 import type { ServerConnection } from './connection.js';
 import type { ServerTable } from './tables.js';
@@ -36,10 +36,10 @@ export interface SentCall extends SentStatement {
 
 /** Executes the calls of a {@link ServerSession}. */
 export interface SessionWorker {
-  call(session: ServerSession, call: SessionCall): Promise<Executed>;
+  call(session: ServerSession, call: SessionCall): Promise<SessionResult>;
   uncommitted(session: ServerSession): Promise<readonly RowChange[]>;
-  cancel(session: ServerSession, code: string, message: string): Promise<readonly Resumed[]>;
-  close(session: ServerSession): Promise<readonly Resumed[]>;
+  cancel(session: ServerSession, code: string, message: string): Promise<readonly ResumedStatement[]>;
+  close(session: ServerSession): Promise<readonly ResumedStatement[]>;
 }
 
 /** A session on a server. Its connection is opened by the first call. */
@@ -61,27 +61,27 @@ export class ServerSession implements Session {
     readonly worker: SessionWorker,
   ) {}
 
-  begin(): Promise<Executed> {
+  begin(): Promise<SessionResult> {
     return this.worker.call(this, { kind: 'begin', text: '', parameters: [] });
   }
 
-  execute(statement: string, parameters: readonly SqlValue[] = []): Promise<Executed> {
+  execute(statement: string, parameters: readonly SqlValue[] = []): Promise<SessionResult> {
     const send = () => this.worker.call(this, { kind: 'execute', text: statement, parameters });
     if (!this.database.readOnly) return send();
     const raise = (text: string, message: string) =>
       this.worker.call(this, { kind: 'raise', text, parameters: [message] });
-    return onStandby(statement, send, raise);
+    return executeOnStandby(statement, send, raise);
   }
 
-  commit(): Promise<Executed> {
+  commit(): Promise<SessionResult> {
     return this.worker.call(this, { kind: 'commit', text: '', parameters: [] });
   }
 
-  rollback(): Promise<Executed> {
+  rollback(): Promise<SessionResult> {
     return this.worker.call(this, { kind: 'rollback', text: '', parameters: [] });
   }
 
-  raise(code: string): Promise<Executed> {
+  raise(code: string): Promise<SessionResult> {
     return this.worker.call(this, { kind: 'raise', text: code, parameters: [] });
   }
 
@@ -89,11 +89,11 @@ export class ServerSession implements Session {
     return this.worker.uncommitted(this);
   }
 
-  cancel(code: string, message: string): Promise<readonly Resumed[]> {
+  cancel(code: string, message: string): Promise<readonly ResumedStatement[]> {
     return this.worker.cancel(this, code, message);
   }
 
-  close(): Promise<readonly Resumed[]> {
+  close(): Promise<readonly ResumedStatement[]> {
     return this.worker.close(this);
   }
 }

@@ -1,7 +1,7 @@
 import { type Instant, isoInstant } from '../../base/time.js';
 import type { Row } from '../../model/sql.js';
 import { EngineRefusal } from '../ports.js';
-import { settingChanged } from '../session-role.js';
+import { findChangedSetting } from '../session-role.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, Settings } from './connection.js';
 import type { ServerFacts } from './server-facts.js';
@@ -94,7 +94,7 @@ export async function checkSettings(
   const changedRole = roleSettings.find(
     (_, index) => now.at(index - roleSettings.length) !== session.settings.at(index - roleSettings.length),
   );
-  const changed = settingChanged(session.settings, now, status) ?? changedRole ?? null;
+  const changed = findChangedSetting(session.settings, now, status) ?? changedRole ?? null;
   if (changed === null) return;
   session.identityIsSet = false;
   throw new EngineRefusal('setting', [session.name, changed]);

@@ -3,7 +3,7 @@ import { ServerIds, type TypedResult } from '../server-ids.js';
 import type { RunNames } from './run-names.js';
 
 /** Makes a server's replies the same in every run: renumbers ids and restores the scenario's schema and role names. */
-export class Shown {
+export class ReplyNormaliser {
   readonly #ids = new ServerIds();
   #nextId = 0;
 
@@ -11,7 +11,7 @@ export class Shown {
 
   /** See {@link ServerIds.recordLiterals}. */
   recordLiterals(...texts: readonly (string | null)[]): void {
-    this.#ids.follow(...texts);
+    this.#ids.recordLiterals(...texts);
   }
 
   /** Records the server's next transaction id. The first call marks the start of the scenario's ids. */
@@ -23,7 +23,7 @@ export class Shown {
 
   /** If the rows may have changed, `own` keeps the originals, for values that are sent back to PostgreSQL. */
   result(typed: TypedResult): SqlResult {
-    const numbered = this.#ids.inResult(typed);
+    const numbered = this.#ids.renumberResult(typed);
     const rows = numbered.rows.map((row) => this.#normaliseNames(row));
     const differs = numbered.own !== undefined || rows.some((row, index) => row !== numbered.rows[index]);
     const { tag, columns } = typed;
@@ -31,17 +31,17 @@ export class Shown {
   }
 
   row(row: Row, types: readonly number[]): Row {
-    return this.#normaliseNames(this.#ids.inRow(row, types));
+    return this.#normaliseNames(this.#ids.renumberRow(row, types));
   }
 
   failure(failure: SqlFailure): SqlFailure {
-    return { ...failure, message: this.names.shown(failure.message) };
+    return { ...failure, message: this.names.normalise(failure.message) };
   }
 
   /** Returns the same array if nothing changes; {@link result} relies on that. */
   #normaliseNames(row: Row): Row {
     const { run } = this.names;
     if (!row.some((value) => value?.includes(run))) return row;
-    return row.map((value) => (value === null ? null : this.names.shown(value)));
+    return row.map((value) => (value === null ? null : this.names.normalise(value)));
   }
 }

@@ -111,7 +111,10 @@ export class WaitDetector {
 
   #pause(round: number): Promise<void> {
     return new Promise((resolve) => {
-      const cancel = this.run.host.later(Math.min(firstPauseMilliseconds + round - 1, maxPauseMilliseconds), resolve);
+      const cancel = this.run.host.setTimer(
+        Math.min(firstPauseMilliseconds + round - 1, maxPauseMilliseconds),
+        resolve,
+      );
       this.#wake = () => {
         cancel();
         resolve();

@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.js';
 import { EngineRefusal } from '../ports.js';
-import { perform, type SessionCall } from '../session-call.js';
+import { type SessionCall, sendCall } from '../session-call.js';
 import type { ClassifiedWait } from './classify-wait.js';
 import { disableTriggersSql } from './parking.js';
 import { readSequences, type SequenceState, setSequences } from './sequences.js';
@@ -69,7 +69,7 @@ function probeRowsBeforeWait(
   const [written, skipped]: [number[], number[]] = [[], []];
   backend.runInternal(session.transaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
   for (let row = 0; row < form.rows; row++) {
-    const { reply, wait } = backend.waits.cancelOnWait(() => perform(backend, withRows(form, call, [row]), bounds));
+    const { reply, wait } = backend.waits.cancelOnWait(() => sendCall(backend, withRows(form, call, [row]), bounds));
     if (reply.failure || wait) break;
     (reply.results.at(-1)?.tag === 'INSERT 0 0' ? skipped : written).push(row);
   }
@@ -104,7 +104,7 @@ export function holdRows(
   backend.runInternal(includesWaitingRow ? `${identity.asServerSql()}; ${disableTriggersSql}` : identity.asServerSql());
   setSequences(backend, identity, sequences);
   backend.runInternal(identity.asSessionSql());
-  const { reply, wait } = backend.waits.cancelOnWait(() => perform(backend, call, bounds));
+  const { reply, wait } = backend.waits.cancelOnWait(() => sendCall(backend, call, bounds));
   assert(!reply.failure && !wait, `cannot rewrite the rows of the blocked INSERT of ${name}`);
   backend.runInternal(identity.asServerSql());
   setSequences(backend, identity, current);

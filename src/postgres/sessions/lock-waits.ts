@@ -53,7 +53,7 @@ const selfTestKey = 1_234_567_891;
  * `invoke_ii`. A wrapper around that import therefore sees each wait just before it starts. It sets the cancel flags,
  * and PostgreSQL fails the statement with 57014.
  */
-export class LockWaits {
+export class LockWaitDetector {
   /** The instance that called the import last; earlier ones only ran `initdb`. */
   #instance: ServerInstance | null = null;
   #view: DataView<ArrayBuffer> | null = null;
@@ -71,8 +71,8 @@ export class LockWaits {
    * Calls `start`, which must instantiate PostgreSQL's module, and wraps the module's import. `offset` comes from an
    * earlier {@link selfTest} of the same PGlite build; pass null if it is unknown.
    */
-  static async around<T>(start: () => Promise<T>, offset: number | null): Promise<[T, LockWaits]> {
-    const waits = new LockWaits(offset);
+  static async install<T>(start: () => Promise<T>, offset: number | null): Promise<[T, LockWaitDetector]> {
+    const waits = new LockWaitDetector(offset);
     const { instantiate } = WebAssembly;
     WebAssembly.instantiate = async (source, imports) => {
       const wrapped = waits.#wrapInvoke(imports?.env);
@@ -125,7 +125,7 @@ export class LockWaits {
    * Provokes a wait and returns whether it was detected. Finds {@link offset} if that is unknown. `run` executes SQL.
    * Needs an idle backend and a free slot for a prepared transaction.
    */
-  isRecognised(run: (text: string) => void): boolean {
+  selfTest(run: (text: string) => void): boolean {
     if (!this.#hasRequiredExports()) return false;
     const lock = `SELECT pg_advisory_xact_lock(${selfTestKey})`;
     run(`BEGIN; ${lock}`);

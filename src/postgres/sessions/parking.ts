@@ -1,7 +1,7 @@
 import { Bug, present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
 import type { DatabaseState } from '../catalogue.js';
-import type { Captured } from '../changes/captured.js';
+import type { CaptureReader } from '../changes/captured.js';
 import type { Backend, TransactionStatus } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import { EngineRefusal } from '../ports.js';
@@ -35,7 +35,7 @@ export class Parking {
   constructor(
     readonly backend: Backend,
     readonly identity: BackendIdentity,
-    readonly captured: Captured,
+    readonly captured: CaptureReader,
     readonly stateOf: (database: string) => DatabaseState,
   ) {}
 

@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
 import type { DatabaseState } from '../catalogue.js';
-import { type Captured, captureColumns } from '../changes/captured.js';
+import { type CaptureReader, captureColumns } from '../changes/captured.js';
 import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import { holdsTransactionIds } from '../server-ids.js';
@@ -14,7 +14,7 @@ import type { AdvisoryLock, TableLock, TransactionImage } from './transaction-im
 export interface ImageSource {
   readonly backend: Backend;
   readonly identity: BackendIdentity;
-  readonly captured: Captured;
+  readonly captured: CaptureReader;
   readonly facts: DatabaseFacts;
   readonly state: DatabaseState;
 }
@@ -44,7 +44,7 @@ export function readImage(source: ImageSource, transaction: OpenTransaction, abo
      ${transaction.changesSettings ? "; SELECT name, setting FROM pg_catalog.pg_show_all_settings() WHERE source = 'session'" : ''}`,
   );
   const [, changed, locks, flags, settings] = results;
-  const rows = captured.fresh(present(changed, 'changes').rows);
+  const rows = captured.unreported(present(changed, 'changes').rows);
   const [readOnly, cursors] = present(flags?.rows[0], 'state');
   const held = present(locks, 'locks').rows;
   const advisory = held.filter(([type]) => type === 'advisory').map(parseAdvisoryLock);

@@ -15,6 +15,6 @@ export function findServerOnlyWords(text: string): string | null {
 }
 
 /** The reason to refuse a statement while another session has an open transaction; null if it may run. */
-export function refusedBeside(text: string): 'views' | null {
+export function concurrencyRefusalOf(text: string): 'views' | null {
   return sessionViews.test(text) ? 'views' : null;
 }

@@ -26,7 +26,7 @@ export function retryStatement(
   if (parent?.isReplaced) throw refusal('parent', parent.table.name);
   if (rows?.needsOldVersions) throw refusal('key-share');
   if (!session.transaction && session.prepared) {
-    scheduler.makeRoom(session.name);
+    scheduler.parkActive(session.name);
     backend.runInternal(identity.asServerSql());
     parking.finishPrepared(session, 'ROLLBACK');
   }
@@ -37,12 +37,12 @@ export function retryStatement(
   if (changedSequences(blocked.sequencesAfter, beforeRetry).length > 0) throw refusal('sequence');
   setSequences(backend, identity, sequences);
   session.blocked = null;
-  session.place = blocked.order;
+  session.retryOrder = blocked.order;
   const turn = scheduler.run(session, rows ? { ...call, text: rows.retrySql() } : call, clock);
-  session.place = null;
+  session.retryOrder = null;
   if (sequences.length > 0) {
     // An aborted transaction rejects internal queries too.
-    if (turn.executed.transaction === 'aborted') scheduler.makeRoom(session.name);
+    if (turn.executed.transaction === 'aborted') scheduler.parkActive(session.name);
     // Move the sequences forward again, past the values that other sessions have used.
     const current = readSequences(backend, identity, names);
     setSequences(

@@ -16,7 +16,10 @@ export function readSequences(backend: Backend, identity: BackendIdentity, names
   const selects = [...names, 'inbox_sim.uuid'].map(
     (name) => `SELECT ${literal(name)}, last_value, is_called FROM ${name}`,
   );
-  const { rows } = present(backend.script(identity.aside(selects.join(' UNION ALL '))).results[1], 'sequences');
+  const { rows } = present(
+    backend.script(identity.wrapAsServerSql(selects.join(' UNION ALL '))).results[1],
+    'sequences',
+  );
   return rows.map(([name, lastValue, called]) => ({
     name: present(name, 'sequence'),
     lastValue: BigInt(present(lastValue, 'last value')),
@@ -37,7 +40,7 @@ export function setSequences(backend: Backend, identity: BackendIdentity, states
   const calls = states.map(
     ({ name, lastValue, called }) => `pg_catalog.setval(${literal(name)}, ${lastValue}, ${called})`,
   );
-  const { failure } = backend.script(identity.aside(`SELECT ${calls.join(', ')}`));
+  const { failure } = backend.script(identity.wrapAsServerSql(`SELECT ${calls.join(', ')}`));
   present(failure ? undefined : states, 'sequences set');
 }
 

@@ -1,17 +1,17 @@
 import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
-import type { LocalReply, TransactionStatus } from '../pglite/backend.js';
-import { EngineBroken, EngineRefusal, type Executed, LimitExceeded } from '../ports.js';
+import type { PgliteReply, TransactionStatus } from '../pglite/backend.js';
+import { EngineBroken, EngineRefusal, LimitExceeded, type SessionResult } from '../ports.js';
 import { holdsTransactionIds } from '../server-ids.js';
-import { perform, type SessionCall } from '../session-call.js';
-import { allSettings } from '../session-role.js';
+import { type SessionCall, sendCall } from '../session-call.js';
+import { readSettingsSql } from '../session-role.js';
 import { mayChangeSettings } from '../sql/setting-words.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import type { LockTag } from './lock-waits.js';
 import { isRollbackToSavepoint, OpenTransaction, transactionEndOf } from './open-transaction.js';
 import type { Parking } from './parking.js';
-import { findServerOnlyWords, refusedBeside } from './refused-beside.js';
+import { concurrencyRefusalOf, findServerOnlyWords } from './refused-beside.js';
 import { readSequences, type SequenceState } from './sequences.js';
 import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
@@ -20,7 +20,7 @@ import { probeTableWait, type TableWait } from './table-probe.js';
 
 /** The result of running one call of a session. */
 export interface Turn {
-  readonly executed: Omit<Executed, 'resumed' | 'answer'> & { readonly answer: Executed['answer'] | null };
+  readonly executed: Omit<SessionResult, 'resumed' | 'answer'> & { readonly answer: SessionResult['answer'] | null };
   /** Set if the call has to wait. Its changes are then rolled back, and `answer` is null. */
   readonly wait: Wait | null;
   /** Whether the call may have released locks. */
@@ -30,7 +30,7 @@ export interface Turn {
 export interface Wait {
   /** Null if the table probe found the wait. */
   readonly tag: LockTag | null;
-  /** The CONTEXT of the cancellation error; see {@link LocalReply.context}. */
+  /** The CONTEXT of the cancellation error; see {@link PgliteReply.context}. */
   readonly context: string;
   /** The state of the sequences before the statement; empty if it is not expected to use any. */
   readonly sequences: readonly SequenceState[];
@@ -67,7 +67,7 @@ export class SessionScheduler {
   }
 
   /** Frees the backend for the session `requester` or for an internal query. See {@link Parking.park}. */
-  makeRoom(requester?: string, writeHeldRows?: () => void): void {
+  parkActive(requester?: string, writeHeldRows?: () => void): void {
     const session = this.#active;
     if (!session) return;
     const { parking, identity, backend } = this.services;
@@ -76,18 +76,18 @@ export class SessionScheduler {
     this.#status = 'I';
     if (parking.preparedCount === 0) return;
     if (this.#detectsWaits === null) backend.runInternal(identity.asServerSql());
-    this.#detectsWaits ??= backend.waits.isRecognised((text) => backend.script(text));
+    this.#detectsWaits ??= backend.waits.selfTest((text) => backend.script(text));
     if (!this.#detectsWaits) throw new EngineRefusal('lock-waits', [requester ?? session.name, session.name]);
   }
 
   /** Gives the backend the session's identity, and unparks its transaction if it has one. */
   switchTo(session: SessionState, clock: Instant): void {
     if (this.#active === session) return;
-    this.makeRoom(session.name);
+    this.parkActive(session.name);
     const { identity, parking } = this.services;
     const { transaction, id: owner, database } = session;
     const { roles, readOnly } = this.services.stateOf(database);
-    identity.give({ owner, database, role: roles.session, readOnly, clock: transaction?.clock ?? clock });
+    identity.switchTo({ owner, database, role: roles.session, readOnly, clock: transaction?.clock ?? clock });
     if (!transaction) return;
     const aborted = transaction.image?.aborted ?? false;
     parking.unpark(session);
@@ -96,14 +96,14 @@ export class SessionScheduler {
   }
 
   /** Rolls back the session's transaction, active or parked, as a disconnect does. */
-  drop(session: SessionState): void {
+  rollBack(session: SessionState): void {
     const { backend, parking, identity } = this.services;
     if (this.#active === session) {
       backend.runInternal('ROLLBACK');
       this.#active = null;
       this.#status = 'I';
     } else if (session.prepared) {
-      this.makeRoom(session.name);
+      this.parkActive(session.name);
       backend.runInternal(identity.asServerSql());
       parking.finishPrepared(session, 'ROLLBACK');
     }
@@ -143,7 +143,7 @@ export class SessionScheduler {
     if (words !== null) throw new EngineRefusal('server-only', [session.name, words]);
     const other = kind === 'execute' ? this.#otherInTransaction(session) : null;
     if (!other) return;
-    const reason = refusedBeside(text);
+    const reason = concurrencyRefusalOf(text);
     if (reason) throw new EngineRefusal(reason, [session.name, other.name]);
   }
 
@@ -156,11 +156,11 @@ export class SessionScheduler {
   #endParked(session: SessionState, command: 'COMMIT' | 'ROLLBACK'): Turn {
     const { backend, identity, parking, captured } = this.services;
     const { database, transaction } = session;
-    this.makeRoom(session.name);
+    this.parkActive(session.name);
     const state = this.services.stateOf(database);
     const clock = transaction?.clock ?? this.services.now();
     const { roles, readOnly } = state;
-    identity.give({ owner: session.id, database, role: roles.session, readOnly, clock });
+    identity.switchTo({ owner: session.id, database, role: roles.session, readOnly, clock });
     const tag = transaction?.image?.aborted ? 'ROLLBACK' : command;
     let changes: readonly RowChange[] = [];
     if (session.prepared) {
@@ -178,25 +178,25 @@ export class SessionScheduler {
   #execute(
     session: SessionState,
     call: SessionCall,
-  ): { readonly reply: LocalReply | null; readonly wait: Wait | null } {
+  ): { readonly reply: PgliteReply | null; readonly wait: Wait | null } {
     const { backend, identity, parking, bounds } = this.services;
     const table = this.#status === 'E' ? null : probeTableWait(this.services, session, call, this.#status === 'T');
     if (table && /\bnowait\b/i.test(call.text) && probeMethodOf(call.text) === 'run') {
       const message = `could not obtain lock on relation "${table.lock.table}"`;
-      return { reply: perform(backend, { kind: 'raise', text: '55P03', parameters: [message] }, bounds), wait: null };
+      return { reply: sendCall(backend, { kind: 'raise', text: '55P03', parameters: [message] }, bounds), wait: null };
     }
     if (table) return { reply: null, wait: { tag: null, context: '', sequences: [], table } };
     if (parking.preparedCount === 0 || this.#status === 'E')
-      return { reply: perform(backend, call, bounds), wait: null };
+      return { reply: sendCall(backend, call, bounds), wait: null };
     const [first] = splitStatements(call.text)[0]?.tokens ?? [];
     const isQuery = call.kind === 'execute' && !isWord(first, ...controlKeywords);
     const names = parking.facts(session.database).sequences;
-    const hasDefaults = names.length > 0 || this.services.stateOf(session.database).makesIds;
+    const hasDefaults = names.length > 0 || this.services.stateOf(session.database).generatesUuids;
     const mayUseSequences = isQuery && ((hasDefaults && isWord(first, 'insert')) || /nextval|uuid/i.test(call.text));
     const sequences = mayUseSequences ? readSequences(backend, identity, names) : [];
     const guarded = isQuery && this.#status === 'T';
     if (guarded) backend.runInternal(`SAVEPOINT ${guardSavepoint}`);
-    const { reply, wait } = backend.waits.cancelOnWait(() => perform(backend, call, bounds));
+    const { reply, wait } = backend.waits.cancelOnWait(() => sendCall(backend, call, bounds));
     if (wait && reply.failure?.code !== '57014') throw new EngineRefusal('waits', [session.name]);
     if (!wait) {
       if (guarded && reply.status === 'T') backend.runInternal(`RELEASE ${guardSavepoint}`);
@@ -212,7 +212,7 @@ export class SessionScheduler {
   #trackTransaction(
     session: SessionState,
     { text }: SessionCall,
-    reply: LocalReply,
+    reply: PgliteReply,
     xidBefore: number,
     clock: Instant,
   ): void {
@@ -238,12 +238,12 @@ export class SessionScheduler {
     if (state.locksRows) session.transaction.locksRows = true;
     if (tag === 'SET' || state.changesSettings || mayChangeSettings(text)) {
       session.transaction.changesSettings = true;
-      this.services.identity.leavesTraces();
+      this.services.identity.markDirty();
     }
   }
 
   /** Builds the result, collects committed changes, and checks settings and limits. */
-  #finishCall(session: SessionState, call: SessionCall, reply: LocalReply): Turn['executed'] {
+  #finishCall(session: SessionState, call: SessionCall, reply: PgliteReply): Turn['executed'] {
     const { backend, identity, captured, ids, bounds } = this.services;
     const state = this.services.stateOf(session.database);
     const result = reply.failure ? null : reply.results.at(-1);
@@ -251,17 +251,17 @@ export class SessionScheduler {
     // These may have reset the clock, or the role and search path that confine the session to its database.
     const tag = result?.tag ?? '';
     if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(call.text)) {
-      identity.leavesTraces();
-      identity.settle(reply.status);
+      identity.markDirty();
+      identity.reapply(reply.status);
     }
     // COMMIT AND CHAIN commits but leaves a transaction open. A failed DO block may have committed part of its work.
     const committed = reply.status === 'I' ? result?.tag !== 'ROLLBACK' : result?.tag === 'COMMIT';
     const changes = committed ? captured.take(session.name, session.database, state, reply.status) : [];
     // Check only if needed: the check is a query, and SET TRANSACTION must precede a transaction's first query.
     const mustCheckSettings = mayChangeSettings(call.text) || (state.changesSettings && !controlTags.includes(tag));
-    if (mustCheckSettings) identity.leavesTraces();
+    if (mustCheckSettings) identity.markDirty();
     if (mustCheckSettings && !committed && reply.status === 'T') {
-      identity.check(session.name, backend.runInternal(`SELECT ${allSettings}`), 'T');
+      identity.checkSettings(session.name, backend.runInternal(`SELECT ${readSettingsSql}`), 'T');
     }
     if (result && holdsTransactionIds(result.types)) this.#pinTransactionIds();
     if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', bounds.rowsPerAnswer, 'rows');
@@ -269,7 +269,7 @@ export class SessionScheduler {
     return {
       answer: reply.failure
         ? { kind: 'error', failure: reply.failure }
-        : { kind: 'done', result: ids.inResult(present(result, 'result')) },
+        : { kind: 'done', result: ids.renumberResult(present(result, 'result')) },
       changes,
       transaction: transactionStates[reply.status],
     };
@@ -287,6 +287,6 @@ export class SessionScheduler {
   }
 }
 
-function isRollback({ results }: LocalReply): boolean {
+function isRollback({ results }: PgliteReply): boolean {
   return results.at(-1)?.tag === 'ROLLBACK';
 }

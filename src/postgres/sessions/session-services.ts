@@ -1,9 +1,9 @@
 import type { Instant } from '../../base/time.js';
 import type { DatabaseState } from '../catalogue.js';
-import type { Captured } from '../changes/captured.js';
+import type { CaptureReader } from '../changes/captured.js';
 import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
-import type { AnswerBounds } from '../reply-reader.js';
+import type { ReplyLimits } from '../reply-reader.js';
 import type { ServerIds } from '../server-ids.js';
 import type { Parking } from './parking.js';
 import type { SessionState } from './session-state.js';
@@ -12,10 +12,10 @@ import type { SessionState } from './session-state.js';
 export interface SessionServices {
   readonly backend: Backend;
   readonly identity: BackendIdentity;
-  readonly captured: Captured;
+  readonly captured: CaptureReader;
   readonly parking: Parking;
   readonly ids: ServerIds;
-  readonly bounds: AnswerBounds;
+  readonly bounds: ReplyLimits;
   readonly sessions: ReadonlyMap<number, SessionState>;
   stateOf(database: string): DatabaseState;
   now(): Instant;

@@ -23,7 +23,7 @@ export interface SessionState {
   prepared: PreparedTransaction | null;
   blocked: BlockedStatement | null;
   /** Keeps {@link BlockedStatement.order} during a retry, while `blocked` is null. Otherwise null. */
-  place: number | null;
+  retryOrder: number | null;
 }
 
 /** A statement that was cancelled at a lock and waits for its retry. */

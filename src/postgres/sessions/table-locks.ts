@@ -80,7 +80,7 @@ export function blockersOf(
         ? [{ other, order: order ?? 0, mode: request.mode }]
         : [];
     })
-    .filter(({ order }) => order < (session.place ?? Number.POSITIVE_INFINITY))
+    .filter(({ order }) => order < (session.retryOrder ?? Number.POSITIVE_INFINITY))
     .toSorted((one, other) => one.order - other.order);
   const insertAt = queue.findIndex(({ mode }) =>
     held.some((lock) => isSameTable(lock) && tableLocksConflict(lock.mode, mode)),
@@ -104,7 +104,7 @@ export function mayWaitForTable(session: SessionState, text: string, sessions: I
 }
 
 /** The names of the sessions that hold ACCESS EXCLUSIVE on a table of `database`. */
-export function lockersOf(database: string, sessions: Iterable<SessionState>): string[] {
+export function exclusiveHoldersOf(database: string, sessions: Iterable<SessionState>): string[] {
   return [...sessions]
     .filter((session) => session.database === database)
     .filter(({ transaction }) => transaction?.tableLocks.some(({ mode }) => mode === accessExclusive))

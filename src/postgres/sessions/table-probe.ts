@@ -1,4 +1,4 @@
-import { perform, type SessionCall } from '../session-call.js';
+import { type SessionCall, sendCall } from '../session-call.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import { lockKinds } from './lock-waits.js';
 import type { SessionServices } from './session-services.js';
@@ -34,7 +34,7 @@ export function probeTableWait(
   backend.runInternal(inTransaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
   const held = [...(session.transaction?.tableLocks ?? []), ...readLocks()];
   const { reply, wait } = backend.waits.cancelOnWait(() =>
-    usesPrepare ? backend.script(`PREPARE ${probeName} AS ${text}`) : perform(backend, call, bounds),
+    usesPrepare ? backend.script(`PREPARE ${probeName} AS ${text}`) : sendCall(backend, call, bounds),
   );
   const awaited = wait?.kind === lockKinds.relation ? facts.byOid.get(String(wait.fields[1])) : undefined;
   const taken = reply.failure ? [] : readLocks();

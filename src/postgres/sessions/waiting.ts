@@ -1,7 +1,7 @@
 import { assert, present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
-import { type Answer, EngineRefusal, type Executed } from '../ports.js';
+import { type Answer, EngineRefusal, type SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
 import { type ClassifiedWait, classifyWait, ownerOf, rankOf } from './classify-wait.js';
 import { type HeldRows, holdRows, planRetry } from './held-rows.js';
@@ -17,16 +17,16 @@ import { findObstacle } from './wait-obstacle.js';
 import { parseWaitingForm, type RowsForm, type WaitingForm } from './waiting-form.js';
 
 /** The final result of a statement that was blocked. */
-export interface Ended extends Omit<Executed, 'resumed' | 'answer'> {
+export interface ResumedCall extends Omit<SessionResult, 'resumed' | 'answer'> {
   /** The session's id. */
   readonly session: number;
   readonly answer: Exclude<Answer, { kind: 'blocked' }>;
 }
 
-type CallResult = Omit<Executed, 'resumed'>;
+type CallResult = Omit<SessionResult, 'resumed'>;
 
 interface BlockResult {
-  readonly outcome: CallResult;
+  readonly result: CallResult;
   /** True for a deadlock victim, whose error releases locks. */
   readonly releases: boolean;
 }
@@ -35,7 +35,7 @@ interface BlockResult {
  * Stands in for PostgreSQL's lock queues, which a cancelled statement has left. Records which sessions each blocked
  * statement waits for, detects deadlocks, and retries the statement when locks are released.
  */
-export class Waiting {
+export class WaitQueue {
   #lastOrder = 0;
 
   constructor(
@@ -49,29 +49,29 @@ export class Waiting {
   }
 
   /** Refuses a shared advisory lock while any advisory lock has a waiter, because it could jump the queue. */
-  check(session: SessionState, { text }: SessionCall): void {
+  checkQueueJump(session: SessionState, { text }: SessionCall): void {
     const ahead = this.#waiters().find(({ blocked: { request } }) => request && 'key' in request);
     if (ahead && /advisory\w*_shared/i.test(text)) throw new EngineRefusal('waits', [session.name, ahead.session.name]);
   }
 
   /** Fails the session's blocked statement with SQLSTATE `code`. */
-  cancel(session: SessionState, code: string, message: string, clock: Instant): Ended {
+  cancel(session: SessionState, code: string, message: string, clock: Instant): ResumedCall {
     present(session.blocked, `waiting statement of ${session.name}`);
     session.blocked = null;
-    if (!session.transaction) this.scheduler.drop(session);
+    if (!session.transaction) this.scheduler.rollBack(session);
     const { executed } = this.scheduler.run(session, { kind: 'raise', text: code, parameters: [message] }, clock);
-    this.released(session);
+    this.wakeWaitersOf(session);
     const answer = present(executed.answer, 'answer');
     assert(answer.kind !== 'blocked', `${session.name} is still blocked after a cancel`);
     return { session: session.id, answer, changes: executed.changes, transaction: executed.transaction };
   }
 
   /** Marks the statements that wait for `session` for a retry. */
-  released(session: SessionState): void {
+  wakeWaitersOf(session: SessionState): void {
     for (const { blocked } of this.#waiters()) if (blocked.waitsFor.includes(session)) blocked.shouldRetry = true;
   }
 
-  committed(database: string, changes: readonly RowChange[]): void {
+  applyCommitted(database: string, changes: readonly RowChange[]): void {
     for (const { session, blocked } of this.#waiters()) {
       if (session.database !== database) continue;
       blocked.rows?.applyCommitted(changes);
@@ -80,8 +80,8 @@ export class Waiting {
   }
 
   /** Retries the marked statements, oldest first, including those that a retry unblocks. */
-  resume(): Ended[] {
-    const ended: Ended[] = [];
+  resume(): ResumedCall[] {
+    const ended: ResumedCall[] = [];
     for (;;) {
       const next = this.#waiters().find(({ blocked }) => blocked.shouldRetry);
       if (!next) return ended;
@@ -90,8 +90,8 @@ export class Waiting {
       if (result.answer.kind === 'blocked') continue;
       const { answer, changes, transaction } = result;
       ended.push({ session: next.session.id, answer, changes, transaction });
-      this.committed(next.session.database, changes);
-      this.released(next.session);
+      this.applyCommitted(next.session.database, changes);
+      this.wakeWaitersOf(next.session);
     }
   }
 
@@ -120,7 +120,7 @@ export class Waiting {
     const waitsFor = this.#directBlockers(session, classified, order);
     if (waitsFor.some((other) => this.#reaches(other, session))) {
       const { executed, releases } = this.scheduler.raiseDeadlock(session, clock);
-      return { outcome: { ...executed, answer: present(executed.answer, 'deadlock') }, releases };
+      return { result: { ...executed, answer: present(executed.answer, 'deadlock') }, releases };
     }
     const { database } = session;
     const facts = this.services.parking.facts(database);
@@ -153,7 +153,7 @@ export class Waiting {
       shouldRetry: false,
     };
     const by = waitsFor.toSorted((one, other) => one.id - other.id).map(({ name }) => name);
-    return { outcome: { answer: { kind: 'blocked', by }, changes: [], transaction }, releases: false };
+    return { result: { answer: { kind: 'blocked', by }, changes: [], transaction }, releases: false };
   }
 
   #inlineSubqueries(session: SessionState, call: SessionCall, { tag }: Wait): SessionCall {
@@ -252,7 +252,7 @@ export class Waiting {
     const { backend, parking } = this.services;
     const writeRows = () => holdRows(this.services, session, present(held, 'rows'));
     if (session.transaction) {
-      this.scheduler.makeRoom(session.name, held ? writeRows : undefined);
+      this.scheduler.parkActive(session.name, held ? writeRows : undefined);
     } else if (held) {
       const firstXid = backend.waits.nextXid();
       backend.runInternal('BEGIN');
@@ -263,7 +263,7 @@ export class Waiting {
 
   #retry(session: SessionState, blocked: BlockedStatement): CallResult {
     const { wait, executed } = retryStatement(this.services, this.scheduler, session, blocked);
-    if (wait) return this.#block(session, blocked.call, wait, blocked.clock, blocked).outcome;
+    if (wait) return this.#block(session, blocked.call, wait, blocked.clock, blocked).result;
     return { ...executed, answer: present(executed.answer, 'answer') };
   }
 }

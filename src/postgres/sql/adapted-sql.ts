@@ -4,13 +4,13 @@ import { isOperator, isWord, type StatementTokens, splitStatements } from './spl
 // Adapts SQL written for the schema "public", such as a dump, to run in the schema of a scenario's database. Removed
 // text becomes spaces, so error positions still match the original.
 
-export function namesPublic(definition: string): boolean {
+export function mentionsPublic(definition: string): boolean {
   return /\bpublic"?\s*\./i.test(definition);
 }
 
 /** Removes the qualifier `public.` from names. */
 export function withoutPublic(text: string): string {
-  if (!namesPublic(text)) return text;
+  if (!mentionsPublic(text)) return text;
   return blankOut(
     text,
     splitStatements(text).flatMap(({ tokens }) => findPublicQualifiers(tokens)),
@@ -18,7 +18,7 @@ export function withoutPublic(text: string): string {
 }
 
 /** Removes the parts of `pg_dump` output that concern the server, its roles and its schemas. */
-export function adaptedDefinition(definition: string): string {
+export function adaptDefinition(definition: string): string {
   const text = definition.replace(/^\\(?:restrict|unrestrict|connect)\b.*$/gm, toSpaces);
   const spans = splitStatements(text).flatMap((statement) =>
     isServerSetup(statement)

@@ -35,7 +35,7 @@ const changesSettings = new RegExp([...arbitrarySql, ...customSettings, ...built
  * Whether a statement or definition may leave state that a reset cannot remove; true if in doubt. For example, a custom
  * setting that was once set reads as empty for the life of the backend, but is undefined on a new server.
  */
-export function isIndelible(text: string): boolean {
+export function maySurviveReset(text: string): boolean {
   return survivesReset.test(text);
 }
 

@@ -28,7 +28,7 @@ export function idColumnsIn(definition: readonly Token[]): string[] {
 }
 
 /** Finds the places where a statement casts one of `columns` to a type other than an id type. */
-export function plainIdsIn(statement: readonly Token[], columns: ReadonlySet<string>): Span[] {
+export function findIdCasts(statement: readonly Token[], columns: ReadonlySet<string>): Span[] {
   const tokens = statement.filter(({ kind }) => kind !== 'comment');
   return tokens.filter(
     ({ kind, value }, index) =>

@@ -5,13 +5,13 @@ import { isOperator, isWord } from './split.js';
 const clockWords = ['current_timestamp', 'current_date', 'current_time', 'localtimestamp', 'localtime'];
 
 /** These return a primary's WAL position. In a database with a replica, they are replaced by a count of commits. */
-export const positionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_insert_lsn', 'pg_current_wal_flush_lsn'];
+export const walPositionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_insert_lsn', 'pg_current_wal_flush_lsn'];
 
 /** Functions whose results differ between runs. */
 const unrepeatableFunctions = new Set([
   ...['clock_timestamp', 'statement_timestamp', 'transaction_timestamp', 'timeofday', 'pg_postmaster_start_time'],
   ...['pg_conf_load_time', 'random', 'random_normal', 'uuidv4', 'uuidv7', 'pg_backend_pid'],
-  ...positionFunctions,
+  ...walPositionFunctions,
 ]);
 /** These have deterministic replacements, so they differ between runs only if qualified with `pg_catalog`. */
 const shadowedFunctions = new Set(['now', 'gen_random_uuid']);

@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import type { JudgedInvariant, Run } from '../../engine/run.js';
+import type { CheckedInvariant, Run } from '../../engine/run.js';
 import type { Language } from '../../model/text.js';
 import type { ProgramVariant } from '../../programs/program.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
@@ -45,7 +45,7 @@ export interface ComparedStep {
   readonly steps: Both<StepEvents | null>;
 }
 
-export interface ComparedInvariant extends Both<JudgedInvariant | null> {
+export interface ComparedInvariant extends Both<CheckedInvariant | null> {
   readonly name: string;
   readonly differs: boolean;
 }
@@ -116,7 +116,7 @@ function similarityOf(one: Fact, other: Fact): Similarity {
 }
 
 /** Distinguishes an invariant that the variant does not claim from one that the run did not exercise. */
-function verdictOf(invariant: JudgedInvariant | null): string | null {
+function verdictOf(invariant: CheckedInvariant | null): string | null {
   return invariant && (invariant.applies ? invariant.verdict : 'not-claimed');
 }
 

@@ -1,6 +1,6 @@
 import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
-import type { JudgedInvariant, Run } from '../../engine/run.js';
+import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { excerpt } from '../text/excerpt.js';
 import { padEnd, paragraph, widthOf, wrap } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
@@ -160,7 +160,7 @@ function endLines({ runs, end, invariants }: ComparedBranch, context: Context): 
   const { wording, paint, columns, names } = context;
   const touched = new Set(end.filter(isDifferent).map(({ left, right }) => (left ?? right)?.label));
   const changed = end.filter((pair) => touched.has((pair.left ?? pair.right)?.label));
-  const verdict = (invariant: JudgedInvariant | null) => {
+  const verdict = (invariant: CheckedInvariant | null) => {
     if (!invariant) return '-';
     const sign = { holds: '✓', violated: '✗', 'not-exercised': '○' }[invariant.verdict];
     return `${sign} ${invariant.applies ? wording.verdict[invariant.verdict] : wording.notClaimed}`;

@@ -74,7 +74,7 @@ export function renderExplorationJson([first, second]: readonly [TokenedExplorat
 }
 
 function foundDocument({ exploration, token }: TokenedExploration): FoundDocument {
-  const { world, complete, schedules, states, played, questions, ends, cells, counterexample } = exploration;
+  const { world, complete, schedules, states, played, queries: questions, ends, cells, counterexample } = exploration;
   return {
     ...{ variant: world.variant, complete, schedules, states, played, misses: questions, ends, matrix: cells },
     callSites: exploration.callSites,

@@ -8,21 +8,21 @@ import type { Wording } from '../wording/wordings.js';
 export type ExplorationVerdict = 'as-meant' | 'not-as-meant' | 'inconclusive';
 
 export function verdictOf(exploration: Exploration): ExplorationVerdict {
-  const { ends, meant } = exploration;
+  const { ends, expected: meant } = exploration;
   if (ends.length === 0) return 'inconclusive';
   const breaks = violatedIn(exploration).length > 0;
   return meant === null || breaks === (meant === 'breaks') ? 'as-meant' : 'not-as-meant';
 }
 
 /** What some end violates; of correct variants only what they could keep. */
-function violatedIn({ ends, meant, beyond }: Exploration): string[] {
+function violatedIn({ ends, expected: meant, notGuaranteed: beyond }: Exploration): string[] {
   const all = [...new Set(ends.flatMap(({ violated }) => violated))];
   return meant === 'holds' ? all.filter((name) => !beyond.some((each) => each === name)) : all;
 }
 
 /** The result in sentences. It stands far above the statistics, so it says itself when the search is incomplete. */
 export function verdictText(exploration: Exploration, { exploration: wording }: Wording): string {
-  const { ends, complete, meant, beyond } = exploration;
+  const { ends, complete, expected: meant, notGuaranteed: beyond } = exploration;
   if (ends.length === 0) return wording.nothingExplored;
   const violated = violatedIn(exploration).join(', ');
   const { outcome } = wording;
@@ -51,8 +51,19 @@ export function headingOf({ world, branch }: Exploration, name: string, language
 
 /** What was explored, and how much of it. */
 export function coverage(exploration: Exploration, wording: Wording, language: Language): string[] {
-  const { bound, complete, isFull, schedules, states, played, questions, refused, leftOut, fired, scenario } =
-    exploration;
+  const {
+    bound,
+    complete,
+    isFull,
+    schedules,
+    states,
+    played,
+    queries: questions,
+    refused,
+    omittedSteps: leftOut,
+    fired,
+    scenario,
+  } = exploration;
   const texts = wording.exploration;
   const [all, through, really, asked] = [schedules, states, played, questions].map((each) => grouped(each, language));
   const counts = [all ?? '', through ?? '', really ?? '', asked ?? ''] as const;

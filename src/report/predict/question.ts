@@ -188,7 +188,7 @@ function rowsQuestion({ began, events }: StepEvents, { rows }: StateBefore, worl
     changes.map(({ table }) => `${database}.${table}`),
   );
   const group = world.processes.get(began.actor ?? '')?.group ?? null;
-  const groupTables = group === null ? [] : world.effectsOf(group).map(nameOf);
+  const groupTables = group === null ? [] : world.effectTablesOf(group).map(nameOf);
   const effects = world.tablesOf('effect').map((each) => [nameOf(each), each.table.size] as const);
   const [subject, size] =
     effects.find(([name]) => changed.includes(name)) ?? effects.find(([name]) => groupTables.includes(name)) ?? [];

@@ -28,7 +28,7 @@ export function defaultReporter(
   const layout: Layout = { wording, paint, columns, differenceColumns: wraps ? columns : Infinity };
   return {
     begin: () => '',
-    see: (result) => joinLines([caseLine(result, wording, paint)]),
+    caseEnded: (result) => joinLines([caseLine(result, wording, paint)]),
     end: (summary) => joinLines(endLines(summary, layout)),
   };
 }

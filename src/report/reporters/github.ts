@@ -9,7 +9,7 @@ import type { SuiteReporter } from './reporter.js';
 export function githubReporter({ suite }: Wording): SuiteReporter {
   return {
     begin: () => '',
-    see: ({ name, file, status, findings }) =>
+    caseEnded: ({ name, file, status, findings }) =>
       status === 'passed'
         ? ''
         : findings

@@ -5,7 +5,7 @@ import { type SuiteReporter, type SuiteSummary, statusCounts } from './reporter.
 export function jsonReporter(): SuiteReporter {
   return {
     begin: () => '',
-    see: () => '',
+    caseEnded: () => '',
     end: (summary) => `${escapedJson(suiteDocument(summary), 2)}\n`,
   };
 }

@@ -10,7 +10,7 @@ import type { CaseResult } from './result.js';
 export function junitReporter({ suite }: Wording): SuiteReporter {
   return {
     begin: () => '',
-    see: () => '',
+    caseEnded: () => '',
     end: (summary) => {
       const files = new Set([...summary.results, ...summary.notRun].map(({ file }) => file));
       return [

@@ -6,7 +6,7 @@ export interface SuiteReporter {
   /** `planned` is the number of cases. */
   begin(planned: number): string;
   /** Called in the order of the cases, even if they run concurrently. */
-  see(result: CaseResult): string;
+  caseEnded(result: CaseResult): string;
   end(summary: SuiteSummary): string;
 }
 

@@ -2,7 +2,7 @@ import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
 import { inOneLine } from '../../model/text.js';
 import type { SuiteCase } from '../../suite/cases.js';
-import { wholeVerdict } from '../../suite/play.js';
+import { overallVerdict } from '../../suite/play.js';
 import type { PlayedCase } from '../../suite/play-case.js';
 import type { SnapshotResult } from '../../suite/snapshot.js';
 import { lineDifference } from '../line-difference.js';
@@ -54,7 +54,7 @@ export interface CaseSource {
   readonly frame: (line: number) => readonly string[];
 }
 
-export function playedResult(source: CaseSource, played: PlayedCase, wording: Wording): CaseResult {
+export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wording): CaseResult {
   const { suiteCase, file, frame } = source;
   const { runs, snapshot, mismatch } = played;
   const findings: Omit<Finding, 'frame'>[] = [...runFindings(runs, wording), ...notesOf(runs, wording)];
@@ -76,7 +76,7 @@ export function playedResult(source: CaseSource, played: PlayedCase, wording: Wo
 
 function statusOf({ runs, snapshot, mismatch }: PlayedCase): CaseStatus {
   if (snapshot.kind === 'unreadable' || snapshot.kind === 'unwritable') return 'invalid';
-  const verdict = wholeVerdict(runs);
+  const verdict = overallVerdict(runs);
   const snapshotFails = ['differs', 'conflict', 'missing'].includes(snapshot.kind);
   if (verdict === 'not-as-announced' || snapshotFails || mismatch) return 'failed';
   return verdict === 'inconclusive' ? 'inconclusive' : 'passed';

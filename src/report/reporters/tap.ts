@@ -7,7 +7,7 @@ export function tapReporter({ suite }: Wording): SuiteReporter {
   let number = 0;
   return {
     begin: (planned) => `TAP version 14\n1..${planned}\n`,
-    see: ({ name, file, status, findings }) => {
+    caseEnded: ({ name, file, status, findings }) => {
       number++;
       if (status === 'passed') return `ok ${number} - ${escapeName(name)}\n`;
       const details = findings.map(({ code, line, text }) => ({ code, line, text }));

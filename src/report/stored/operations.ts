@@ -1,7 +1,7 @@
 import { limits } from '../../base/limits.js';
 import { recordName } from '../../model/record.js';
 import { rowCountOf } from '../../model/sql.js';
-import type { Concluded, OperationDone, StepBegan } from '../../trace/event.js';
+import type { OperationDone, RecordConcluded, StepBegan } from '../../trace/event.js';
 import { faultText } from '../fault-text.js';
 import { replyOf } from '../reply.js';
 import { statementFrame } from '../statement-frame.js';
@@ -69,7 +69,7 @@ function pointerLines({ error, subject }: OperationDone): string[] {
 }
 
 /** What the program made of a record, and what that means for the checkpoint. */
-export function outcomeLines(event: Concluded, fate: CheckpointFate): string[] {
+export function outcomeLines(event: RecordConcluded, fate: CheckpointFate): string[] {
   const unknown = event.outcome === 'unknown';
   const partition = `${event.record.topic}-${event.record.partition}`;
   // An actor without a program commits in a step of its own, and no heading names the record.

@@ -1,9 +1,9 @@
 /** The layout of snapshots and of the text of `runScenario`. Users compare these byte for byte, so it never changes. */
 import { limits } from '../../base/limits.js';
-import type { JudgedInvariant, Run } from '../../engine/run.js';
+import type { CheckedInvariant, Run } from '../../engine/run.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { SuiteCase } from '../../suite/cases.js';
-import { wholeVerdict } from '../../suite/play.js';
+import { overallVerdict } from '../../suite/play.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
 import { problemsOf, unmetInStepText } from '../problems.js';
@@ -72,7 +72,7 @@ function endLines(run: Run): string[] {
   const nameColumns = Math.max(invariantColumns, ...run.invariants.map(({ name }) => widthOf(name) + 2));
   // What a run that was stopped has not judged says nothing about the scenario.
   const isCutShort = run.trace.some(({ kind }) => kind === 'run-stopped');
-  const isUntried = ({ verdict, needed }: JudgedInvariant) => !isCutShort && verdict === 'not-exercised' && needed;
+  const isUntried = ({ verdict, needed }: CheckedInvariant) => !isCutShort && verdict === 'not-exercised' && needed;
   const blocked = eventsOf(run.trace, 'run-ended').flatMap((ended) => ended.blocked);
   const lines = [
     ...(blocked.length > 0 ? [line(3, wording.atEnd.stillBlocked(blocked.join(', ')))] : []),
@@ -87,7 +87,7 @@ function endLines(run: Run): string[] {
 }
 
 function invariantLines(
-  { name, verdict, applies, announced, evidence }: JudgedInvariant,
+  { name, verdict, applies, announced, evidence }: CheckedInvariant,
   nameColumns: number,
 ): string[] {
   const sign = { holds: '✓', violated: '✗', 'not-exercised': '○' }[verdict];
@@ -123,7 +123,7 @@ function problemLines(run: Run): string[] {
 
 /** The verdict on the whole, and how to see it again where it is not as announced. */
 function closingLines({ scenario, variant }: SuiteCase, runs: readonly Run[]): string[] {
-  const whole = wholeVerdict(runs);
+  const whole = overallVerdict(runs);
   if (whole === 'as-announced') return [wording.run[whole]];
   const branches = (['not-as-announced', 'inconclusive'] as const).flatMap((verdict) => {
     const names = runs.filter((run) => run.verdict === verdict).map(({ branch }) => branch.name ?? '');

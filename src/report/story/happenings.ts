@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import type { Concluded, OperationDone, TraceEvent } from '../../trace/event.js';
+import type { OperationDone, RecordConcluded, TraceEvent } from '../../trace/event.js';
 import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -115,7 +115,7 @@ class HappeningWriter {
     this.#appended = null;
   }
 
-  #outcome(concluded: Concluded): void {
+  #outcome(concluded: RecordConcluded): void {
     const { step, world, look } = this;
     const { words, wording, paint } = look;
     const { process, outcome, record, unit } = concluded;
@@ -132,7 +132,7 @@ class HappeningWriter {
   }
 
   /** The error that a program returns beside `unknown`, or that an actor has got. */
-  #errorOf({ errorFrom, reason, unit }: Concluded): string | null {
+  #errorOf({ errorFrom, reason, unit }: RecordConcluded): string | null {
     const { words } = this.look;
     if (errorFrom === 'other') return words.ownError(reason ?? '');
     const source =

@@ -86,7 +86,7 @@ function kafkaFacts(world: WorldState, { words }: Look): string[] {
   });
 }
 
-function lagTexts({ replicas, positions }: WorldState, { words }: Look): string[] {
+function lagTexts({ replicas, commitCounts: positions }: WorldState, { words }: Look): string[] {
   return [...replicas].flatMap(([name, { of }]) => {
     const lag = (positions.get(of) ?? 0) - (positions.get(name) ?? 0);
     return lag > 0 ? [words.lags(name, lag)] : [];

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/run.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { wholeVerdict } from '../../suite/play.js';
+import { overallVerdict } from '../../suite/play.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -161,7 +161,7 @@ export class Story {
   closing(runs: readonly Run[]): string {
     const { scenario, options, look } = this;
     const { words, wording, paint } = look;
-    const verdict = wholeVerdict(runs);
+    const verdict = overallVerdict(runs);
     const isGood = verdict === 'as-announced';
     const seen = [
       ...(isGood && scenario.teaches && this.#changed.size === 0 ? look.prose(scenario.teaches[options.lang]) : []),

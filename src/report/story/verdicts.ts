@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import type { JudgedInvariant, Run } from '../../engine/run.js';
+import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { eventsOf } from '../../trace/steps.js';
 import { problemsOf, unmetInStepText } from '../problems.js';
 import { whyNot } from '../run-findings.js';
@@ -12,9 +12,9 @@ const most = limits.report;
 export function invariantLines({ invariants, trace }: Run, look: Look): string[] {
   const { wording, words, paint } = look;
   const blocked = eventsOf(trace, 'run-ended').flatMap((ended) => ended.blocked);
-  const those = (wanted: JudgedInvariant['verdict']) =>
+  const those = (wanted: CheckedInvariant['verdict']) =>
     invariants.filter(({ verdict, applies }) => applies && verdict === wanted);
-  const names = (all: readonly JudgedInvariant[]) => all.map(({ name }) => name).join(', ');
+  const names = (all: readonly CheckedInvariant[]) => all.map(({ name }) => name).join(', ');
   const [violated, holding, untried] = [those('violated'), those('holds'), those('not-exercised')];
   const isNamed = look.options.tables === 'all' || holding.length <= 2;
   const holds = isNamed
@@ -31,7 +31,7 @@ export function invariantLines({ invariants, trace }: Run, look: Look): string[]
   ];
 }
 
-function evidenceTexts({ evidence, furtherEvidence }: JudgedInvariant, look: Look): string[] {
+function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, look: Look): string[] {
   const { wording } = look;
   const texts = evidence.slice(0, most.evidence).map(({ code, step, args }) => {
     const record = args.record?.replace(/^(.*)@(\d+)$/, (_, log, offset) => look.words.record(log, offset)) ?? '';

@@ -1,12 +1,12 @@
 import { parseDuration } from '../../base/time.js';
 import { brokerSettings, topicSettings } from '../../kafka/broker-config.js';
 import {
-  consumerConflict,
   consumerSettings,
-  idempotenceConflict,
+  findConsumerConflict,
+  findIdempotenceConflict,
   producerSettings,
 } from '../../kafka/client-config.js';
-import { configure, problemWithSetting, type Setting, type Settings } from '../../kafka/config.js';
+import { configure, type Setting, type Settings, validateSetting } from '../../kafka/config.js';
 import type { SettingConflict } from '../../model/kafka-setting.js';
 import type { ConfigValues } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
@@ -33,7 +33,7 @@ export function linkConfig(
   for (const { name, value } of given ?? []) {
     const setting = Object.hasOwn(settings.known, name.value) ? settings.known[name.value] : undefined;
     const read = setting ? settingOf(name.value, setting, value.value) : value.value;
-    const problem = problemWithSetting(settings, name.value, read);
+    const problem = validateSetting(settings, name.value, read);
     if (!problem) values[name.value] = read;
     else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.known));
     else if (problem.kind === 'not-simulated') {
@@ -75,8 +75,8 @@ function reportWrong({ value, span }: Located<string>, setting: Setting, reader:
 
 /** Some settings fit only together. The producer itself refuses what contradicts idempotence that is on by default. */
 function conflictIn(owner: ConfigOwner, values: ConfigValues): SettingConflict | null {
-  if (owner === 'consumer') return consumerConflict(configure(consumerSettings, values));
-  return owner === 'producer' && values['enable.idempotence'] === true ? idempotenceConflict(values) : null;
+  if (owner === 'consumer') return findConsumerConflict(configure(consumerSettings, values));
+  return owner === 'producer' && values['enable.idempotence'] === true ? findIdempotenceConflict(values) : null;
 }
 
 /** Whether the broker takes a member with the session timeout of `consumer`, both with Kafka's defaults where they are silent. */

@@ -1,7 +1,7 @@
 import { limits } from '../../base/limits.js';
 import type { FileProblem } from '../../model/diagnostic.js';
 import { type RoleBinding, TABLE_ROLES } from '../../model/sql.js';
-import { adaptedDefinition, namesPublic } from '../../postgres/sql/adapted-sql.js';
+import { adaptDefinition, mentionsPublic } from '../../postgres/sql/adapted-sql.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { DatabaseSpec, SchemaSource } from '../setup.js';
@@ -44,7 +44,7 @@ export function linkDatabases(
     const hasReplica = replicas.some((each) => each.spec.replica?.of === name);
     return {
       ...{ name, tables, isReplica: replica !== null, hasPosition: replica !== null || hasReplica },
-      isPublic: spec.schema.kind === 'own' && namesPublic(spec.schema.sql),
+      isPublic: spec.schema.kind === 'own' && mentionsPublic(spec.schema.sql),
     };
   });
   return { databases: all.map(({ spec }) => spec), files };
@@ -79,7 +79,7 @@ function ownDatabase(
       schema: schema ?? { kind: 'own', sql: '', from: null },
       replica: null,
       bindings: value.roles ? bindingsOf(value.roles, tables, read, reader) : null,
-      rows: linkRows(value.rows ?? [], tables, schema?.kind === 'own' ? adaptedDefinition(schema.sql) : null, reader),
+      rows: linkRows(value.rows ?? [], tables, schema?.kind === 'own' ? adaptDefinition(schema.sql) : null, reader),
     },
   };
 }
@@ -138,7 +138,7 @@ function schemaOf(schema: Located<string>, readFile: ReadFile, reader: Reader): 
 function tablesOf(schema: SchemaSource | undefined, at: Located<string>, reader: Reader): readonly string[] | null {
   if (!schema) return null;
   if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];
-  return schemaTables({ value: adaptedDefinition(schema.sql), span: at.span }, schema.from, reader);
+  return schemaTables({ value: adaptDefinition(schema.sql), span: at.span }, schema.from, reader);
 }
 
 function bindingsOf(

@@ -5,7 +5,7 @@ import { tablesOf } from '../../postgres/sql/defined-tables.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
 import type { Refusal } from '../../postgres/sql/refusal.js';
 import { describeDefinition, describeStatement } from '../../postgres/sql/statement.js';
-import { idColumnsIn, plainIdsIn } from '../../postgres/sql/transaction-ids.js';
+import { findIdCasts, idColumnsIn } from '../../postgres/sql/transaction-ids.js';
 import { parseTemplate, type ValueTemplate } from '../template.js';
 import type { Located, Reader } from '../yaml/reader.js';
 
@@ -63,7 +63,7 @@ export function linkStatement(
       reportUnrepeatable(source, span, reader);
     }
   }
-  for (const span of plainIdsIn(tokensOf(source.value), reader.idColumns)) {
+  for (const span of findIdCasts(tokensOf(source.value), reader.idColumns)) {
     reader.report('plain-transaction-id', reader.within(source, span), {
       column: source.value.slice(span.start, span.end),
     });

@@ -118,13 +118,13 @@ export const clientCommitRules: readonly Rule[] = [
       const consumer = autoCommitting(cluster);
       consumer.poll(0);
       readMany(consumer, 0);
-      consumer.die(6000);
+      consumer.crash(6000);
       const redelivered = [committed(cluster), readMany(reader(cluster, { reset: 'earliest' }), 0).length];
       const threaded = autoCommitting(cluster);
       threaded.poll(0);
       readMany(threaded, 0);
       threaded.poll(5000);
-      threaded.die(5001);
+      threaded.crash(5001);
       return [redelivered, [committed(cluster), readMany(reader(cluster, { reset: 'earliest' }), 0).length]];
     },
     expected: [
@@ -162,7 +162,7 @@ export const clientCommitRules: readonly Rule[] = [
       consumer.read(0);
       consumer.waitInPoll();
       cluster.tick(6 * day + 12 * second);
-      consumer.die(6 * day + 14 * second);
+      consumer.crash(6 * day + 14 * second);
       const { offset, committedAt } = cluster.committedOffset('history', topic, 0) ?? {};
       return [offset, committedAt, deeds(consumer)];
     },
@@ -179,7 +179,7 @@ export const clientCommitRules: readonly Rule[] = [
       consumer.waitInPoll();
       cluster.tick(30 * day);
       const living = committed(cluster);
-      consumer.die(30 * day);
+      consumer.crash(30 * day);
       cluster.tick(37 * day);
       const dead = committed(cluster);
       cluster.tick(37 * day + 10 * minute);

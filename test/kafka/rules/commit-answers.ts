@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../src/kafka/cluster.js';
-import { brokerErrors, KafkaRefusal } from '../../../src/kafka/errors.js';
+import { injectableErrors, KafkaRefusal } from '../../../src/kafka/errors.js';
 import { commitException } from '../../../src/kafka/seen-errors.js';
 import { deeds, groupCluster, member, pair, rejoin, standingOf } from './group-lab.js';
 import { answer, clusterWith, type Rule, reader, refusal, topic } from './lab.js';
@@ -63,7 +63,7 @@ export const commitAnswerRules: readonly Rule[] = [
     rule: 'C10',
     says: 'each error of the broker ends in the exception that the Java consumer throws, by the kind of the commit',
     seen: () =>
-      brokerErrors['commit-offset'].map((code) =>
+      injectableErrors['commit-offset'].map((code) =>
         [code, commitException(code, 'sync'), commitException(code, 'async')].join(' '),
       ),
     expected: [
@@ -84,7 +84,7 @@ export const commitAnswerRules: readonly Rule[] = [
       const cluster = groupCluster(1, 3);
       const one = member(cluster, 'one');
       one.poll(0);
-      one.commitRefused(one.prepareCommit(0, 1), 'sync', 'UNKNOWN_MEMBER_ID');
+      one.handleCommitError(one.prepareCommit(0, 1), 'sync', 'UNKNOWN_MEMBER_ID');
       const next = [answer(() => one.commit(0, 1, 0)), answer(() => one.commitAsync(0, 1))];
       one.poll(0);
       return [next, deeds(one).at(-1)];

@@ -167,7 +167,7 @@ export const groupRules: readonly Rule[] = [
       two.waitInPoll();
       cluster.tick(3600 * second);
       const alive = [standingOf(cluster), cluster.nextInstant(86_400 * second)];
-      two.die(3601 * second);
+      two.crash(3601 * second);
       const due = cluster.nextInstant(86_400 * second);
       cluster.tick(3700 * second);
       return [alive, due, history(cluster), standingOf(cluster)];
@@ -195,7 +195,7 @@ export const groupRules: readonly Rule[] = [
         cluster.tick(10 * second);
         one.poll(10 * second);
         if (commits) one.commit(0, 1, 10 * second);
-        one.die(10_500);
+        one.crash(10_500);
         cluster.tick(60 * second);
         return history(cluster).find((line) => line.includes('session'));
       }),
@@ -212,7 +212,7 @@ export const groupRules: readonly Rule[] = [
       cluster.tick(10_500);
       two.thaw(10_500);
       cluster.tick(13 * second);
-      two.die(13 * second);
+      two.crash(13 * second);
       cluster.tick(80 * second);
       return history(cluster)[0];
     },
@@ -364,7 +364,7 @@ export const groupRules: readonly Rule[] = [
       const two = member(cluster, 'two');
       one.poll(0);
       two.poll(0);
-      one.die(1 * second);
+      one.crash(1 * second);
       cluster.tick(10 * second);
       const held = [standingOf(cluster), two.membershipState, refusal(() => two.commit(0, 0, 10 * second))];
       history(cluster);

@@ -66,7 +66,7 @@ export function moves(consumer: Consumer): unknown[] {
 /** The partitions that have a record to hand out, and the positions that the fetch had to move for it. */
 export function fetched(consumer: Consumer): { partitions: readonly number[]; changes: unknown[] } {
   consumer.takeEvents();
-  return { partitions: consumer.ready(0), changes: moves(consumer) };
+  return { partitions: consumer.readyPartitions(0), changes: moves(consumer) };
 }
 
 /** What the client remembers and what the broker stores, for one partition. */
@@ -83,7 +83,7 @@ export function readAll(consumer: Consumer): string[] {
   const names: string[] = [];
   // No log here holds so many records: a position that is reset again and again must not keep the test going for ever.
   while (names.length < 100) {
-    const [partition] = consumer.ready(0);
+    const [partition] = consumer.readyPartitions(0);
     if (partition === undefined) return names;
     const record = consumer.read(partition);
     names.push(record ? `${recordName(record)} ${record.value}` : 'nothing');
@@ -98,7 +98,7 @@ export function readMany(
   max: number = consumer.config['max.poll.records'],
 ): LogRecord[] {
   const records: LogRecord[] = [];
-  for (const partition of consumer.ready(now)) {
+  for (const partition of consumer.readyPartitions(now)) {
     while (records.length < max) {
       const record = consumer.read(partition);
       if (!record) break;

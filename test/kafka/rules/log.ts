@@ -80,7 +80,7 @@ export const logRules: readonly Rule[] = [
       const cluster = clusterWith(1, 0);
       append(cluster, 1);
       const consumer = reader(cluster, { reset: 'earliest', partitions: [0, 1] });
-      const first = consumer.ready(0);
+      const first = consumer.readyPartitions(0);
       return [first, consumer.read(1)?.partition, consumer.read(0)?.partition];
     },
     expected: [[0, 1], 1, 0],
@@ -133,9 +133,9 @@ export const logRules: readonly Rule[] = [
     seen: () => {
       const cluster = clusterWith(0);
       const consumer = reader(cluster, { reset: 'earliest' });
-      const ready = [consumer.ready(0)];
+      const ready = [consumer.readyPartitions(0)];
       append(cluster, 0);
-      ready.push(consumer.ready(0));
+      ready.push(consumer.readyPartitions(0));
       return [ready, bounds(cluster.partition(topic, 0))];
     },
     expected: [[[], [0]], { start: 0, highWatermark: 1, end: 1 }],

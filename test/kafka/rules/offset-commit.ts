@@ -252,7 +252,7 @@ export const offsetCommitRules: readonly Rule[] = [
     seen: () => {
       const cluster = groupCluster(2);
       const [, two] = pair(cluster);
-      two.commitRefused(two.prepareCommit(1, 0), 'sync', 'REBALANCE_IN_PROGRESS');
+      two.handleCommitError(two.prepareCommit(1, 0), 'sync', 'REBALANCE_IN_PROGRESS');
       two.poll(0);
       return [standingOf(cluster), history(cluster)];
     },

@@ -224,7 +224,7 @@ export const positionRules: readonly Rule[] = [
     says: 'none without a committed offset is NoOffsetForPartitionException at every fetch, and a seek ends it',
     seen: () => {
       const consumer = reader(clusterWith(2), { reset: 'none' });
-      const answers = [answer(() => consumer.ready(0)), answer(() => consumer.ready(0))];
+      const answers = [answer(() => consumer.readyPartitions(0)), answer(() => consumer.readyPartitions(0))];
       const before = offsets(consumer);
       consumer.seek(0, 1);
       return [answers, before, readAll(consumer)];
@@ -245,7 +245,7 @@ export const positionRules: readonly Rule[] = [
     says: `none with a position ${where} is OffsetOutOfRangeException, and the position stays`,
     seen: () => {
       const consumer = reader(standing(at), { reset: 'none' });
-      return [answer(() => consumer.ready(0)), offsets(consumer)];
+      return [answer(() => consumer.readyPartitions(0)), offsets(consumer)];
     },
     expected: ['OffsetOutOfRangeException', { position: at.committed, committed: at.committed }],
   })),
@@ -254,7 +254,7 @@ export const positionRules: readonly Rule[] = [
     says: 'a reset moves the position only; the committed offset stays stale until the next commit',
     seen: () => {
       const consumer = reader(standing({ end: 6, start: 4, committed: 2 }), { reset: 'earliest' });
-      consumer.ready(0);
+      consumer.readyPartitions(0);
       const before = offsets(consumer);
       consumer.read(0);
       consumer.commit(0, 5, 0);

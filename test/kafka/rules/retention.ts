@@ -175,7 +175,7 @@ export const retentionRules: readonly Rule[] = [
       const consumer = reader(cluster, { reset: 'earliest' });
       cluster.partition(topic, 0).append(newRecord(hundred), 4.5 * minute);
       cluster.tick(5 * minute);
-      return [consumer.position(0), consumer.ready(5 * minute), consumer.position(0)];
+      return [consumer.position(0), consumer.readyPartitions(5 * minute), consumer.position(0)];
     },
     expected: [1, [0], 3],
   },

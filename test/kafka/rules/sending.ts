@@ -1,7 +1,7 @@
 import type { ProducerOverrides } from '../../../src/kafka/client-config.js';
 import { Cluster } from '../../../src/kafka/cluster.js';
 import { PARTITIONERS } from '../../../src/kafka/producer/partitioner.js';
-import { type Enqueued, Producer } from '../../../src/kafka/producer.js';
+import { type EnqueuedRecord, Producer } from '../../../src/kafka/producer.js';
 import { answer, bounds, clusterWith, newRecord, type Rule, readAll, reader, topic } from './lab.js';
 
 /** A producer over one empty partition, and what its log holds. */
@@ -13,7 +13,7 @@ function session(config: ProducerOverrides = {}) {
     cluster,
     producer,
     log,
-    send: (value: string): Enqueued => producer.enqueue(newRecord({ value })),
+    send: (value: string): EnqueuedRecord => producer.enqueue(newRecord({ value })),
     values: () => log.records().map(({ value }) => value),
   };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/base/assert.js';
-import type { Answer, Executed, Session } from '../../../src/postgres/ports.js';
+import type { Answer, Session, SessionResult } from '../../../src/postgres/ports.js';
 import { refusedByName } from '../../support/answers.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 
@@ -194,7 +194,7 @@ function inLine(answer: Answer): string {
   return [tag, ...rows.map((row) => `(${row.join(', ')})`)].join(' ');
 }
 
-function said({ answer, resumed }: Executed): string {
+function said({ answer, resumed }: SessionResult): string {
   return [inLine(answer), ...resumed.map((each) => `${each.session.name}: ${inLine(each.answer)}`)].join('; ');
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Executed, Session } from '../../../src/postgres/ports.js';
+import type { Session, SessionResult } from '../../../src/postgres/ports.js';
 import { blocked, deleted, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';
@@ -23,8 +23,8 @@ interface Row {
   readonly waits: string;
   readonly parameters?: readonly string[];
   /** What the other one answers when the transaction has been committed, and when it has not. */
-  readonly afterCommit: Executed;
-  readonly afterRollback: Executed;
+  readonly afterCommit: SessionResult;
+  readonly afterRollback: SessionResult;
 }
 
 const oneRow = (v: string) => done('SELECT 1', { columns: ['v'], rows: [[v]] });
@@ -184,7 +184,7 @@ const rows: readonly Row[] = [
 ];
 
 /** Pairs of statements that do not wait for each other. */
-const free: readonly (readonly [holds: string, asks: string, answer: Executed])[] = [
+const free: readonly (readonly [holds: string, asks: string, answer: SessionResult])[] = [
   ['UPDATE t SET v = 9 WHERE id = 1', 'SELECT v FROM t WHERE id = 1', oneRow('0')],
   ['UPDATE t SET v = 9 WHERE id = 1', 'SELECT v FROM t WHERE id = 1 FOR KEY SHARE', oneRow('0')],
   ['SELECT FROM t WHERE id = 1 FOR SHARE', 'SELECT v FROM t WHERE id = 1 FOR SHARE', oneRow('0')],

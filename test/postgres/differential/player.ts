@@ -4,9 +4,9 @@ import {
   type Database,
   type DatabaseServer,
   EngineRefusal,
-  type Executed,
-  type Resumed,
+  type ResumedStatement,
   type Session,
+  type SessionResult,
 } from '../../../src/postgres/ports.js';
 import type { Schedule } from './schedule.js';
 import { begin, schema } from './schema.js';
@@ -56,7 +56,7 @@ export class Player {
       sessions.add(session);
       return session;
     };
-    const note = (session: Session, text: string, { answer, changes, transaction, resumed }: Executed) => {
+    const note = (session: Session, text: string, { answer, changes, transaction, resumed }: SessionResult) => {
       lastSent.set(session, text);
       const reaches = (from: string): boolean =>
         from === session.name || [...blocked].some(([{ name }, by]) => name === from && by.some(reaches));
@@ -67,7 +67,7 @@ export class Player {
       lines.push(
         [
           `${session.name} ${text}`,
-          shown({ session, answer, changes, transaction } as Resumed, text),
+          shown({ session, answer, changes, transaction } as ResumedStatement, text),
           ...resumed.map((each) => shown(each, lastSent.get(each.session) ?? '')),
         ].join(' | '),
       );
@@ -114,7 +114,12 @@ export class Player {
 }
 
 function shown(
-  { session, answer, changes, transaction }: Resumed | (Omit<Resumed, 'answer'> & { answer: Executed['answer'] }),
+  {
+    session,
+    answer,
+    changes,
+    transaction,
+  }: ResumedStatement | (Omit<ResumedStatement, 'answer'> & { answer: SessionResult['answer'] }),
   text: string,
 ): string {
   const what =

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { atBorder } from '../../../src/postgres/server/border.js';
+import { translateSchemaError } from '../../../src/postgres/server/border.js';
 
 const schemas = { own: 'shop', others: ['stock', 'inbox_sim'] };
 
 function met(text: string, code: string, word: string | null = null): string {
   const position = word === null ? null : [...text.slice(0, text.indexOf(word))].length + 1;
-  const found = atBorder(text, { code, constraint: null, message: 'as it was', position }, schemas);
+  const found = translateSchemaError(text, { code, constraint: null, message: 'as it was', position }, schemas);
   return found.kind === 'error' ? `${found.failure.code} ${found.failure.message}` : found.kind;
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type EndedCall, inOrder } from '../../../src/postgres/server/end-order.js';
+import { type EndedCall, sortByEndOrder } from '../../../src/postgres/server/end-order.js';
 import { ServerSession } from '../../../src/postgres/server/server-session.js';
 
 /** A statement that blocked as the `blocked`th, and then wrote; each change is `number table before after`. */
@@ -31,7 +31,7 @@ function waiting(one: EndedCall, ...others: readonly EndedCall[]): EndedCall {
 }
 
 function names(calls: readonly EndedCall[]): string {
-  return inOrder(calls)
+  return sortByEndOrder(calls)
     .map(({ session }) => session.name)
     .join(' ');
 }

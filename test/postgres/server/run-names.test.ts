@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RunNames } from '../../../src/postgres/server/run-names.js';
-import { Shown } from '../../../src/postgres/server/shown.js';
+import { ReplyNormaliser } from '../../../src/postgres/server/shown.js';
 
 const long = 'a'.repeat(51);
 
@@ -19,14 +19,14 @@ test('are shown as they are called where the server is the run’s alone', () =>
   const names = new RunNames('0123abcd');
   const [shop, cut] = [names.schemaOf('shop'), names.schemaOf(long)];
   const role = names.roles(1).session;
-  expect(names.shown(`"${shop}".t, ${cut}.t, ${names.shared}.now, ${role}, inbox_sim_ffffffff_shop`)).toBe(
+  expect(names.normalise(`"${shop}".t, ${cut}.t, ${names.shared}.now, ${role}, inbox_sim_ffffffff_shop`)).toBe(
     `"shop".t, ${long}.t, inbox_sim.now, inbox_sim_session_1, inbox_sim_ffffffff_shop`,
   );
-  expect(names.shown('shop inbox_sim')).toBe('shop inbox_sim');
+  expect(names.normalise('shop inbox_sim')).toBe('shop inbox_sim');
 });
 
 test('the rows of an answer are shown with both, and keep what PostgreSQL gave where that differs', () => {
-  const shown = new Shown(new RunNames('0123abcd'));
+  const shown = new ReplyNormaliser(new RunNames('0123abcd'));
   const [text, oid] = [25, 26];
   const rows = [['inbox_sim_0123abcd_d.t', '16411', null]];
   expect(shown.result({ tag: 'SELECT 1', columns: ['a', 'b', 'c'], types: [text, oid, text], rows })).toEqual({

@@ -24,7 +24,7 @@ function waitOf(text: string): unknown {
 
 describe('a wait', () => {
   it('is recognised in the PGlite that the build has found', () => {
-    expect(backend.waits.isRecognised((text) => backend.script(text))).toBe(true);
+    expect(backend.waits.selfTest((text) => backend.script(text))).toBe(true);
     expect(backend.waits.offset).toBe(readWaitOffset());
   });
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { adaptedDefinition, withoutPublic } from '../../../src/postgres/sql/adapted-sql.js';
+import { adaptDefinition, withoutPublic } from '../../../src/postgres/sql/adapted-sql.js';
 
 /** What is left of a definition, with one blank for many; nothing may have moved. */
 function left(sql: string): string {
-  const adapted = adaptedDefinition(sql);
+  const adapted = adaptDefinition(sql);
   expect(adapted).toHaveLength(sql.length);
   expect(adapted.split('\n')).toHaveLength(sql.split('\n').length);
   return adapted.replace(/\s+/g, ' ').trim();

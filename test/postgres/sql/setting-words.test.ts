@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isIndelible, mayChangeSettings } from '../../../src/postgres/sql/setting-words.js';
+import { mayChangeSettings, maySurviveReset } from '../../../src/postgres/sql/setting-words.js';
 
 describe('isIndelible', () => {
   it.each([
@@ -19,7 +19,7 @@ describe('isIndelible', () => {
     'DO $$ BEGIN ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO PUBLIC; END $$',
     'DO $$ BEGIN DROP OWNED BY CURRENT_USER; END $$',
   ])('says so of %s', (text) => {
-    expect(isIndelible(text)).toBe(true);
+    expect(maySurviveReset(text)).toBe(true);
   });
 
   it.each([
@@ -32,13 +32,13 @@ describe('isIndelible', () => {
     'GRANT EXECUTE ON FUNCTION f TO PUBLIC; CREATE TRIGGER a AFTER INSERT ON t EXECUTE FUNCTION f()',
     'SELECT executed, offset_config FROM t.dataset',
   ])('does not of %s', (text) => {
-    expect(isIndelible(text)).toBe(false);
+    expect(maySurviveReset(text)).toBe(false);
   });
 
   it('reads a long text at once', () => {
     const text = `SET ${'/'.repeat(100_000)} SET ${'-'.repeat(100_000)} ${'set '.repeat(100_000)}`;
     const begun = performance.now();
-    expect(isIndelible(text)).toBe(false);
+    expect(maySurviveReset(text)).toBe(false);
     expect(performance.now() - begun).toBeLessThan(1000);
   });
 });

@@ -3,10 +3,10 @@ import { UsageError } from '../../../app/errors.js';
 import { worldToExplore } from '../../../app/explore.js';
 import type { ScenarioFile } from '../../../app/scenario-files.js';
 import { words } from '../../../app/words.js';
-import { turnIfDue } from '../../../base/event-loop.js';
-import { seeded } from '../../../choices/seeded.js';
+import { yieldIfDue } from '../../../base/event-loop.js';
+import { createSeededChooser } from '../../../choices/seeded.js';
 import { type Exploration, explore, type Progress } from '../../../explore/explore.js';
-import { tokenOf } from '../../../explore/replay.js';
+import { encodeReplayToken } from '../../../explore/replay.js';
 import type { Language } from '../../../model/text.js';
 import { nodeHost } from '../../../platform/node/host.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
@@ -89,7 +89,7 @@ async function found(
   const begun = nodeHost.milliseconds();
   const enough = async ({ played, ...rest }: Progress) => {
     progress.show({ played, ...rest }, nodeHost.milliseconds() - begun);
-    await turnIfDue();
+    await yieldIfDue();
     if (signal.aborted) return true;
     return most === null
       ? 'milliseconds' in budget && nodeHost.milliseconds() - begun >= budget.milliseconds
@@ -100,10 +100,12 @@ async function found(
     maxFaults: faults.length === 0 ? 0 : maxFaults,
     crashes: Math.min(crashes ?? maxFaults, maxFaults),
   };
-  const chooser = sample === undefined ? undefined : seeded(seed);
-  const exploration = await explore(world, server, { bound, enough, chooser, signal }).finally(() => progress.end());
+  const chooser = sample === undefined ? undefined : createSeededChooser(seed);
+  const exploration = await explore(world, server, { bound, shouldStop: enough, chooser, signal }).finally(() =>
+    progress.end(),
+  );
   const { counterexample } = exploration;
-  const token = counterexample && tokenOf(world, counterexample);
+  const token = counterexample && encodeReplayToken(world, counterexample);
   const replay = token && `inbox-sim run ${shellWord(file.wanted)} --replay ${token}`;
   const own = [...new Set(world.scenario.processes.map(({ variant }) => variant))].join(', ');
   return { name: world.variant ?? (own || world.scenario.id), exploration, token, replay };

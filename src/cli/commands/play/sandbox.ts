@@ -1,5 +1,5 @@
 import { words } from '../../../app/words.js';
-import { type PlayedByHand, playByHand, scenarioToSave } from '../../../explore/by-hand.js';
+import { type ManualRun, playByHand, scenarioToSave } from '../../../explore/by-hand.js';
 import { FAULT_KINDS } from '../../../model/fault.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
@@ -35,7 +35,7 @@ export class Sandbox {
   /** The same as they were typed. */
   readonly #typed: string[] = [];
   readonly #saved: SavedScenarios;
-  #played: PlayedByHand | null = null;
+  #played: ManualRun | null = null;
 
   constructor(
     readonly world: FreeWorld,
@@ -160,7 +160,7 @@ export class Sandbox {
     this.#put([line === undefined ? nothingToUndo : undone(visible(line))]);
   }
 
-  async #current(): Promise<PlayedByHand | null> {
+  async #current(): Promise<ManualRun | null> {
     if (this.#played) return this.#played;
     const played = await this.#play(this.#lines);
     this.#played = 'run' in played ? played : null;

@@ -1,6 +1,6 @@
 import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
-import type { NotPlayed } from '../../../explore/by-hand.js';
+import type { PlayFailure } from '../../../explore/by-hand.js';
 import type { Diagnostic } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -44,7 +44,7 @@ export function examplesOf({ processes, actors, events, topics, branches, databa
 export function explainRefusal(
   line: string,
   verb: Verb | null,
-  refusal: NotPlayed,
+  refusal: PlayFailure,
   scenario: Scenario,
   lang: Language,
 ): string[] {

@@ -14,7 +14,7 @@ import { Story } from '../../../report/story/story.js';
 import { visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
-import { wholeVerdict } from '../../../suite/play.js';
+import { overallVerdict } from '../../../suite/play.js';
 import { exitCodes } from '../../exit.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
@@ -96,7 +96,7 @@ function wantedBranch({ branches }: Scenario, wanted: string, lang: Language): n
 /** The schedule that `explore` has found, in the world of the scenario. @throws UsageError where the token says none. */
 async function loadReplay(original: LoadedScenario, token: string): Promise<LoadedScenario> {
   const { file, scenario, lang } = original;
-  const { replayedText } = await import('../../../explore/replay.js');
+  const { applyReplayToken: replayedText } = await import('../../../explore/replay.js');
   const told = replayedText(file.text, scenario, token);
   if ('problem' in told) throw new UsageError(words().replay[told.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: told.text };
@@ -174,7 +174,7 @@ async function runAloud(context: RunContext): Promise<{ readonly runs: readonly 
   try {
     const runs = await playLoaded(loaded, server, {
       variant: flags.variant,
-      began: (next) => {
+      onBranchStart: (next) => {
         branch = next;
       },
       onEvent: (event, world) => {
@@ -185,7 +185,7 @@ async function runAloud(context: RunContext): Promise<{ readonly runs: readonly 
         if (event.kind === 'world-began') pager.put(story.branch(branch));
         for (const part of story.see(event, world)) pager.put(part);
       },
-      ended: (run) => pager.put(story.shows(run.branch) ? story.branchEnd(run) : ''),
+      onBranchEnd: (run) => pager.put(story.shows(run.branch) ? story.branchEnd(run) : ''),
     });
     pager.put(story.comparison(runs));
     pager.put(story.closing(runs));
@@ -207,5 +207,5 @@ function codeOf(runs: readonly Run[]): number {
     'not-as-announced': exitCodes.notAsAnnounced,
     inconclusive: exitCodes.inconclusive,
   };
-  return codes[wholeVerdict(runs)];
+  return codes[overallVerdict(runs)];
 }

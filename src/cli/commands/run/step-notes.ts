@@ -1,5 +1,5 @@
 import { words } from '../../../app/words.js';
-import type { PlayedByHand } from '../../../explore/by-hand.js';
+import type { ManualRun } from '../../../explore/by-hand.js';
 import type { Stop } from '../../../explore/stops.js';
 import { isSqlOperation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
@@ -24,7 +24,7 @@ export function unfiredFaults(events: readonly TraceEvent[]): string[] {
 }
 
 /** PostgreSQL's own error messages and the faults that never fired, to print below step `number`. */
-export function stepNotes({ run, messages }: PlayedByHand, number: number, lang: Language): string[] {
+export function stepNotes({ run, messages }: ManualRun, number: number, lang: Language): string[] {
   const events = stepsOf(run.trace).find(({ began }) => began.step === number)?.events ?? [];
   const errors = eventsOf(events, 'operation')
     .filter(({ name, client, fault }) => client === 'error' && fault?.kind !== 'error' && isSqlOperation(name))

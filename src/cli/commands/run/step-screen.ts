@@ -1,6 +1,6 @@
 import { words } from '../../../app/words.js';
 import type { Run } from '../../../engine/run.js';
-import type { PlayedByHand } from '../../../explore/by-hand.js';
+import type { ManualRun } from '../../../explore/by-hand.js';
 import type { Stop } from '../../../explore/stops.js';
 import type { Language } from '../../../model/text.js';
 import type { RunOptionsShown } from '../../../report/report.js';
@@ -111,7 +111,7 @@ export class SteppingScreen {
   }
 
   /** The statements of the step that `stop` lies in, as they were sent. */
-  sql({ run, said }: PlayedByHand, stop: Stop | undefined): void {
+  sql({ run, statements: said }: ManualRun, stop: Stop | undefined): void {
     const at = stop?.at ?? run.trace.length;
     const began = run.trace.findLastIndex(({ kind }, index) => index < at && kind === 'step-began');
     const own = said.filter((each) => each.at >= began && each.at < at);
@@ -125,7 +125,7 @@ export class SteppingScreen {
   }
 
   /** One step of another run. */
-  step(played: PlayedByHand, number: number): void {
+  step(played: ManualRun, number: number): void {
     const { scenario, run } = played;
     this.output.put(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
     this.#putNotes(stepNotes(played, number, this.lang));

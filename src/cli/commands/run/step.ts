@@ -2,12 +2,12 @@ import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
 import { assert, present } from '../../../base/assert.js';
 import {
-  type PlayedByHand,
+  insertBefore,
+  type ManualRun,
   playByHand,
   scenarioToSave,
   stepsAsWritten,
   stepsUpTo,
-  withBefore,
   withFault,
   withoutNarration,
 } from '../../../explore/by-hand.js';
@@ -69,7 +69,7 @@ export class Stepping {
     readonly server: DatabaseServer,
     readonly screen: SteppingScreen,
     readonly asking: Talk,
-    private played: PlayedByHand,
+    private played: ManualRun,
     steps: readonly ScheduledStep[],
   ) {
     this.#saved = new SavedScenarios(screen.lang);
@@ -132,7 +132,7 @@ export class Stepping {
   #deeds(stop: Stop | undefined): Choice<Deed>[] {
     const { choices, noOperation, nobodyElse, runsUntilIdle, isBeginning, nothingChanged } = words().stepping;
     const others = this.world.scenario.processes.filter(({ name }) => this.#isFree(name, stop));
-    const isWhole = stop && withBefore(this.#steps, branchOf(this.world), stop, { crash: '' }) === null;
+    const isWhole = stop && insertBefore(this.#steps, branchOf(this.world), stop, { crash: '' }) === null;
     const onward: Choice<Deed>[] = stop
       ? [
           { value: () => this.#to(this.#here + 1), name: choices.on },
@@ -189,7 +189,9 @@ export class Stepping {
 
   async #memory(upTo: readonly ScheduledStep[]): Promise<void> {
     await playByHand(this.world, upTo, this.server, ({ processes }) => {
-      this.screen.memory([...processes.values()].map(({ name, belongings }) => [name, belongings?.memory]));
+      this.screen.memory(
+        [...processes.values()].map(({ name, volatileState: belongings }) => [name, belongings?.memory]),
+      );
     });
   }
 
@@ -234,7 +236,7 @@ export class Stepping {
     const others = choices.filter(({ disabled }) => disabled);
     const other = await this.asking.choose(whoFirst, [...this.#orNothing(possible), ...others]);
     if (other)
-      await this.#change(stop, present(withBefore(this.#steps, branchOf(this.world), stop, other), 'divided turn'));
+      await this.#change(stop, present(insertBefore(this.#steps, branchOf(this.world), stop, other), 'divided turn'));
   }
 
   /** Has everything played with other steps; what has happened up to `stop` stays the same. */
@@ -255,7 +257,7 @@ export class Stepping {
     );
   }
 
-  #play(steps: readonly ScheduledStep[], played: PlayedByHand): void {
+  #play(steps: readonly ScheduledStep[], played: ManualRun): void {
     this.#steps = steps;
     this.played = played;
     this.#stops = stopsOf(played.run.trace);

@@ -6,7 +6,7 @@ import { fileErrorText, words } from '../../../app/words.js';
 import { visible } from '../../../report/text/visible.js';
 import { readableText } from '../../../scenario/readable-text.js';
 import { variantsOf } from '../../../suite/cases.js';
-import type { SnapshotPlace } from '../../../suite/snapshot.js';
+import type { SnapshotFile } from '../../../suite/snapshot.js';
 import { fileOutput } from '../../output.js';
 import { isYaml } from '../../scenario-paths.js';
 import type { SuiteFile } from './suite-files.js';
@@ -15,7 +15,7 @@ const folderName = '__snapshots__';
 const extension = '.txt';
 
 /** The snapshot of the case `name`, in a folder beside its scenario. */
-export function snapshotPlace({ path, file }: Pick<SuiteFile, 'path' | 'file'>, name: string): SnapshotPlace {
+export function snapshotPlace({ path, file }: Pick<SuiteFile, 'path' | 'file'>, name: string): SnapshotFile {
   const folder = join(dirname(path), folderName);
   const target = join(folder, name + extension);
   return {

@@ -13,7 +13,7 @@ import { blanked, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import { readableText } from '../../../scenario/readable-text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { announcedCases, caseOfVariant, type SuiteCase } from '../../../suite/cases.js';
+import { caseOfVariant, declaredCases, type SuiteCase } from '../../../suite/cases.js';
 
 /** A scenario's file. */
 export interface SuiteFile {
@@ -92,7 +92,7 @@ function entriesOf(
   }
   byId.set(scenario.id, file);
   const only = variant === undefined ? null : caseOfVariant(scenario, variant);
-  const cases = variant === undefined ? announcedCases(scenario) : only ? [only] : [];
+  const cases = variant === undefined ? declaredCases(scenario) : only ? [only] : [];
   const of = { file, path, places };
   const uses = [path, ...sqlFiles(scenario).map((name) => join(dirname(path), name))];
   return cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, uses, of, suiteCase }));

@@ -41,7 +41,7 @@ export function suiteOutputs(
   };
   return {
     begin: (planned) => tell((reporter) => reporter.begin(planned)),
-    see: (result) => tell((reporter) => reporter.see(result)),
+    caseEnded: (result) => tell((reporter) => reporter.caseEnded(result)),
     end: (summary) => tell((reporter) => reporter.end(summary)),
     finish: async () => {
       for (const output of new Set(opened)) await output.finish();
@@ -53,10 +53,10 @@ export function suiteOutputs(
 }
 
 /** Only the reporter that is there for it speaks to the runner of a CI job. */
-function withoutCommandsOf({ begin, see, end }: SuiteReporter): SuiteReporter {
+function withoutCommandsOf({ begin, caseEnded: see, end }: SuiteReporter): SuiteReporter {
   return {
     begin: (planned) => withoutCommands(begin(planned)),
-    see: (result) => withoutCommands(see(result)),
+    caseEnded: (result) => withoutCommands(see(result)),
     end: (summary) => withoutCommands(end(summary)),
   };
 }

@@ -4,11 +4,11 @@ import { NothingPlayed, UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { type SuiteSummary, worstStatus } from '../../../report/reporters/reporter.js';
-import { type CaseResult, type Finding, playedResult } from '../../../report/reporters/result.js';
+import { type CaseResult, type Finding, toCaseResult } from '../../../report/reporters/result.js';
 import type { CaseStatus } from '../../../report/reporters/status.js';
 import { renderSnapshotInTurns } from '../../../report/snapshot.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import { inOrder } from '../../../suite/in-order.js';
+import { runInOrder } from '../../../suite/in-order.js';
 import { playCase } from '../../../suite/play-case.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
 import { exitCodes } from '../../exit.js';
@@ -67,13 +67,13 @@ export async function runEntries(
 ): Promise<SuiteSummary> {
   const results: CaseResult[] = [];
   outputs.begin(entries.length);
-  await inOrder(
+  await runInOrder(
     entries,
     servers,
     (entry, server) => resultOf(entry, flags, lang, server),
     (result) => {
       results.push(result);
-      outputs.see(result);
+      outputs.caseEnded(result);
       return !(flags.bail && result.status !== 'passed');
     },
     signal,
@@ -102,7 +102,7 @@ async function resultOf(
   const options = { render: renderSnapshotInTurns, place, policy: policyOf(flags), repeat: flags.repeat };
   try {
     const played = await playCase(suiteCase, server, options);
-    return playedResult({ suiteCase, file, snapshot: place.name, frame }, played, wordings[lang]);
+    return toCaseResult({ suiteCase, file, snapshot: place.name, frame }, played, wordings[lang]);
   } catch (error) {
     const line = (error as { readonly line?: number | null }).line ?? null;
     const { status, code, text } = failureOf(error, file, lang);

@@ -1,11 +1,11 @@
-import { brokerErrors } from '../../../kafka/errors.js';
+import { injectableErrors } from '../../../kafka/errors.js';
 import { mapping, optional, required, shorthand } from '../../yaml/collections.js';
 import { described, text } from '../../yaml/rules.js';
 import { linkQueued, sentEventsText } from '../producing.js';
 import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
 const defaultError = 'REQUEST_TIMED_OUT';
-const errors: readonly string[] = [...brokerErrors.produce, defaultError];
+const errors: readonly string[] = [...injectableErrors.produce, defaultError];
 
 export const nack = defineActorWord({
   grammar: described(

@@ -1,5 +1,5 @@
 import { present } from '../../../base/assert.js';
-import { brokerErrors } from '../../../kafka/errors.js';
+import { injectableErrors } from '../../../kafka/errors.js';
 import { eventIdOf } from '../../../model/record.js';
 import type { LocalText } from '../../../model/text.js';
 import { named, type SymbolTable } from '../../link/symbol-table.js';
@@ -94,7 +94,7 @@ function linkChange(
     const { error } = written.refuse;
     const target = linkTarget(written.refuse, symbols);
     if (!target) return undefined;
-    const errors: readonly string[] = brokerErrors.produce;
+    const errors: readonly string[] = injectableErrors.produce;
     if (!errors.includes(error.value)) return reader.unknownName('broker-error', error, errors);
     return { kind: 'refuse', ...target, error: error.value };
   }
