@@ -1,6 +1,6 @@
 import { StepRefused } from '../engine/player.js';
 import { ScenarioFailed, SetupStopped } from '../engine/scenario-failed.js';
-import type { PlayFailure } from '../explore/by-hand.js';
+import type { PlayFailure } from '../explore/stepping/by-hand.js';
 import type { Language } from '../model/text.js';
 import { LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';

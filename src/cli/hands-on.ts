@@ -7,7 +7,7 @@ import {
   faultsFlag,
   processesFlag,
   usualFaults,
-} from './commands/explore-flags.js';
+} from './commands/explore/explore-flags.js';
 import type { MenuFlags } from './commands/menu.js';
 import type { PlayFlags } from './commands/play/play.js';
 import { mebibytesFlag, timeoutFlag, wholeFlag } from './flag-values.js';

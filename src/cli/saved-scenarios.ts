@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
-import type { Counterexample } from '../explore/counterexample.js';
+import type { Counterexample } from '../explore/counterexample/counterexample.js';
 import type { Language } from '../model/text.js';
 import { visible } from '../report/text/visible.js';
 import { wordings } from '../report/wording/wordings.js';

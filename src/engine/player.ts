@@ -3,17 +3,17 @@ import { KafkaRefusal } from '../kafka/errors.js';
 import { type EngineBroken, EngineRefusal, LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import type { Step } from '../scenario/scenario.js';
+import { subjectOf } from '../scenario/steps/registry.js';
 import type { StepBegan } from '../trace/event.js';
-import { Actor } from './actor.js';
 import { errorNotes } from './expectations/error-notes.js';
+import type { ExpectationChecker } from './expectations/expectation-checker.js';
 import { checkStep } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
-import type { ExpectationChecker } from './expectations.js';
-import { FaultPlan } from './fault-plan.js';
-import { NoValue } from './memory.js';
-import { StepExecutor } from './step-executor.js';
-import { subjectOf } from './step-subject.js';
-import type { World } from './world.js';
+import { FaultPlan } from './operations/fault-plan.js';
+import { Actor } from './participants/actor.js';
+import { NoValue } from './participants/memory.js';
+import { StepExecutor } from './steps/step-executor.js';
+import type { World } from './world/world.js';
 
 /** The PostgreSQL engine does not support something that a step needs. */
 export class StepRefused extends Error {

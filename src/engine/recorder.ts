@@ -1,4 +1,4 @@
-import { Watch } from '../invariants/registry.js';
+import { InvariantMonitor } from '../invariants/registry.js';
 import type { SqlValue } from '../model/sql.js';
 import type { BranchSpec } from '../scenario/scenario.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
@@ -29,7 +29,7 @@ export interface Statement {
 /** Writes the trace and passes each event to the invariants at once. */
 export class Recorder {
   readonly events: TraceEvent[] = [];
-  readonly watch: Watch;
+  readonly watch: InvariantMonitor;
   lastConcluded: RecordConcluded | null = null;
   readonly notes: ErrorNote[] = [];
   /** The server's error messages, by operation id. */
@@ -43,7 +43,7 @@ export class Recorder {
     /** Called when a statement reaches its database. */
     readonly onStatement: (statement: Statement) => void = () => {},
   ) {
-    this.watch = new Watch(invariants, ownInvariants);
+    this.watch = new InvariantMonitor(invariants, ownInvariants);
   }
 
   emit(event: TraceEvent): void {

@@ -7,10 +7,10 @@ import { announcedFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
-import { ExpectationChecker } from './expectations.js';
+import { ExpectationChecker } from './expectations/expectation-checker.js';
 import { Player } from './player.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
-import { World } from './world.js';
+import { World } from './world/world.js';
 
 export interface CheckedInvariant {
   readonly name: string;

@@ -9,12 +9,9 @@ import type { InvariantName } from '../model/names.js';
 import type { DatabaseServer, EngineRefusal } from '../postgres/ports.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
+import { type Counterexample, shrink } from './counterexample/counterexample.js';
 import { ScheduleRecorder } from './counterexample/schedule-recorder.js';
 import { shortestPaths } from './counterexample/shortest-paths.js';
-import { type Counterexample, shrink } from './counterexample.js';
-import { Explorer, violatedIn } from './explorer.js';
-import { CachingServer } from './remembered-server.js';
-import type { Bound } from './search/bound.js';
 import {
   branchOf,
   finishAndJudge,
@@ -23,7 +20,10 @@ import {
   type RunSetup,
   runsWrongVariant,
   startRun,
-} from './stage.js';
+} from './free-run/setup.js';
+import { CachingServer } from './reply-cache/caching-server.js';
+import type { Bound } from './search/bound.js';
+import { Explorer, violatedIn } from './search/explorer.js';
 import {
   type CallSiteCell,
   type Cell,
@@ -33,7 +33,7 @@ import {
   postOrder,
   type State,
   violatedWithoutFaults,
-} from './state-graph.js';
+} from './search/state-graph.js';
 
 export interface Progress {
   /** The number of schedules actually played. */

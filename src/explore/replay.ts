@@ -3,7 +3,7 @@ import { limits } from '../base/limits.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { FreeWorld } from '../scenario/scenario-text.js';
 import type { Schedule } from '../scenario/schedule.js';
-import { type Counterexample, scheduleToYaml } from './counterexample.js';
+import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
 
 /** Increment this when the meaning of a token changes. */
 const version = '1';

@@ -1,5 +1,5 @@
 import { recordName } from '../model/record.js';
-import { type BuiltInInvariant, type Findings, find, type InvariantTexts, noFindings, verdictOf } from './check.js';
+import { type BuiltInInvariant, type Findings, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -2,7 +2,7 @@ import type { ItemRead, ItemWritten } from '../model/item.js';
 import type { SqlValue } from '../model/sql.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
-import { byName, type Interest } from './check.js';
+import { byName, type Interest } from './invariant.js';
 
 /**
  * What items have been, each from its first version on, in the order in which writes took effect. Version 0 is what was

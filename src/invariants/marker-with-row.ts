@@ -1,6 +1,6 @@
 import type { TableRows } from '../trace/table-rows.js';
 import type { WorldState } from '../trace/world-state.js';
-import { type BuiltInInvariant, type Findings, find, type InvariantTexts, noFindings, verdictOf } from './check.js';
+import { type BuiltInInvariant, type Findings, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -6,7 +6,7 @@ import {
   type InvariantTexts,
   noFindings,
   verdictOf,
-} from './check.js';
+} from './invariant.js';
 import { readPhrase, valueNote } from './item-texts.js';
 import {
   followWrites,

@@ -1,4 +1,4 @@
-import type { InvariantTexts } from './check.js';
+import type { InvariantTexts } from './invariant.js';
 
 export const texts = {
   explanation: {

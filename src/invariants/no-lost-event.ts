@@ -4,7 +4,15 @@ import type { GroupInfo, RecordRef, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
-import { type BuiltInInvariant, byName, type Evidence, type Findings, find, noFindings, verdictOf } from './check.js';
+import {
+  type BuiltInInvariant,
+  byName,
+  type Evidence,
+  type Findings,
+  find,
+  noFindings,
+  verdictOf,
+} from './invariant.js';
 import { texts } from './no-lost-event-texts.js';
 
 type Code = keyof typeof texts.evidence;

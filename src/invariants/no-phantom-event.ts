@@ -1,6 +1,6 @@
 import { recordName } from '../model/record.js';
 import { sourceEventOf } from '../model/sql.js';
-import { type BuiltInInvariant, byName, find, type InvariantTexts, noFindings, verdictOf } from './check.js';
+import { type BuiltInInvariant, byName, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -1,4 +1,4 @@
-import { type BuiltInInvariant, find, type InvariantTexts, noFindings, verdictOf } from './check.js';
+import { type BuiltInInvariant, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -1,7 +1,7 @@
 import type { LocalText } from '../model/text.js';
 import { inOneLine } from '../model/text.js';
 import type { QueryAnswered } from '../trace/store-event.js';
-import { type Check, type EvidenceTexts, find, noFindings, verdictOf } from './check.js';
+import { type EvidenceTexts, find, type Invariant, noFindings, verdictOf } from './invariant.js';
 
 export const ownEvidence = {
   'query-found-rows': ({ en = '', ru = '', row }) => ({
@@ -23,7 +23,7 @@ interface State {
   last: QueryAnswered | null;
 }
 
-export function ownInvariant({ name, message }: QueriedInvariant): Check<State, Code> {
+export function ownInvariant({ name, message }: QueriedInvariant): Invariant<State, Code> {
   return {
     name,
     initial: () => ({ last: null }),

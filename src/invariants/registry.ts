@@ -3,11 +3,11 @@ import { INVARIANTS } from '../model/names.js';
 import type { Language } from '../model/text.js';
 import type { TraceEvent } from '../trace/event.js';
 import { WorldState } from '../trace/world-state.js';
-import type { Check, EvidenceArgs, EvidenceTexts, Interest, InvariantTexts, Verdict } from './check.js';
 import { contiguousCheckpoint } from './contiguous-checkpoint.js';
 import { drained } from './drained.js';
 import { effectOnce } from './effect-once.js';
 import { honestOutcome } from './honest-outcome.js';
+import type { EvidenceArgs, EvidenceTexts, Interest, Invariant, InvariantTexts, Verdict } from './invariant.js';
 import { keyOrder } from './key-order.js';
 import { markerWithRow } from './marker-with-row.js';
 import { monotonicReads } from './monotonic-reads.js';
@@ -19,7 +19,7 @@ import { readYourWrites } from './read-your-writes.js';
 import { repositoryContract } from './repository-contract.js';
 
 /** Every invariant, in the order in which reports list them. */
-const checks = {
+const builtIn = {
   'one-row-per-event': oneRowPerEvent,
   'marker-with-row': markerWithRow,
   'no-lost-event': noLostEvent,
@@ -35,13 +35,13 @@ const checks = {
 } satisfies Record<InvariantName, unknown>;
 
 export type EvidenceCode =
-  | { [Name in InvariantName]: keyof (typeof checks)[Name]['texts']['evidence'] }[InvariantName]
+  | { [Name in InvariantName]: keyof (typeof builtIn)[Name]['texts']['evidence'] }[InvariantName]
   | keyof typeof ownEvidence;
 
 export type EvidenceSentences = Readonly<Record<EvidenceCode, (args: EvidenceArgs) => string>>;
 
 export function invariantTexts(name: InvariantName): InvariantTexts {
-  return checks[name].texts;
+  return builtIn[name].texts;
 }
 
 export function evidenceSentences(language: Language): EvidenceSentences {
@@ -58,7 +58,7 @@ export function notExercisedSentences(language: Language): Readonly<Record<Invar
 }
 
 export function isViolationFinal(name: string): boolean {
-  return Object.values(checks).some((check) => check.name === name && check.isViolationFinal);
+  return Object.values(builtIn).some((check) => check.name === name && check.isViolationFinal);
 }
 
 export interface NamedVerdict extends Verdict<EvidenceCode> {
@@ -68,16 +68,16 @@ export interface NamedVerdict extends Verdict<EvidenceCode> {
 }
 
 /** Watches a trace event by event and judges it by some invariants; it never drives. */
-export class Watch {
+export class InvariantMonitor {
   readonly world = new WorldState();
-  readonly #folds: readonly { readonly check: Check<unknown, EvidenceCode>; readonly state: unknown }[];
+  readonly #folds: readonly { readonly check: Invariant<unknown, EvidenceCode>; readonly state: unknown }[];
 
   constructor(invariants: readonly InvariantName[], own: readonly QueriedInvariant[] = []) {
     // Each state is handed only to the check that made it.
-    const listed = Object.entries(checks).flatMap(([name, check]) =>
-      (invariants as readonly string[]).includes(name) ? [check as Check<unknown, EvidenceCode>] : [],
+    const listed = Object.entries(builtIn).flatMap(([name, check]) =>
+      (invariants as readonly string[]).includes(name) ? [check as Invariant<unknown, EvidenceCode>] : [],
     );
-    const all = [...listed, ...own.map((invariant) => ownInvariant(invariant) as Check<unknown, EvidenceCode>)];
+    const all = [...listed, ...own.map((invariant) => ownInvariant(invariant) as Invariant<unknown, EvidenceCode>)];
     this.#folds = all.map((check) => ({ check, state: check.initial() }));
   }
 

@@ -9,7 +9,7 @@ import {
   type InvariantTexts,
   noFindings,
   verdictOf,
-} from './check.js';
+} from './invariant.js';
 
 const texts = {
   explanation: {

@@ -1,5 +1,5 @@
 import type { Instant } from '../base/time.js';
-import type { Cluster } from './cluster.js';
+import type { Cluster } from './broker/cluster.js';
 
 /** A client's cached partition count for a topic, valid for `metadata.max.age.ms` (rule L11). */
 export class TopicMetadata {

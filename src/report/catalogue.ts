@@ -1,6 +1,6 @@
 import type { ColorSupportLevel } from 'chalk';
 import type { Language, LocalText } from '../model/text.js';
-import { chaptersOf } from './course.js';
+import { chaptersOf } from './lesson-order.js';
 import { paragraph } from './text/layout.js';
 import { paintFor } from './text/paint.js';
 

@@ -1,4 +1,4 @@
-import { variantOf } from '../engine/variant.js';
+import { variantOf } from '../engine/participants/variant.js';
 import type { ProgramVariant } from '../programs/program.js';
 import type { Scenario } from '../scenario/scenario.js';
 

@@ -1,13 +1,13 @@
 import { limits } from '../base/limits.js';
 import { formatDuration } from '../base/time.js';
-import { schemaOf } from '../engine/databases.js';
-import { variantOf } from '../engine/variant.js';
+import { variantOf } from '../engine/participants/variant.js';
+import { schemaOf } from '../engine/world/databases.js';
 import type { Language } from '../model/text.js';
 import { knobText } from '../programs/knob.js';
 import { programOf } from '../programs/registry.js';
 import { eventParts } from '../scenario/record-text.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { ActorSpec, ConfigValues, DatabaseSpec, ProcessSpec, ReaderSpec } from '../scenario/setup.js';
+import type { ActorSpec, ConfigValues, ConsumerSpec, DatabaseSpec, ProcessSpec } from '../scenario/setup.js';
 import { rowText } from './expectation-text.js';
 import { excerpt } from './text/excerpt.js';
 import { paragraph, widthOf } from './text/layout.js';
@@ -163,7 +163,7 @@ function actorText({ name, sessions, reader, producer, memory }: ActorSpec, word
   return `${name}: ${joinedParts(parts)}`;
 }
 
-function readerParts({ group, partitions, config }: ReaderSpec, { script }: Wording): string[] {
+function readerParts({ group, partitions, config }: ConsumerSpec, { script }: Wording): string[] {
   const how = partitions === null ? script.subscribes : `partitions [${partitions.join(', ')}]`;
   return [`group ${group}`, how, ...settings('consumer ', config)];
 }

@@ -1,5 +1,5 @@
 import type { Node } from 'yaml';
-import { sha256 } from '../base/hash.js';
+import { platform } from '#platform';
 import { type Diagnostic, isWarning } from '../model/diagnostic.js';
 import { scenario as scenarioRule } from './grammar/scenario.js';
 import type { ReadFile } from './link/databases.js';
@@ -35,7 +35,7 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
   }
   const reader = new Reader(text, (offset) => lines.linePos(offset).line);
   const read = scenarioRule.read(document.contents, reader);
-  const hashOf = (files: readonly string[]) => sha256([text, ...files].join('\0'));
+  const hashOf = (files: readonly string[]) => platform.sha256([text, ...files].join('\0'));
   const scenario = read && new Linker(read, reader, readFile).link(hashOf);
   const isRight = scenario && reader.diagnostics.every(({ code }) => isWarning(code));
   if (isRight) addWarnings(scenario, read, reader);

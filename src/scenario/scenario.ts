@@ -96,23 +96,3 @@ export type Step = StepAction & {
   readonly firstPartition: number | null;
   readonly expect: StepExpectation | null;
 };
-
-export type { RecordTemplate } from './link/record.js';
-export type { Statement } from './link/statement.js';
-export type {
-  ActorSpec,
-  ConfigValues,
-  DatabaseSpec,
-  EventSpec,
-  GroupSpec,
-  OwnInvariant,
-  ProcessSpec,
-  ReaderSpec,
-  ReplicaSpec,
-  SchemaSource,
-  SeedRows,
-  TopicSpec,
-} from './setup.js';
-export type { ActorAction, StepAction } from './steps/registry.js';
-export type { BrokerChange } from './steps/world/broker.js';
-export type { Until } from './steps/world/run.js';

@@ -1,6 +1,6 @@
-import { faultSchema, longForm, ofOneOperation } from './faults.js';
 import { config } from './grammar/config.js';
 import { record, row, stateExpectation, stepExpectation, violates } from './grammar/expectation.js';
+import { faultSchema, longForm, ofOneOperation } from './grammar/fault.js';
 import { binding, branch, scenario } from './grammar/scenario.js';
 import { step, steps } from './grammar/step.js';
 import { stepWord } from './steps/registry.js';

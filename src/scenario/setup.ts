@@ -74,7 +74,7 @@ export interface GroupSpec {
 }
 
 /** How somebody reads: with partitions of its own choice, or as a member of the group that is given its partitions. */
-export interface ReaderSpec {
+export interface ConsumerSpec {
   readonly group: string;
   /** Null: as a member of the group. */
   readonly partitions: readonly number[] | null;
@@ -88,7 +88,7 @@ export interface ProcessSpec {
   /** What the scenario names, or what its knobs make. */
   readonly variant: string;
   readonly database: string | null;
-  readonly reader: ReaderSpec | null;
+  readonly reader: ConsumerSpec | null;
   /** The topic that it writes to. */
   readonly topic: string | null;
   readonly producer: ConfigValues;
@@ -101,7 +101,7 @@ export interface ActorSpec {
   readonly name: string;
   /** The sessions it may open, each with its database. The one called '' is used where a step names none. */
   readonly sessions: Readonly<Record<string, string>>;
-  readonly reader: ReaderSpec | null;
+  readonly reader: ConsumerSpec | null;
   readonly producer: ConfigValues;
   /** What it remembers from the start, and again after a restart. */
   readonly memory: Readonly<Record<string, string | null>>;

@@ -2,8 +2,8 @@
 // `node bare.mjs plain` starts with initdb, `node bare.mjs archive` from the archive of the build.
 import { readFileSync } from 'node:fs';
 import { PGlite } from '@electric-sql/pglite';
-import { serverSettings } from '../../dist/postgres/bootstrap.js';
 import { archivePath } from '../../dist/postgres/pglite/archive.js';
+import { serverSettings } from '../../dist/postgres/pglite/bootstrap.js';
 
 const fromArchive = {
   loadDataDir: process.argv[2] === 'archive' ? new Blob([readFileSync(archivePath())]) : undefined,

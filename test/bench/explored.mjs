@@ -1,9 +1,10 @@
 // One world, explored for as long as it may take: `node explored.mjs <consumers> <events> <crashes> <seconds> [naive]`.
 // Prints as JSON what was covered. `naive` plays every schedule by itself, to its end, on PGlite.
-import { Explorer } from '../../dist/explore/explorer.js';
-import { CachingServer } from '../../dist/explore/remembered-server.js';
-import { prepareSetup } from '../../dist/explore/stage.js';
-import { endsOf } from '../../dist/explore/state-graph.js';
+
+import { prepareSetup } from '../../dist/explore/free-run/setup.js';
+import { CachingServer } from '../../dist/explore/reply-cache/caching-server.js';
+import { Explorer } from '../../dist/explore/search/explorer.js';
+import { endsOf } from '../../dist/explore/search/state-graph.js';
 import { PgliteServer } from '../../dist/postgres/pglite/pglite-server.js';
 import { loadScenario } from '../../dist/scenario/load.js';
 

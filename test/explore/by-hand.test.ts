@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { type Run, runBranch } from '../../src/engine/run.js';
-import { insertBefore, playByHand, stepsAsWritten } from '../../src/explore/by-hand.js';
-import { CachingServerPool } from '../../src/explore/remembered-servers.js';
-import { stopsOf } from '../../src/explore/stops.js';
+import { CachingServerPool } from '../../src/explore/reply-cache/caching-server-pool.js';
+import { insertBefore, playByHand, stepsAsWritten } from '../../src/explore/stepping/by-hand.js';
+import { stopsOf } from '../../src/explore/stepping/stops.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import type { ScheduledStep } from '../../src/scenario/schedule.js';
 import { bundledIds, bundledText } from '../support/bundled.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Bound } from '../../src/explore/search/bound.js';
-import type { End } from '../../src/explore/state-graph.js';
+import type { End } from '../../src/explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { programs } from '../../src/programs/registry.js';

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Explorer } from '../../src/explore/explorer.js';
-import { CachingServer } from '../../src/explore/remembered-server.js';
+import { prepareSetup } from '../../src/explore/free-run/setup.js';
+import { CachingServer } from '../../src/explore/reply-cache/caching-server.js';
 import type { StateTracker } from '../../src/explore/reply-cache/server-state.js';
 import type { Bound } from '../../src/explore/search/bound.js';
-import { prepareSetup } from '../../src/explore/stage.js';
-import { endsOf } from '../../src/explore/state-graph.js';
+import { Explorer } from '../../src/explore/search/explorer.js';
+import { endsOf } from '../../src/explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { scenarioOf, smallWorld } from '../support/play.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { shortestPaths } from '../../src/explore/counterexample/shortest-paths.js';
-import type { Move } from '../../src/explore/move.js';
-import { cellsOf, endsOf, type State } from '../../src/explore/state-graph.js';
+import type { Move } from '../../src/explore/free-run/move.js';
+import { cellsOf, endsOf, type State } from '../../src/explore/search/state-graph.js';
 import type { FaultKind } from '../../src/model/fault.js';
 
 type Next = readonly [actor: string, to: State, fault?: FaultKind];

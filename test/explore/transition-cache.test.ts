@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.js';
-import { Explorer, violatedIn } from '../../src/explore/explorer.js';
-import { type Move, moveText } from '../../src/explore/move.js';
-import { CachingServer } from '../../src/explore/remembered-server.js';
+import { type Move, moveText } from '../../src/explore/free-run/move.js';
+import { finishAndJudge, prepareSetup, startRun } from '../../src/explore/free-run/setup.js';
+import { CachingServer } from '../../src/explore/reply-cache/caching-server.js';
+import { Explorer, violatedIn } from '../../src/explore/search/explorer.js';
 import type { GlobalState } from '../../src/explore/search/global-state.js';
 import type { SearchState } from '../../src/explore/search/state-space.js';
-import { finishAndJudge, prepareSetup, startRun } from '../../src/explore/stage.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { bundledText } from '../support/bundled.js';

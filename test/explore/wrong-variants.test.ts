@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { usualFaults } from '../../src/cli/commands/explore-flags.js';
+import { usualFaults } from '../../src/cli/commands/explore/explore-flags.js';
 import type { Exploration } from '../../src/explore/explore.js';
 import type { Bound } from '../../src/explore/search/bound.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';

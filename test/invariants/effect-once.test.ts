@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../src/invariants/check.js';
+import type { Evidence } from '../../src/invariants/invariant.js';
 import { holds, judged, notExercised, type TraceCase, violated } from '../support/trace-builder.js';
 
 const again = (step: number, effect: string, event: string, actor = 'history', first = 'history'): Evidence => ({

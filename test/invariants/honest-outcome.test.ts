@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../src/invariants/check.js';
+import type { Evidence } from '../../src/invariants/invariant.js';
 import {
   historyDatabase,
   holds,

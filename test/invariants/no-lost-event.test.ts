@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Evidence } from '../../src/invariants/check.js';
+import type { Evidence } from '../../src/invariants/invariant.js';
 import type { ResetPolicy } from '../../src/model/names.js';
 import type { TableInfo } from '../../src/model/sql.js';
 import type { DatabaseInfo } from '../../src/trace/event.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
-import type { Evidence, Verdict } from '../../src/invariants/check.js';
-import { Watch } from '../../src/invariants/registry.js';
+import type { Evidence, Verdict } from '../../src/invariants/invariant.js';
+import { InvariantMonitor } from '../../src/invariants/registry.js';
 import type { SqlValue } from '../../src/model/sql.js';
 import { holds, notExercised, TraceBuilder, violated } from '../support/trace-builder.js';
 
@@ -40,7 +40,7 @@ test.each<[string, (trace: TraceBuilder) => unknown, Verdict]>([
 ])('an invariant of the scenario %s', (_, write, verdict) => {
   const trace = new TraceBuilder();
   write(trace);
-  const watch = new Watch(['effect-once'], [{ name: 'no-debt', message }]);
+  const watch = new InvariantMonitor(['effect-once'], [{ name: 'no-debt', message }]);
   for (const event of trace.events) watch.see(event);
   expect(watch.verdicts()).toEqual([
     { name: 'effect-once', applies: true, ...notExercised },
@@ -49,7 +49,7 @@ test.each<[string, (trace: TraceBuilder) => unknown, Verdict]>([
 });
 
 test('an invariant of the scenario shows its first rows, as many as there are pieces of evidence', () => {
-  const watch = new Watch([], [{ name: 'no-debt', message }]);
+  const watch = new InvariantMonitor([], [{ name: 'no-debt', message }]);
   const rows = Array.from({ length: limits.evidencePieces + 1 }, (_, index) => [String(index), null]);
   for (const event of answer(new TraceBuilder().step(), rows).events) watch.see(event);
   expect(watch.verdicts()[0]?.evidence).toEqual(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../src/invariants/check.js';
+import type { Evidence } from '../../src/invariants/invariant.js';
 import { holds, judged, notExercised, type TraceCase, violated } from '../support/trace-builder.js';
 
 const unseen = (step: number, wrote: string, saw: string, client = 'U'): Evidence => ({

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
-import { Watch } from '../../src/invariants/registry.js';
+import { InvariantMonitor } from '../../src/invariants/registry.js';
 import { INVARIANTS, type InvariantName } from '../../src/model/names.js';
 import { TraceBuilder } from '../support/trace-builder.js';
 
 describe('a watch', () => {
   test('lists what it was asked for, in the order of the registry and not of the question', () => {
-    const watch = new Watch(['drained', 'repository-contract', 'one-row-per-event']);
+    const watch = new InvariantMonitor(['drained', 'repository-contract', 'one-row-per-event']);
     expect(watch.verdicts()).toEqual([
       { name: 'one-row-per-event', applies: true, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 },
       { name: 'repository-contract', applies: false, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 },
@@ -15,15 +15,15 @@ describe('a watch', () => {
   });
 
   test('knows every invariant', () => {
-    expect(new Watch(INVARIANTS).verdicts().map(({ name }) => name)).toEqual(INVARIANTS);
+    expect(new InvariantMonitor(INVARIANTS).verdicts().map(({ name }) => name)).toEqual(INVARIANTS);
   });
 
   test('has no verdict on what it was not asked for', () => {
-    expect(new Watch(['drained']).verdicts().map(({ name }) => name)).toEqual(['drained']);
+    expect(new InvariantMonitor(['drained']).verdicts().map(({ name }) => name)).toEqual(['drained']);
   });
 
   test('may be asked at any time, and goes on watching', () => {
-    const watch = new Watch(['no-lost-event']);
+    const watch = new InvariantMonitor(['no-lost-event']);
     const said: string[] = [];
     for (const event of new TraceBuilder().step().record('e1').commit(1).pair('e1').events) {
       watch.see(event);

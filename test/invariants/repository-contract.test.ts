@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Evidence, Verdict } from '../../src/invariants/check.js';
+import type { Evidence, Verdict } from '../../src/invariants/invariant.js';
 import type { EvidenceCode } from '../../src/invariants/registry.js';
 import type { Operation, Outcome } from '../../src/model/names.js';
 import type { ClientView } from '../../src/trace/event.js';

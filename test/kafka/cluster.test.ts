@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { Cluster } from '../../src/kafka/cluster.js';
-import { Consumer } from '../../src/kafka/consumer.js';
+import { Cluster } from '../../src/kafka/broker/cluster.js';
+import { Consumer } from '../../src/kafka/consumer/consumer.js';
 import { KafkaRefusal } from '../../src/kafka/errors.js';
 import { answer, bounds, clusterWith, newRecord, readAll, reader, topic } from './rules/lab.js';
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { brokerSettings, topicSettings } from '../../src/kafka/broker-config.js';
+import { brokerSettings, topicSettings } from '../../src/kafka/config/broker-config.js';
 import {
   configureConsumer,
   configureProducer,
   consumerSettings,
   producerSettings,
-} from '../../src/kafka/client-config.js';
-import { configure, type Settings, validateSetting } from '../../src/kafka/config.js';
+} from '../../src/kafka/config/client-config.js';
+import { configure, type Settings, validateSetting } from '../../src/kafka/config/settings.js';
 import { answer } from './rules/lab.js';
 
 const all: readonly Settings[] = [topicSettings, brokerSettings, consumerSettings, producerSettings];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { commitException, pollException, produceException } from '../../src/kafka/client-exceptions.js';
 import { exceptionOf, injectableErrors } from '../../src/kafka/errors.js';
-import { commitException, pollException, produceException } from '../../src/kafka/seen-errors.js';
 
 test('each error that a scenario may inject has the name of its Java exception', () => {
   const names = [...new Set(Object.values(injectableErrors).flat())].map((code) => [code, exceptionOf(code)]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Consumer } from '../../src/kafka/consumer.js';
+import { Consumer } from '../../src/kafka/consumer/consumer.js';
 import { KafkaRefusal } from '../../src/kafka/errors.js';
 import { groupCluster } from './rules/group-lab.js';
 import { readMany, topic } from './rules/lab.js';

@@ -1,5 +1,5 @@
 import { type Run, runBranch } from '../../src/engine/run.js';
-import type { CachingServerPool } from '../../src/explore/remembered-servers.js';
+import type { CachingServerPool } from '../../src/explore/reply-cache/caching-server-pool.js';
 import type { Program, ProgramVariant } from '../../src/programs/program.js';
 import { programs } from '../../src/programs/registry.js';
 import type { Scenario } from '../../src/scenario/scenario.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { CachingServerPool } from '../../src/explore/remembered-servers.js';
+import { CachingServerPool } from '../../src/explore/reply-cache/caching-server-pool.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { programs } from '../../src/programs/registry.js';
 import { runFindings } from '../../src/report/run-findings.js';

@@ -1,6 +1,6 @@
 import { scenarioStart } from '../../src/base/time.js';
-import type { Evidence, Verdict } from '../../src/invariants/check.js';
-import { Watch } from '../../src/invariants/registry.js';
+import type { Evidence, Verdict } from '../../src/invariants/invariant.js';
+import { InvariantMonitor } from '../../src/invariants/registry.js';
 import type { InvariantName, Operation, Outcome, ResetPolicy } from '../../src/model/names.js';
 import type { LogRecord } from '../../src/model/record.js';
 import type { Row, RowChange, TableInfo, TableRole } from '../../src/model/sql.js';
@@ -244,7 +244,7 @@ export class TraceBuilder {
 
   /** What one invariant says about everything written so far. */
   verdict(name: InvariantName): Verdict {
-    const watch = new Watch([name]);
+    const watch = new InvariantMonitor([name]);
     for (const event of this.events) watch.see(event);
     const [judged] = watch.verdicts();
     if (!judged) throw new Error(`${name} is no invariant`);

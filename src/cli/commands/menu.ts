@@ -3,7 +3,7 @@ import { catalogue } from '../../app/catalogue.js';
 import { setLanguage, words } from '../../app/words.js';
 import type { Language } from '../../model/text.js';
 import type { CatalogueEntry } from '../../report/catalogue.js';
-import { course } from '../../report/course.js';
+import { course } from '../../report/lesson-order.js';
 import { exitCodes } from '../exit.js';
 import { leavingInterrupts } from '../interrupt.js';
 import { noProgress, type ProgressFile, progressFile } from '../progress.js';

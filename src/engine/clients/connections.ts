@@ -1,8 +1,8 @@
 import { present } from '../../base/assert.js';
 import type { SqlOperation } from '../../model/names.js';
+import { sessionName } from '../../model/session-name.js';
 import type { Database } from '../../postgres/ports.js';
 import type { SqlWorld } from '../operations/sql-call.js';
-import { sessionName } from '../session-name.js';
 import type { Connection } from './connection.js';
 
 /** The database connections of one life of a participant, by session. The default session is called ''. */

@@ -1,9 +1,9 @@
 import type { Instant } from '../../base/time.js';
-import { Consumer } from '../../kafka/consumer.js';
-import type { ConsumerEvent } from '../../kafka/consumer-event.js';
+import { Consumer } from '../../kafka/consumer/consumer.js';
+import type { ConsumerEvent } from '../../kafka/consumer/consumer-event.js';
 import type { Outcome } from '../../model/names.js';
 import { eventIdOf, type LogRecord } from '../../model/record.js';
-import type { GroupSpec, ReaderSpec } from '../../scenario/scenario.js';
+import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.js';
 import type { RecordConcluded } from '../../trace/event.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
@@ -24,7 +24,7 @@ export class ConsumerSession {
     readonly world: KafkaWorld,
     /** The participant's name. */
     readonly owner: string,
-    readonly spec: ReaderSpec,
+    readonly spec: ConsumerSpec,
     readonly group: GroupSpec,
   ) {
     this.#client = this.#createClient();

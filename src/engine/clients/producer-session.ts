@@ -1,9 +1,10 @@
 import type { Instant } from '../../base/time.js';
-import { findIdempotenceConflict } from '../../kafka/client-config.js';
-import { type EnqueuedRecord, Producer } from '../../kafka/producer.js';
+import { findIdempotenceConflict } from '../../kafka/config/client-config.js';
+import { type EnqueuedRecord, Producer } from '../../kafka/producer/producer.js';
 import { eventIdOf, type NewRecord } from '../../model/record.js';
-import type { ConfigValues, RecordTemplate } from '../../scenario/scenario.js';
-import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../memory.js';
+import type { RecordTemplate } from '../../scenario/link/record.js';
+import type { ConfigValues } from '../../scenario/setup.js';
+import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../participants/memory.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
 export interface PreparedRecord {

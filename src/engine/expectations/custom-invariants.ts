@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.js';
 import type { Database } from '../../postgres/ports.js';
-import type { OwnInvariant } from '../../scenario/scenario.js';
+import type { OwnInvariant } from '../../scenario/setup.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
 import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
 

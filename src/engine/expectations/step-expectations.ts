@@ -4,8 +4,8 @@ import type { Expected, ExpectedRecord, StepExpectation } from '../../scenario/e
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { ExpectationChecker } from '../expectations.js';
 import { printRecords, printRows } from './comparison-text.js';
+import type { ExpectationChecker } from './expectation-checker.js';
 
 /**
  * Checks a finished step against its `expect`. `events` holds everything since the step began, because a late reply

@@ -1,7 +1,7 @@
 import { rowCountOf } from '../../model/sql.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import type { ExpectationChecker } from '../expectations.js';
+import type { ExpectationChecker } from './expectation-checker.js';
 
 /**
  * Checks `expect.blocked` and `expect.resumed`. Unlike other expectations, these do not wait for the step's reply.

@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
-import type { SentCommit } from '../../kafka/async-commits.js';
+import { pollException } from '../../kafka/client-exceptions.js';
+import type { SentCommit } from '../../kafka/consumer/async-commits.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
-import { pollException } from '../../kafka/seen-errors.js';
 import { eventIdOf, type LogRecord } from '../../model/record.js';
 import { type ConsumedRecord, KafkaError } from '../../programs/ports.js';
 import type { RecordRef } from '../../trace/event.js';

@@ -1,7 +1,7 @@
 import type { ItemRead, ItemWritten } from '../../model/item.js';
 import type { ReadsItem, WritesItem } from '../../scenario/scenario.js';
 import type { ClientView, OperationResult, ServerView } from '../../trace/event.js';
-import { evaluate, type Scope } from '../memory.js';
+import { evaluate, type Scope } from '../participants/memory.js';
 import type { ServerResult } from './server-call.js';
 
 /** The evaluated `writes` and `reads` of a step, for the invariants read-your-writes and monotonic-reads. */

@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
+import { produceException } from '../../kafka/client-exceptions.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
-import type { Acknowledgement, EnqueuedRecord } from '../../kafka/producer.js';
-import { produceException } from '../../kafka/seen-errors.js';
+import type { Acknowledgement, EnqueuedRecord } from '../../kafka/producer/producer.js';
 import type { LogRecord } from '../../model/record.js';
 import type { SqlValue } from '../../model/sql.js';
 import type { ProducerSession } from '../clients/producer-session.js';

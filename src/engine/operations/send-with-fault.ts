@@ -1,8 +1,8 @@
 import type { ClientView } from '../../trace/event.js';
-import type { FaultPlan } from '../fault-plan.js';
 import type { Recorder } from '../recorder.js';
 import type { InFlight } from '../world/in-flight.js';
 import type { LockWaits } from '../world/lock-waits.js';
+import type { FaultPlan } from './fault-plan.js';
 import { operationEvent, type ResultTiming, type SentOperation } from './operation-event.js';
 import type { Sender } from './sender.js';
 import type { NoReply, ServerCall, ServerResult } from './server-call.js';

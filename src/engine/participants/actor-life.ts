@@ -1,6 +1,6 @@
 import type { LogRecord } from '../../model/record.js';
 import type { ProducerSession } from '../clients/producer-session.js';
-import type { ActorMemory } from '../memory.js';
+import type { ActorMemory } from './memory.js';
 import type { Life } from './participant.js';
 
 export interface ActorLife extends Life {

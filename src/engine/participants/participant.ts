@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { Database } from '../../postgres/ports.js';
-import type { ActorSpec, GroupSpec, ProcessSpec, ReaderSpec } from '../../scenario/scenario.js';
+import type { ActorSpec, ConsumerSpec, GroupSpec, ProcessSpec } from '../../scenario/setup.js';
 import { Connections } from '../clients/connections.js';
 import { ConsumerSession } from '../clients/consumer-session.js';
 import type { Sender } from '../operations/sender.js';
@@ -23,7 +23,7 @@ export interface Life {
 /** The life cycle of actors and processes: start, crash or stop, freeze and thaw. `Connections` reconnects. */
 export abstract class Participant<L extends Life> {
   readonly name: string;
-  readonly #consumerSpec: ReaderSpec | null;
+  readonly #consumerSpec: ConsumerSpec | null;
   #life: L | null = null;
 
   constructor(

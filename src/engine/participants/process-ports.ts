@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
-import type { EnqueuedRecord } from '../../kafka/producer.js';
+import type { EnqueuedRecord } from '../../kafka/producer/producer.js';
 import { eventIdOf, type NewRecord } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
 import {

@@ -2,15 +2,16 @@ import { present } from '../../base/assert.js';
 import type { ActorStep } from '../../model/names.js';
 import { eventIdOf, type LogRecord } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
-import type { ActorAction, Step } from '../../scenario/scenario.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { ActorAction } from '../../scenario/steps/registry.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
-import { evaluate, evaluateNumber, evaluateQueued, type MemoryValue, type Scope } from '../memory.js';
 import { CommitOffsetCall, FetchCall, JoinCall, LeaveCall } from '../operations/consumer-calls.js';
 import { EffectCall } from '../operations/effect-call.js';
 import { ProduceCall } from '../operations/produce-call.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { SqlCall, type SqlRequest } from '../operations/sql-call.js';
 import type { ActorLife } from '../participants/actor-life.js';
+import { evaluate, evaluateNumber, evaluateQueued, type MemoryValue, type Scope } from '../participants/memory.js';
 import type { ParticipantWorld } from '../participants/participant.js';
 
 export interface ActorRequest {

@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
 import { recordName } from '../../model/record.js';
-import type { Until } from '../../scenario/scenario.js';
-import type { FaultPlan } from '../fault-plan.js';
-import type { Process, RunEnd } from '../process.js';
+import type { Until } from '../../scenario/steps/world/run.js';
+import type { FaultPlan } from '../operations/fault-plan.js';
+import type { Process, RunEnd } from '../participants/process.js';
 import { type StepOrigin, skipStep } from './skip-step.js';
 
 /** Runs one unit of work, or pauses it before the operation `until`. */

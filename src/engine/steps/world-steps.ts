@@ -1,12 +1,13 @@
 import { present } from '../../base/assert.js';
 import type { WorldStep } from '../../model/names.js';
-import type { BrokerChange, Step } from '../../scenario/scenario.js';
+import { sessionName } from '../../model/session-name.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { BrokerChange } from '../../scenario/steps/world/broker.js';
+import { brokerText } from '../../scenario/steps/world/broker.js';
 import type { BrokerChanged } from '../../trace/event.js';
-import type { ExpectationChecker } from '../expectations.js';
-import type { FaultPlan } from '../fault-plan.js';
-import { sessionName } from '../session-name.js';
-import { brokerText } from '../step-subject.js';
-import type { World } from '../world.js';
+import type { ExpectationChecker } from '../expectations/expectation-checker.js';
+import type { FaultPlan } from '../operations/fault-plan.js';
+import type { World } from '../world/world.js';
 import { runOneUnit, runUntilIdle } from './run-process.js';
 import { originOf, skipStep } from './skip-step.js';
 

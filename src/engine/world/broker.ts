@@ -1,4 +1,4 @@
-import type { BrokerChange } from '../../scenario/scenario.js';
+import type { BrokerChange } from '../../scenario/steps/world/broker.js';
 
 /** The outages and rejections that `broker` steps have set up. The log itself is in src/kafka. */
 export class Broker {

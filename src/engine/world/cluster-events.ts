@@ -1,5 +1,5 @@
-import type { Cluster } from '../../kafka/cluster.js';
-import type { ClusterEvent, GroupView } from '../../kafka/cluster-event.js';
+import type { Cluster } from '../../kafka/broker/cluster.js';
+import type { ClusterEvent, GroupView } from '../../kafka/broker/cluster-event.js';
 import type { TraceEvent } from '../../trace/event.js';
 
 /** Takes the cluster's new events and converts them to trace events. A client id is a participant's name. */

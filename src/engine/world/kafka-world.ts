@@ -1,4 +1,4 @@
-import type { Cluster } from '../../kafka/cluster.js';
+import type { Cluster } from '../../kafka/broker/cluster.js';
 import type { Recorder } from '../recorder.js';
 import type { Broker } from './broker.js';
 

@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { Replica } from '../../postgres/ports.js';
-import type { ReplicaSpec } from '../../scenario/scenario.js';
+import type { ReplicaSpec } from '../../scenario/setup.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
 
 interface Standby {

@@ -1,7 +1,8 @@
 import type { Instant } from '../../base/time.js';
-import type { ActorSpec, BranchSpec, ProcessSpec, Scenario } from '../../scenario/scenario.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
 import type { DatabaseInfo, ParticipantInfo, WorldBegan } from '../../trace/event.js';
-import { variantOf } from '../variant.js';
+import { variantOf } from '../participants/variant.js';
 
 /** The first event of a trace. It lists the databases, topics, groups and participants. */
 export function worldBeganEvent(

@@ -4,7 +4,7 @@ import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/schedule.js';
 import type { FreeRun } from '../free-run/free-run.js';
-import { faultOf, type Move } from '../move.js';
+import { faultOf, type Move } from '../free-run/move.js';
 
 /** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
 interface Turn {

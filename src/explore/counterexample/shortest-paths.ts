@@ -1,5 +1,5 @@
-import type { Move } from '../move.js';
-import { type Edge, postOrder, type State } from '../state-graph.js';
+import type { Move } from '../free-run/move.js';
+import { type Edge, postOrder, type State } from '../search/state-graph.js';
 
 /** A path from the root, as a linked list. */
 interface Path {

@@ -1,4 +1,4 @@
-import type { Process } from '../../engine/process.js';
+import type { Process } from '../../engine/participants/process.js';
 import type { Request } from '../../programs/ports.js';
 
 /** The state of the loop that runs a process's units of work. A new field must also go into `FreeRun.#memoryOf`. */

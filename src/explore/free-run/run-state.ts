@@ -1,8 +1,8 @@
-import type { Process } from '../../engine/process.js';
+import type { Process } from '../../engine/participants/process.js';
 import { isSqlOperation } from '../../model/names.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { MoveAction } from '../move.js';
+import type { MoveAction } from './move.js';
 
 /** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
 export interface SharedState {

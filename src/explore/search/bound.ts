@@ -1,7 +1,7 @@
 import type { FaultKind } from '../../model/fault.js';
 import { allOperations } from '../../programs/operations.js';
-import { impossible } from '../../scenario/faults.js';
-import { faultOf, type Move } from '../move.js';
+import { impossible } from '../../scenario/grammar/fault.js';
+import { faultOf, type Move } from '../free-run/move.js';
 
 /** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
 export interface Bound {

@@ -1,5 +1,5 @@
 import { present } from '../../base/assert.js';
-import type { Interest } from '../../invariants/check.js';
+import type { Interest } from '../../invariants/invariant.js';
 import type { EngineRefusal } from '../../postgres/ports.js';
 import type { CachedReply, Query } from '../reply-cache/server-state.js';
 import { nameOfKey, numberOfKey, sessionKey } from '../reply-cache/session-key.js';

@@ -1,10 +1,10 @@
 import { limits } from '../../base/limits.js';
 import type { EngineRefusal } from '../../postgres/ports.js';
-import type { Move, MoveAction } from '../move.js';
+import type { Move, MoveAction } from '../free-run/move.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
-import type { Edge, State } from '../state-graph.js';
 import { type Bound, countFault, type FaultsUsed, withFaults } from './bound.js';
 import type { GlobalState } from './global-state.js';
+import type { Edge, State } from './state-graph.js';
 import type { MoveFailure, PlayedMove, TransitionCache } from './transition-cache.js';
 
 /** A node of the graph, identified by its global state and the faults used to reach it. */

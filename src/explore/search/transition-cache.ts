@@ -1,8 +1,8 @@
 import { assert, present } from '../../base/assert.js';
-import type { Interest } from '../../invariants/check.js';
+import type { Interest } from '../../invariants/invariant.js';
 import type { EngineRefusal } from '../../postgres/ports.js';
+import { type Move, moveText } from '../free-run/move.js';
 import type { ParticipantSessions } from '../free-run/run-state.js';
-import { type Move, moveText } from '../move.js';
 import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-state.js';
 import type { GlobalState, StatePart } from './global-state.js';
 import { type LocalTransition, LocalTransitionCache } from './local-transition-cache.js';

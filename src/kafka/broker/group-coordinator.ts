@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/time.js';
-import type { BrokerConfig } from '../broker-config.js';
-import type { Emit, GroupView } from '../cluster-event.js';
+import type { BrokerConfig } from '../config/broker-config.js';
 import { type BrokerErrorName, KafkaRefusal } from '../errors.js';
+import type { Emit, GroupView } from './cluster-event.js';
 import {
   Group,
   type JoinCallback,

@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/time.js';
-import type { GroupState, GroupView } from '../cluster-event.js';
 import type { BrokerErrorName } from '../errors.js';
+import type { GroupState, GroupView } from './cluster-event.js';
 
 /** Identifies the sender of a group request, such as OffsetCommit or Heartbeat. */
 export interface MemberIdentity {

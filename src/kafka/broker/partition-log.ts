@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/time.js';
 import type { LogRecord, NewRecord } from '../../model/record.js';
-import { type TopicConfig, topicSettings } from '../broker-config.js';
-import { configure } from '../config.js';
+import { type TopicConfig, topicSettings } from '../config/broker-config.js';
+import { configure } from '../config/settings.js';
 import { KafkaRefusal } from '../errors.js';
 import { recordBatchBytes } from '../record-size.js';
 import { type BatchIdentity, ProducerState } from './producer-state.js';

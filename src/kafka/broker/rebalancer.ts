@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/time.js';
-import type { BrokerConfig } from '../broker-config.js';
-import type { Emit, GroupView, RemovalCause } from '../cluster-event.js';
+import type { BrokerConfig } from '../config/broker-config.js';
 import type { BrokerErrorName } from '../errors.js';
+import type { Emit, GroupView, RemovalCause } from './cluster-event.js';
 import {
   type Group,
   type JoinCallback,

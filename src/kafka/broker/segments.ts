@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/time.js';
-import type { TopicConfig } from '../broker-config.js';
+import type { TopicConfig } from '../config/broker-config.js';
 
 /** One file of a partition's log. Retention deletes whole segments (rule R1). */
 export interface Segment {

@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/time.js';
-import type { ConsumerConfig } from '../client-config.js';
+import type { ConsumerConfig } from '../config/client-config.js';
 
 /** The part of the consumer that auto-commit uses. */
 export interface AutoCommitHost {

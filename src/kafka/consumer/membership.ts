@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/time.js';
+import type { Cluster } from '../broker/cluster.js';
 import type { JoinReply, MemberIdentity, SyncReply } from '../broker/group.js';
-import type { ConsumerConfig } from '../client-config.js';
-import type { Cluster } from '../cluster.js';
+import type { ConsumerConfig } from '../config/client-config.js';
 import { type BrokerErrorName, KafkaRefusal } from '../errors.js';
 import { TopicMetadata } from '../topic-metadata.js';
 import { HeartbeatTimer } from './heartbeat-timer.js';

@@ -1,8 +1,8 @@
 import type { Instant } from '../../base/time.js';
 import type { LogRecord } from '../../model/record.js';
-import type { Cluster } from '../cluster.js';
-import type { ConsumerEvent, PositionCause } from '../consumer-event.js';
+import type { Cluster } from '../broker/cluster.js';
 import { KafkaRefusal } from '../errors.js';
+import type { ConsumerEvent, PositionCause } from './consumer-event.js';
 import type { ParsedReset } from './offset-reset.js';
 
 /** `request.timeout.ms`: how long the client waits before it retries an offset lookup that found nothing. */

@@ -1,6 +1,6 @@
 import { seededRandom } from '../../base/random.js';
 import type { Instant } from '../../base/time.js';
-import type { ProducerConfig } from '../client-config.js';
+import type { ProducerConfig } from '../config/client-config.js';
 import type { PartitionerName } from './partitioner.js';
 
 /**

@@ -4,7 +4,7 @@
 import { present } from '../../base/assert.js';
 import type { Row, SqlValue } from '../../model/sql.js';
 import { identifier, literal } from '../sql/quote.js';
-import { walPositionFunctions } from '../sql/wall-clock.js';
+import { walPositionFunctions } from '../sql/unrepeatable.js';
 import { firstPosition } from './commit-log.js';
 import { parseRowText } from './row-text.js';
 

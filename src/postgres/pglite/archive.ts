@@ -2,8 +2,8 @@
 // the files does not.
 
 import { platform } from '#platform';
-import { bootstrapSql, serverSettings } from '../bootstrap.js';
 import { Backend } from './backend.js';
+import { bootstrapSql, serverSettings } from './bootstrap.js';
 
 const { files } = platform;
 

@@ -3,11 +3,11 @@ import { pageinspect } from '@electric-sql/pglite/contrib/pageinspect';
 import { platform } from '#platform';
 import { Bug } from '../../base/assert.js';
 import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
-import { serverSettings } from '../bootstrap.js';
 import { EngineBroken } from '../ports.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
-import { LockWaitDetector } from '../sessions/lock-waits.js';
+import { LockWaitDetector } from '../sessions/lock-wait-detector.js';
+import { serverSettings } from './bootstrap.js';
 
 /** The status in ReadyForQuery: idle, in a transaction, in an aborted transaction. */
 export type TransactionStatus = 'I' | 'T' | 'E';

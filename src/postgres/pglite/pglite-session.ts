@@ -2,7 +2,7 @@ import type { RowChange, SqlValue } from '../../model/sql.js';
 import { executeOnStandby } from '../changes/hot-standby.js';
 import type { ResumedStatement, Session, SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
-import type { ResumedCall } from '../sessions/waiting.js';
+import type { ResumedCall } from '../sessions/wait-queue.js';
 import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.js';
 
 /** Calls a method of `Instance` in the worker thread. */

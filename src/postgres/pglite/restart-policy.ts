@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import { maySurviveReset } from '../sql/setting-words.js';
+import { maySurviveReset } from '../sql/setting-changes.js';
 
 /** Tracks the changes that a reset cannot undo: catalogue bloat and settings that persist. */
 export class RestartPolicy {

@@ -1,7 +1,7 @@
-import type { DatabaseState } from '../catalogue.js';
 import { identifier, literal } from '../sql/quote.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import type { Backend } from './backend.js';
+import type { DatabaseState } from './database-state.js';
 
 /**
  * Keeps the emptied databases of the last scenario. Creating and dropping tables is most of PostgreSQL's work in a

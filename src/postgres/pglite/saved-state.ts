@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
-import type { Table } from '../catalogue.js';
 import type { SavedState } from '../ports.js';
 import { identifier, literal } from '../sql/quote.js';
+import type { Table } from '../table.js';
 import type { Backend } from './backend.js';
 
 type Databases = ReadonlyMap<string, { readonly tables: readonly Table[] }>;

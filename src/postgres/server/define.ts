@@ -1,12 +1,12 @@
 import type { SqlFailure } from '../../model/sql.js';
-import { roleSql } from '../bootstrap.js';
-import type { TypedTable } from '../catalogue.js';
 import { type DefinitionFailed, failureOfDefinition, refusalOfDefinition } from '../definition-failed.js';
+import { roleSql } from '../setup-sql.js';
 import { identifier } from '../sql/quote.js';
-import { translateSchemaError } from './border.js';
+import type { TypedTable } from '../table.js';
 import { waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
 import type { RunContext } from './run-context.js';
+import { translateSchemaError } from './schema-errors.js';
 import type { ServerDatabase } from './server-session.js';
 import { setRoleSql, settingsFor } from './session-setup.js';
 import { captureTables, readTables } from './tables.js';

@@ -27,7 +27,7 @@ async function openServer(address: ServerAddress): Promise<OpenedServer> {
     const run = present(rows[0]?.[0], 'id of the run');
     // Marks the run as alive, so that `dropAbandoned` in another run leaves it alone.
     await admin.runInternal(`SET application_name = ${sharedSchema(run)}`);
-    await dropAbandoned(admin, facts.ownRoles);
+    await dropAbandoned(admin, facts.hasSeparateRoles);
     return { admin, facts, run };
   } catch (error) {
     admin.close();

@@ -2,9 +2,9 @@ import { assert, Bug, present } from '../../base/assert.js';
 import type { Host } from '../../base/host.js';
 import { limits } from '../../base/limits.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
-import type { TypedTable } from '../catalogue.js';
 import type { Database, DatabaseServer, Replica, SavedState, Session, TableRows } from '../ports.js';
 import { EngineRefusal } from '../ports.js';
+import type { TypedTable } from '../table.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
 import { Aborter } from './aborter.js';
 import type { ServerAddress } from './address.js';
@@ -13,12 +13,12 @@ import { dropRun, terminateBackends, waitForExit } from './clean-up.js';
 import type { ServerConnection } from './connection.js';
 import { defineDatabase } from './define.js';
 import { ServerReplicas } from './replicas.js';
+import { ReplyNormaliser } from './reply-normaliser.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
 import { RunNames } from './run-names.js';
 import { runSchemaSql } from './run-schema.js';
 import type { ServerFacts } from './server-facts.js';
 import { type ServerDatabase, ServerSession } from './server-session.js';
-import { ReplyNormaliser } from './shown.js';
 import { readTables, TableLocked } from './tables.js';
 import { ServerUnavailable } from './unavailable.js';
 
@@ -111,7 +111,7 @@ export class PostgresServer implements DatabaseServer {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     assert(this.#databases.size < limits.databases, `more than ${limits.databases} databases`);
     const { names, facts } = this.#calls.run;
-    const roles = facts.ownRoles ? names.roles(this.#databases.size + 1) : null;
+    const roles = facts.hasSeparateRoles ? names.roles(this.#databases.size + 1) : null;
     const schema = names.schemaOf(name);
     const database = { name, schema, definition, readOnly, roles, tables: [], columnTypes: new Map() };
     this.#databases.set(name, database);
@@ -286,7 +286,7 @@ export class PostgresServer implements DatabaseServer {
     if (!this.#hasObjects) return;
     const { admin, facts } = this.#opened;
     await admin.runInternal('ROLLBACK');
-    await dropRun(admin, run, facts.ownRoles);
+    await dropRun(admin, run, facts.hasSeparateRoles);
   }
 
   #pause(): Promise<void> {

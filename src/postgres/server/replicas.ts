@@ -1,6 +1,5 @@
 import { present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
-import type { TypedTable } from '../catalogue.js';
 import { CommitLog, firstPosition } from '../changes/commit-log.js';
 import {
   makePassiveSql,
@@ -17,6 +16,7 @@ import {
 import { toRowChanges } from '../changes/row-changes.js';
 import { parseRowText } from '../changes/row-text.js';
 import { identifier } from '../sql/quote.js';
+import type { TypedTable } from '../table.js';
 import { createSchema, readInitialRows, runDefinition } from './define.js';
 import type { RunContext } from './run-context.js';
 import type { ServerDatabase } from './server-session.js';

@@ -5,9 +5,9 @@ import type { EngineLimits } from '../watchdog.js';
 import type { Aborter } from './aborter.js';
 import type { ServerAddress } from './address.js';
 import type { ServerConnection } from './connection.js';
+import type { ReplyNormaliser } from './reply-normaliser.js';
 import type { RunNames } from './run-names.js';
 import type { ServerFacts } from './server-facts.js';
-import type { ReplyNormaliser } from './shown.js';
 
 /**
  * If one of the scenario's `texts` mentions transaction ids, gives the normaliser its literals and the server's next

@@ -1,4 +1,4 @@
-import type { DatabaseRoles } from '../bootstrap.js';
+import type { DatabaseRoles } from '../setup-sql.js';
 
 /** PostgreSQL truncates longer identifiers. */
 const maxNameBytes = 63;

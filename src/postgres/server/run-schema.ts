@@ -1,5 +1,5 @@
-import { clockSql } from '../bootstrap.js';
 import { captureSql } from '../changes/capture.js';
+import { clockSql } from '../setup-sql.js';
 import { literal } from '../sql/quote.js';
 import { schemaComment } from './run-names.js';
 

@@ -15,15 +15,15 @@ export interface ServerFacts {
    * Whether sessions get separate roles, as in PGlite. That requires a superuser. Otherwise they run as the URL's user,
    * who owns the tables: dynamic SQL can then change the schema, and row security policies do not apply.
    */
-  readonly ownRoles: boolean;
+  readonly hasSeparateRoles: boolean;
   /**
    * Whether backends report their deadlock checks. That requires a superuser, or the SET privilege on
    * `privilegedSettings`. With the reports, the deadlock victim is always the session that completes the cycle; without
    * them, nearly always.
    */
-  readonly toldChecks: boolean;
+  readonly hasLockNotices: boolean;
   /** Whether a backend soon notices that its client was killed, even while it waits or runs a statement. */
-  readonly watchful: boolean;
+  readonly detectsLostClient: boolean;
   /** The server's default `deadlock_timeout`. */
   readonly deadlockMilliseconds: number;
 }
@@ -37,7 +37,7 @@ export async function readFacts(admin: ServerConnection, place: string): Promise
   const majorVersion = Math.floor(Number(number) / 10_000);
   if (majorVersion < oldestVersion) throw new ServerUnavailable('too-old', place, version ?? null);
   const maySetAll = privilegedSettings.map((name) => `has_parameter_privilege(${literal(name)}, 'SET')`).join(' AND ');
-  const [standby, mayCreate, superuser, toldChecks, deadlock, collation] = await selectRow(
+  const [standby, mayCreate, superuser, hasLockNotices, deadlock, collation] = await selectRow(
     admin,
     `pg_is_in_recovery(), has_database_privilege(current_database(), 'CREATE'),
      (SELECT rolsuper FROM pg_roles WHERE rolname = session_user), ${maySetAll},
@@ -46,16 +46,16 @@ export async function readFacts(admin: ServerConnection, place: string): Promise
        FROM pg_database d WHERE datname = current_database())`,
   );
   const clientCheckSql = Object.entries(clientCheckSettings).map(([name, value]) => `SET ${name} = ${literal(value)}`);
-  const watchful = (await admin.script(clientCheckSql.join('; '))).failure === null;
+  const detectsLostClient = (await admin.script(clientCheckSql.join('; '))).failure === null;
   if (standby === 't') throw new ServerUnavailable('read-only', place);
   if (mayCreate !== 't') throw new ServerUnavailable('no-right', place);
   return {
     version: present(version, 'version'),
     majorVersion,
     collation: present(collation, 'collation'),
-    ownRoles: superuser === 't',
-    toldChecks: toldChecks === 't',
-    watchful,
+    hasSeparateRoles: superuser === 't',
+    hasLockNotices: hasLockNotices === 't',
+    detectsLostClient,
     deadlockMilliseconds: Number(deadlock),
   };
 }

@@ -1,10 +1,10 @@
 import type { Instant } from '../../base/time.js';
 import type { Row, RowChange, SqlValue } from '../../model/sql.js';
-import type { DatabaseRoles } from '../bootstrap.js';
 import { executeOnStandby } from '../changes/hot-standby.js';
 import type { BackendReply } from '../pglite/backend.js';
 import type { ResumedStatement, Session, SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
+import type { DatabaseRoles } from '../setup-sql.js';
 import type { ServerConnection } from './connection.js';
 import type { ServerTable } from './tables.js';
 import type { SentStatement, Waiter } from './wait-detector.js';

@@ -1,7 +1,7 @@
 import { type Instant, isoInstant } from '../../base/time.js';
 import type { Row } from '../../model/sql.js';
 import { EngineRefusal } from '../ports.js';
-import { findChangedSetting } from '../session-role.js';
+import { findChangedSetting } from '../protected-settings.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, Settings } from './connection.js';
 import type { ServerFacts } from './server-facts.js';
@@ -31,8 +31,8 @@ export function settingsFor(database: ServerDatabase, shared: string, facts: Ser
   return {
     ...commonSettings,
     ...(facts.majorVersion >= 17 ? version17Settings : {}),
-    ...(facts.watchful ? clientCheckSettings : {}),
-    ...(facts.toldChecks ? lockNoticeSettings : {}),
+    ...(facts.detectsLostClient ? clientCheckSettings : {}),
+    ...(facts.hasLockNotices ? lockNoticeSettings : {}),
     ...sessionSettings(searchPath(shared, database), now),
     ...(database.readOnly ? { default_transaction_read_only: 'on' } : {}),
   };

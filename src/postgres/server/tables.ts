@@ -1,15 +1,9 @@
 import { present } from '../../base/assert.js';
-import type { DatabaseRoles } from '../bootstrap.js';
-import {
-  captureStatements,
-  columnListsQuery,
-  needsColumnLists,
-  type Table,
-  type TypedTable,
-  tablesQuery,
-} from '../catalogue.js';
+import { captureStatements, columnListsQuery, needsColumnLists, tablesQuery } from '../changes/capture-triggers.js';
 import type { TypedResult } from '../server-ids.js';
+import type { DatabaseRoles } from '../setup-sql.js';
 import { identifier, literal } from '../sql/quote.js';
+import type { Table, TypedTable } from '../table.js';
 import type { ServerConnection } from './connection.js';
 
 export interface ServerTable extends Table {

@@ -93,7 +93,7 @@ export class WaitDetector {
    * have run their deadlock checks. Otherwise one of them could become the victim of a cycle that `session` completes.
    */
   async awaitDeadlockChecks(session: Waiter, sessions: readonly Waiter[]): Promise<void> {
-    if (this.run.facts.toldChecks) return;
+    if (this.run.facts.hasLockNotices) return;
     for (let round = 1; ; round++) {
       this.run.aborter.throwIfAborted();
       const waiting = sessions.filter(({ sent }) => sent !== null && !sent.ended);
@@ -144,7 +144,7 @@ export class WaitDetector {
     const { sent, connection } = session;
     // In a cycle, one of the sessions is about to get 40P01.
     if (!wait || !sent || reaches(session, session, waits)) return false;
-    if (!this.run.facts.toldChecks || !wait.isLockWait || sent.since === wait.since) return true;
+    if (!this.run.facts.hasLockNotices || !wait.isLockWait || sent.since === wait.since) return true;
     const isChecked = connection.isStillWaiting && connection.deadlockChecks > sent.checksBefore;
     return isChecked || wait.milliseconds > noticeTimeoutMilliseconds;
   }

@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
 import { advisoryLocksConflict, type LockRequest, type RowLockRequest, rowLocksConflict } from './lock-request.js';
-import { lockKinds } from './lock-waits.js';
+import { lockKinds } from './lock-wait-detector.js';
 import type { LockStrength } from './row-locks.js';
 import type { Wait } from './session-scheduler.js';
 import type { SessionState } from './session-state.js';

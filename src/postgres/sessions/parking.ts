@@ -1,9 +1,9 @@
 import { Bug, present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
-import type { DatabaseState } from '../catalogue.js';
-import type { CaptureReader } from '../changes/captured.js';
+import type { CaptureReader } from '../changes/capture-reader.js';
 import type { Backend, TransactionStatus } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
+import type { DatabaseState } from '../pglite/database-state.js';
 import { EngineRefusal } from '../ports.js';
 import { identifier, literal } from '../sql/quote.js';
 import { buildRestoreStatements } from './image-sql.js';

@@ -1,9 +1,9 @@
 import { present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
-import type { DatabaseState } from '../catalogue.js';
-import { type CaptureReader, captureColumns } from '../changes/captured.js';
+import { type CaptureReader, captureColumns } from '../changes/capture-reader.js';
 import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
+import type { DatabaseState } from '../pglite/database-state.js';
 import { holdsTransactionIds } from '../server-ids.js';
 import type { OpenTransaction } from './open-transaction.js';
 import { readRowLocks } from './read-row-locks.js';

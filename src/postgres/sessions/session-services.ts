@@ -1,8 +1,8 @@
 import type { Instant } from '../../base/time.js';
-import type { DatabaseState } from '../catalogue.js';
-import type { CaptureReader } from '../changes/captured.js';
+import type { CaptureReader } from '../changes/capture-reader.js';
 import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
+import type { DatabaseState } from '../pglite/database-state.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import type { ServerIds } from '../server-ids.js';
 import type { Parking } from './parking.js';

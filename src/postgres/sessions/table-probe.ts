@@ -1,6 +1,6 @@
 import { type SessionCall, sendCall } from '../session-call.js';
 import { isWord, splitStatements } from '../sql/split.js';
-import { lockKinds } from './lock-waits.js';
+import { lockKinds } from './lock-wait-detector.js';
 import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
 import { blockersOf, firstUserOid, mayWaitForTable, parseTableLocks, probeMethodOf } from './table-locks.js';

@@ -1,7 +1,7 @@
 import { type Span, type Token, tokensOf } from './lexer.js';
 import { type Place, type Refusal, refusalOf, refusedCallIn } from './refusal.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
-import { findUnrepeatable } from './wall-clock.js';
+import { findUnrepeatable } from './unrepeatable.js';
 
 export type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' | 'serializable';
 

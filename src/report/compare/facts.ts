@@ -1,11 +1,11 @@
 import { recordName } from '../../model/record.js';
 import type { Row, RowChange } from '../../model/sql.js';
 import type { TraceEvent } from '../../trace/event.js';
+import type { StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { stopText } from '../failures.js';
 import { faultText } from '../fault-text.js';
 import { replyOf } from '../reply.js';
-import type { StepEvents } from '../steps.js';
 import { newsOf } from '../text/news.js';
 import type { Wording } from '../wording/wordings.js';
 

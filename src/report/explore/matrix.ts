@@ -1,5 +1,5 @@
 import type { Exploration } from '../../explore/explore.js';
-import type { CallSite, Cell } from '../../explore/state-graph.js';
+import type { CallSite, Cell } from '../../explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../model/fault.js';
 import type { Wording } from '../wording/wordings.js';
 

@@ -1,5 +1,5 @@
-import type { Counterexample } from '../../explore/counterexample.js';
-import type { CallSite } from '../../explore/state-graph.js';
+import type { Counterexample } from '../../explore/counterexample/counterexample.js';
+import type { CallSite } from '../../explore/search/state-graph.js';
 import { faultTexts } from '../../model/fault.js';
 import type { Language } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';

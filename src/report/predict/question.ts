@@ -6,8 +6,8 @@ import { statementKindOf } from '../../programs/operations.js';
 import type { OperationDone, StepBegan, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { PartitionState } from '../../trace/partition-state.js';
+import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
-import { eventsOf, type StepEvents, stepsOf } from '../steps.js';
 
 /** The kinds of generated quiz question, in order of priority. */
 export const QUESTION_KINDS = [

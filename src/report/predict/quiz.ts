@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
+import { stepsOf } from '../../trace/steps.js';
 import { changedProcesses } from '../running-variants.js';
 import { stepText } from '../step-text.js';
-import { stepsOf } from '../steps.js';
 import type { Look } from '../story/look.js';
 import { statementLines } from '../story/step.js';
 import type { Story } from '../story/story.js';

@@ -9,7 +9,7 @@ import { WorldState } from '../../trace/world-state.js';
 import { problemsOf, unmetInStepText } from '../problems.js';
 import { whyNot } from '../run-findings.js';
 import { isAnnounced, runningVariants } from '../running-variants.js';
-import { StepCollector } from '../steps.js';
+import { StepCollector } from '../step-collector.js';
 import { storedWords as wording } from '../stored-words/en.js';
 import { storedSummary } from '../stored-words/summaries.js';
 import { padEnd, widthOf } from '../text/layout.js';

@@ -1,4 +1,4 @@
-import { variantOf } from '../../engine/variant.js';
+import { variantOf } from '../../engine/participants/variant.js';
 import { programOf } from '../../programs/registry.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';

@@ -7,7 +7,7 @@ import type { WorldState } from '../../trace/world-state.js';
 import { answerText } from '../predict/answer.js';
 import type { RunOptionsShown } from '../report.js';
 import { changedProcesses, isAnnounced, runningVariants } from '../running-variants.js';
-import { StepCollector } from '../steps.js';
+import { StepCollector } from '../step-collector.js';
 import { branchNumber, branchTable, branchTitle } from './branches.js';
 import { castLines } from './cast.js';
 import { block, indent, Look, type TextOptions } from './look.js';

@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import { programOf } from '../../programs/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { course, twins } from '../course.js';
+import { course, twins } from '../lesson-order.js';
 import type { Report } from '../report.js';
 import { runningVariants } from '../running-variants.js';
 import { shellWord } from '../text/visible.js';

@@ -1,7 +1,6 @@
 import { isMap, isScalar, type Node } from 'yaml';
 import type { Span } from '../../model/diagnostic.js';
 import { ACTOR_STEPS, type ActorStep, OUTCOMES, WORLD_STEPS, type WorldStep } from '../../model/names.js';
-import { faultSchema } from '../faults.js';
 import { actorWord, stepWord, worldWord } from '../steps/registry.js';
 import { list, localText, mapping, optional, required, shorthand } from '../yaml/collections.js';
 import {
@@ -17,6 +16,7 @@ import {
 import { described, type JsonSchema, oneOf, type Read, type Rule, text } from '../yaml/rules.js';
 import { ask } from './ask.js';
 import { stepExpectation } from './expectation.js';
+import { faultSchema } from './fault.js';
 import { readsItem, writesItem } from './item.js';
 import { partition, rememberedName } from './names.js';
 import { template, value } from './values.js';

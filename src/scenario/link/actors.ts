@@ -1,7 +1,7 @@
 import { RESERVED_WORDS } from '../../model/names.js';
 import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
-import type { ActorSpec, ConfigValues, ReaderSpec } from '../setup.js';
+import type { ActorSpec, ConfigValues, ConsumerSpec } from '../setup.js';
 import { eachName } from '../template.js';
 import type { Located } from '../yaml/reader.js';
 import { allowsSession, linkConfig } from './config.js';
@@ -52,7 +52,7 @@ type ReadReader = Pick<ReadProcess, 'partitions' | 'subscribe' | 'consumer'> & {
 export function readerOf(
   { group: name, partitions, subscribe, consumer }: ReadReader,
   known: SymbolTable,
-): ReaderSpec | undefined {
+): ConsumerSpec | undefined {
   const { reader } = known;
   const group = known.group(name);
   if (!group) return undefined;

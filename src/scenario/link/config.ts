@@ -1,12 +1,12 @@
 import { parseDuration } from '../../base/time.js';
-import { brokerSettings, topicSettings } from '../../kafka/broker-config.js';
+import { brokerSettings, topicSettings } from '../../kafka/config/broker-config.js';
 import {
   consumerSettings,
   findConsumerConflict,
   findIdempotenceConflict,
   producerSettings,
-} from '../../kafka/client-config.js';
-import { configure, type Setting, type Settings, validateSetting } from '../../kafka/config.js';
+} from '../../kafka/config/client-config.js';
+import { configure, type Setting, type Settings, validateSetting } from '../../kafka/config/settings.js';
 import type { SettingConflict } from '../../model/kafka-setting.js';
 import type { ConfigValues } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';

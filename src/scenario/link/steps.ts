@@ -10,7 +10,7 @@ import {
   type WorldStep,
 } from '../../model/names.js';
 import { parseSessionName } from '../../model/session-name.js';
-import { type FaultPlace, readFaults } from '../faults.js';
+import { type FaultPlace, readFaults } from '../grammar/fault.js';
 import type { ReadStep } from '../grammar/step.js';
 import { operationWords, type ReadAction } from '../grammar/step.js';
 import type { Conclusion, Step } from '../scenario.js';

@@ -1,14 +1,14 @@
-import type { ReaderSpec } from '../setup.js';
+import type { ConsumerSpec } from '../setup.js';
 import { type Located, listed, type Reader } from '../yaml/reader.js';
 import type { ActorContext } from './word.js';
 
 /** The consumer settings of the step's participant. Reports one that has no group. */
-export function findConsumer({ symbols, reader, key, actor, word }: ActorContext): ReaderSpec | undefined {
+export function findConsumer({ symbols, reader, key, actor, word }: ActorContext): ConsumerSpec | undefined {
   return symbols.participant(key)?.reader ?? reader.lacking(key.span, { actor, lack: 'group', action: word });
 }
 
 /** Like {@link findConsumer}, and also reports a consumer that assigns its partitions instead of subscribing. */
-export function findSubscriber(context: ActorContext): ReaderSpec | undefined {
+export function findSubscriber(context: ActorContext): ConsumerSpec | undefined {
   const consumer = findConsumer(context);
   if (!consumer || consumer.partitions === null) return consumer;
   const { reader, key, actor, word } = context;
@@ -18,7 +18,7 @@ export function findSubscriber(context: ActorContext): ReaderSpec | undefined {
 /** Reports a partition that the consumer does not read. The partitions of a subscriber are known only at run time. */
 export function checkAssigned(
   partition: Located<number> | undefined,
-  { partitions }: ReaderSpec,
+  { partitions }: ConsumerSpec,
   reader: Reader,
 ): boolean {
   if (!partition || partitions === null || partitions.includes(partition.value)) return true;
@@ -31,6 +31,6 @@ export function checkAssigned(
   return false;
 }
 
-export function onlyPartitionOf({ partitions }: ReaderSpec): number | undefined {
+export function onlyPartitionOf({ partitions }: ConsumerSpec): number | undefined {
   return partitions?.length === 1 ? partitions[0] : undefined;
 }

@@ -83,3 +83,7 @@ export function actorWord(name: ActorStep): ActorWord<unknown, object, StepSubje
 export function stepWord(name: WorldStep | ActorStep): StepWord<unknown, object, StepSubject, never> {
   return allWords[name];
 }
+
+export function subjectOf(action: StepAction): StepSubject {
+  return stepWord(action.action).subject?.(action) ?? {};
+}

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Producer } from '../../../src/kafka/producer.js';
+import { Producer } from '../../../src/kafka/producer/producer.js';
 import { clusterWith, newRecord } from '../rules/lab.js';
 import { rulesWithRows } from '../rules-with-rows.js';
 import { differs, refusedBeforehand } from './differs.js';

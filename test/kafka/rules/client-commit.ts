@@ -1,7 +1,7 @@
 import { parseIsoDuration } from '../../../src/base/time.js';
-import { Cluster } from '../../../src/kafka/cluster.js';
+import { Cluster } from '../../../src/kafka/broker/cluster.js';
+import { Consumer } from '../../../src/kafka/consumer/consumer.js';
 import { parseOffsetReset } from '../../../src/kafka/consumer/offset-reset.js';
-import { Consumer } from '../../../src/kafka/consumer.js';
 import { deeds, groupCluster, member, pair, rejoin, standingOf } from './group-lab.js';
 import { answer, append, clusterWith, newRecord, type Rule, reader, readMany, topic } from './lab.js';
 

@@ -1,6 +1,6 @@
-import type { Cluster } from '../../../src/kafka/cluster.js';
+import type { Cluster } from '../../../src/kafka/broker/cluster.js';
+import { commitException } from '../../../src/kafka/client-exceptions.js';
 import { injectableErrors, KafkaRefusal } from '../../../src/kafka/errors.js';
-import { commitException } from '../../../src/kafka/seen-errors.js';
 import { deeds, groupCluster, member, pair, rejoin, standingOf } from './group-lab.js';
 import { answer, clusterWith, type Rule, reader, refusal, topic } from './lab.js';
 

@@ -1,5 +1,5 @@
 import { limits } from '../../../src/base/limits.js';
-import type { Consumer } from '../../../src/kafka/consumer.js';
+import type { Consumer } from '../../../src/kafka/consumer/consumer.js';
 import { answer, bounds, clusterWith, moves, offsets, type Rule, readAll, reader, standing, topic } from './lab.js';
 
 /** A seek in partition 0, and what the consumer says that it did. */

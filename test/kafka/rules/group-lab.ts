@@ -1,7 +1,7 @@
-import type { BrokerOverrides } from '../../../src/kafka/broker-config.js';
-import type { ConsumerOverrides } from '../../../src/kafka/client-config.js';
-import { Cluster } from '../../../src/kafka/cluster.js';
-import { Consumer } from '../../../src/kafka/consumer.js';
+import { Cluster } from '../../../src/kafka/broker/cluster.js';
+import type { BrokerOverrides } from '../../../src/kafka/config/broker-config.js';
+import type { ConsumerOverrides } from '../../../src/kafka/config/client-config.js';
+import { Consumer } from '../../../src/kafka/consumer/consumer.js';
 import type { ResetPolicy } from '../../../src/model/names.js';
 import { append, topic } from './lab.js';
 

@@ -1,5 +1,5 @@
+import { Consumer } from '../../../src/kafka/consumer/consumer.js';
 import { assignRanges } from '../../../src/kafka/consumer/range-assignor.js';
-import { Consumer } from '../../../src/kafka/consumer.js';
 import { deeds, groupCluster, history, member, pair, rejoin, standingOf } from './group-lab.js';
 import { answer, type Rule, readMany, refusal, topic } from './lab.js';
 

@@ -1,6 +1,6 @@
+import { Cluster } from '../../../src/kafka/broker/cluster.js';
 import type { PartitionLog } from '../../../src/kafka/broker/partition-log.js';
-import { Cluster } from '../../../src/kafka/cluster.js';
-import { Consumer, type ConsumerOptions } from '../../../src/kafka/consumer.js';
+import { Consumer, type ConsumerOptions } from '../../../src/kafka/consumer/consumer.js';
 import { KafkaRefusal } from '../../../src/kafka/errors.js';
 import { type LogRecord, type NewRecord, recordName } from '../../../src/model/record.js';
 

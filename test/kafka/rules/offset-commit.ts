@@ -1,8 +1,8 @@
+import { Cluster } from '../../../src/kafka/broker/cluster.js';
 import { Group, type MemberIdentity } from '../../../src/kafka/broker/group.js';
 import type { SyncRequest } from '../../../src/kafka/broker/group-coordinator.js';
 import { checkOffsetCommit } from '../../../src/kafka/broker/offset-commit.js';
-import { Cluster } from '../../../src/kafka/cluster.js';
-import { commitException } from '../../../src/kafka/seen-errors.js';
+import { commitException } from '../../../src/kafka/client-exceptions.js';
 import { groupCluster, history, pair, standingOf } from './group-lab.js';
 import { answer, type Rule, topic } from './lab.js';
 

@@ -1,5 +1,5 @@
-import type { Cluster } from '../../../src/kafka/cluster.js';
-import type { Consumer } from '../../../src/kafka/consumer.js';
+import type { Cluster } from '../../../src/kafka/broker/cluster.js';
+import type { Consumer } from '../../../src/kafka/consumer/consumer.js';
 import type { ResetPolicy } from '../../../src/model/names.js';
 import {
   answer,

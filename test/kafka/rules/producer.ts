@@ -1,6 +1,6 @@
 import { limits } from '../../../src/base/limits.js';
-import type { Cluster } from '../../../src/kafka/cluster.js';
-import { Producer } from '../../../src/kafka/producer.js';
+import type { Cluster } from '../../../src/kafka/broker/cluster.js';
+import { Producer } from '../../../src/kafka/producer/producer.js';
 import { eventIdOf, type NewRecord } from '../../../src/model/record.js';
 import { bounds, clusterWith, newRecord, type Rule, refusal, topic } from './lab.js';
 

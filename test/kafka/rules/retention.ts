@@ -1,5 +1,5 @@
-import type { TopicOverrides } from '../../../src/kafka/broker-config.js';
-import { Cluster } from '../../../src/kafka/cluster.js';
+import { Cluster } from '../../../src/kafka/broker/cluster.js';
+import type { TopicOverrides } from '../../../src/kafka/config/broker-config.js';
 import { recordBatchBytes } from '../../../src/kafka/record-size.js';
 import { answer, append, bounds, clusterWith, newRecord, type Rule, reader, topic } from './lab.js';
 

@@ -1,7 +1,7 @@
-import type { ProducerOverrides } from '../../../src/kafka/client-config.js';
-import { Cluster } from '../../../src/kafka/cluster.js';
+import { Cluster } from '../../../src/kafka/broker/cluster.js';
+import type { ProducerOverrides } from '../../../src/kafka/config/client-config.js';
 import { PARTITIONERS } from '../../../src/kafka/producer/partitioner.js';
-import { type EnqueuedRecord, Producer } from '../../../src/kafka/producer.js';
+import { type EnqueuedRecord, Producer } from '../../../src/kafka/producer/producer.js';
 import { answer, bounds, clusterWith, newRecord, type Rule, readAll, reader, topic } from './lab.js';
 
 /** A producer over one empty partition, and what its log holds. */

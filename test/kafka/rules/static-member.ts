@@ -1,4 +1,4 @@
-import type { ConsumerOverrides } from '../../../src/kafka/client-config.js';
+import type { ConsumerOverrides } from '../../../src/kafka/config/client-config.js';
 import { deeds, groupCluster, history, member, pair, rejoin, standingOf } from './group-lab.js';
 import { type Rule, refusal } from './lab.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findServerOnlyWords } from '../../../src/postgres/sessions/refused-beside.js';
+import { findServerOnlyWords } from '../../../src/postgres/sessions/refused-statements.js';
 import { done, failed, inserted } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';

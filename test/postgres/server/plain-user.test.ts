@@ -36,7 +36,7 @@ describeConformance(
 
 test('such a user gets no roles, and no word of the looks for deadlocks', async () => {
   const server = await open();
-  expect(server.facts).toMatchObject({ ownRoles: false, toldChecks: false });
+  expect(server.facts).toMatchObject({ hasSeparateRoles: false, hasLockNotices: false });
   const before = await roles();
   await server.createDatabase('shop', 'CREATE TABLE t(id int)');
   expect(await roles()).toEqual(before);
@@ -59,7 +59,7 @@ test('who was granted SET on what tells the looks for deadlocks is told', async 
   const settings = 'deadlock_timeout, log_lock_waits, log_min_messages, lc_messages';
   await embedded.ask(`GRANT SET ON PARAMETER ${settings} TO plain`);
   const server = await open();
-  expect(server.facts).toMatchObject({ ownRoles: false, toldChecks: true });
+  expect(server.facts).toMatchObject({ hasSeparateRoles: false, hasLockNotices: true });
   const database = await server.createDatabase('d', 'CREATE TABLE t(id int PRIMARY KEY)');
   const [a, b] = [database.session('A'), database.session('B')];
   await a.begin();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { ReplyNormaliser } from '../../../src/postgres/server/reply-normaliser.js';
 import { RunNames } from '../../../src/postgres/server/run-names.js';
-import { ReplyNormaliser } from '../../../src/postgres/server/shown.js';
 
 const long = 'a'.repeat(51);
 

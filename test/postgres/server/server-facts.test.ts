@@ -22,9 +22,9 @@ test('a server that is set otherwise, and sorts as a country does, answers as PG
     version: expect.stringMatching(/^18\./),
     majorVersion: 18,
     collation: 'en-US',
-    ownRoles: true,
-    toldChecks: true,
-    watchful: true,
+    hasSeparateRoles: true,
+    hasLockNotices: true,
+    detectsLostClient: true,
     deadlockMilliseconds: 1000,
   });
   const database = await server.createDatabase(

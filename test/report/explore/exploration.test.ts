@@ -1,6 +1,6 @@
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { usualFaults } from '../../../src/cli/commands/explore-flags.js';
+import { usualFaults } from '../../../src/cli/commands/explore/explore-flags.js';
 import type { DatabaseServer } from '../../../src/postgres/ports.js';
 import { renderExplorationJson, type TokenedExploration } from '../../../src/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../src/report/explore/markdown.js';

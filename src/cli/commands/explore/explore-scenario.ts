@@ -23,10 +23,10 @@ import { fileOutput, type Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
 import { surfaceOf } from '../../terminal/terminal.js';
-import type { ExploreFlags } from '../explore-flags.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
+import type { ExploreFlags } from './explore-flags.js';
 
 /** Explores the scenario, with one variant or with two beside each other, and writes what was found. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {

@@ -1,6 +1,6 @@
 import { withoutScenarioTimeout } from '../../../app/limits.js';
-import type { ExploreFlags } from '../explore-flags.js';
 import { startCommand } from '../scenario-command.js';
+import type { ExploreFlags } from './explore-flags.js';
 
 /** Tries everything that can happen in the world of a scenario. Returns the exit code. */
 export async function explore(wanted: string, flags: ExploreFlags): Promise<number> {

@@ -1,5 +1,5 @@
 import { words } from '../../../app/words.js';
-import { type ManualRun, playByHand, scenarioToSave } from '../../../explore/by-hand.js';
+import { type ManualRun, playByHand, scenarioToSave } from '../../../explore/stepping/by-hand.js';
 import { FAULT_KINDS } from '../../../model/fault.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';

@@ -1,6 +1,6 @@
 import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
-import type { PlayFailure } from '../../../explore/by-hand.js';
+import type { PlayFailure } from '../../../explore/stepping/by-hand.js';
 import type { Diagnostic } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
 import type { Scenario } from '../../../scenario/scenario.js';

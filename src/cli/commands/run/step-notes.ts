@@ -1,14 +1,14 @@
 import { words } from '../../../app/words.js';
-import type { ManualRun } from '../../../explore/by-hand.js';
-import type { Stop } from '../../../explore/stops.js';
+import type { ManualRun } from '../../../explore/stepping/by-hand.js';
+import type { Stop } from '../../../explore/stepping/stops.js';
 import { isSqlOperation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
 import { faultText } from '../../../report/fault-text.js';
-import { eventsOf, stepsOf } from '../../../report/steps.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { Step } from '../../../scenario/scenario.js';
 import type { Place } from '../../../scenario/schedule.js';
 import type { TraceEvent } from '../../../trace/event.js';
+import { eventsOf, stepsOf } from '../../../trace/steps.js';
 
 /** One line for each fault of the step that has not fired before `stop`. */
 export function armedFaults({ faults }: Step, { done }: Stop): string[] {

@@ -1,7 +1,7 @@
 import { words } from '../../../app/words.js';
 import type { Run } from '../../../engine/run.js';
-import type { ManualRun } from '../../../explore/by-hand.js';
-import type { Stop } from '../../../explore/stops.js';
+import type { ManualRun } from '../../../explore/stepping/by-hand.js';
+import type { Stop } from '../../../explore/stepping/stops.js';
 import type { Language } from '../../../model/text.js';
 import type { RunOptionsShown } from '../../../report/report.js';
 import type { TextOptions } from '../../../report/story/look.js';

@@ -1,6 +1,8 @@
 import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
 import { assert, present } from '../../../base/assert.js';
+import { faultOf } from '../../../explore/free-run/move.js';
+import { branchOf } from '../../../explore/free-run/setup.js';
 import {
   insertBefore,
   type ManualRun,
@@ -10,16 +12,14 @@ import {
   stepsUpTo,
   withFault,
   withoutNarration,
-} from '../../../explore/by-hand.js';
-import { faultOf } from '../../../explore/move.js';
-import { branchOf } from '../../../explore/stage.js';
-import { type Stop, stopsOf } from '../../../explore/stops.js';
+} from '../../../explore/stepping/by-hand.js';
+import { type Stop, stopsOf } from '../../../explore/stepping/stops.js';
 import { FAULT_KINDS, faultTexts } from '../../../model/fault.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { stepText } from '../../../report/step-text.js';
 import { visible } from '../../../report/text/visible.js';
-import { impossible } from '../../../scenario/faults.js';
+import { impossible } from '../../../scenario/grammar/fault.js';
 import type { BranchSpec, Scenario, Step } from '../../../scenario/scenario.js';
 import { type FreeWorld, guestName } from '../../../scenario/scenario-text.js';
 import type { ScheduledStep } from '../../../scenario/schedule.js';

@@ -3,7 +3,7 @@ import { partitionKey } from '../../grammar/names.js';
 import { template } from '../../grammar/values.js';
 import { canBeNumber, checkPartition } from '../../link/record.js';
 import { named } from '../../link/symbol-table.js';
-import type { ReaderSpec } from '../../setup.js';
+import type { ConsumerSpec } from '../../setup.js';
 import { templateText } from '../../template.js';
 import { entries, mapping, optional, shorthand } from '../../yaml/collections.js';
 import { anyWholeNumber, described, type Read, text, yesOrNo } from '../../yaml/rules.js';
@@ -71,7 +71,7 @@ export const commitOffset = defineActorWord({
 /** Turns both forms into one list: `offsets` by partition, or one `offset` with an optional `partition`. */
 function listOffsets(
   { offset, partition, offsets }: Read<typeof commitRule>,
-  consumer: ReaderSpec,
+  consumer: ConsumerSpec,
   { reader, span }: ActorContext,
 ): Record<'partition' | 'offset', Read<typeof template>>[] | undefined {
   if (offsets && !offset) {

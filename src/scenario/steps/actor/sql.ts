@@ -2,7 +2,7 @@ import { isScalar } from 'yaml';
 import { present } from '../../../base/assert.js';
 import { ACTOR_STEPS } from '../../../model/names.js';
 import { parseSessionName, sessionName } from '../../../model/session-name.js';
-import { walPositionFunctions } from '../../../postgres/sql/wall-clock.js';
+import { walPositionFunctions } from '../../../postgres/sql/unrepeatable.js';
 import { reportComment, reportOperation } from '../../link/not-sql.js';
 import { asSent, linkStatement } from '../../link/statement.js';
 import { named } from '../../link/symbol-table.js';

@@ -1,0 +1,64 @@
+import { InvalidArgumentError } from 'commander';
+import type { LimitOptions } from '../../../app/limits.js';
+import { words } from '../../../app/words.js';
+import { parseDuration } from '../../../base/time.js';
+import { FAULT_KINDS, type FaultKind } from '../../../model/fault.js';
+import { wholeFlag } from '../../flag-values.js';
+
+/** The options of `explore`, as the command line gives them. */
+export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'> {
+  readonly variant?: string;
+  readonly against?: string;
+  readonly branch?: string;
+  readonly faults: readonly FaultKind[];
+  readonly maxFaults?: number;
+  readonly crashes?: number;
+  readonly processes: number;
+  readonly budget: Budget;
+  readonly sample?: number;
+  readonly seed: number;
+  readonly save?: string;
+  readonly format: 'text' | 'json' | 'markdown';
+  readonly lang?: string;
+  /** False with `--no-pager`. */
+  readonly pager: boolean;
+  readonly out?: string;
+}
+
+/** When to stop though something is left to find out. */
+export type Budget = { readonly schedules: number } | { readonly milliseconds: number };
+
+/** What a program that waits for its answers can tell from a mere change of turns. */
+export const usualFaults: readonly FaultKind[] = ['crash-before', 'crash-after', 'lost-request', 'lost-reply', 'error'];
+
+/** The most of each that makes sense to ask for, and how many schedules are played where nobody says. */
+export const exploreBounds = {
+  faults: 9,
+  processes: [1, 8],
+  schedules: 10_000,
+  samples: 1_000_000,
+  seed: 999_999_999,
+} as const;
+
+/** @throws InvalidArgumentError */
+export function processesFlag(text: string): number {
+  return wholeFlag(text, exploreBounds.processes);
+}
+
+/** @throws InvalidArgumentError */
+export function faultsFlag(text: string): readonly FaultKind[] {
+  if (text === 'all') return FAULT_KINDS;
+  if (text === 'none') return [];
+  const names = text.split(',').map((name) => name.trim());
+  const known = FAULT_KINDS.filter((kind) => names.includes(kind));
+  if (known.length === names.length) return known;
+  throw new InvalidArgumentError(words().usage.faults(FAULT_KINDS.join(', ')));
+}
+
+/** @throws InvalidArgumentError */
+export function budgetFlag(text: string): Budget {
+  if (/^[1-9]\d{0,8}$/.test(text)) return { schedules: Number(text) };
+  const milliseconds = parseDuration(text);
+  if (milliseconds !== null && milliseconds > 0) return { milliseconds };
+  throw new InvalidArgumentError(words().usage.budget);
+}

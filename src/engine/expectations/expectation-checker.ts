@@ -1,0 +1,139 @@
+import { isoInstant } from '../../base/time.js';
+import { lsnText } from '../../model/lsn.js';
+import type { SqlValue } from '../../model/sql.js';
+import {
+  type Announcement,
+  announcedFor,
+  type ExpectedOfPartition,
+  type ExpectedRecord,
+  type StateExpectation,
+} from '../../scenario/expectation.js';
+import type { Expectation } from '../../trace/event.js';
+import type { PartitionState } from '../../trace/partition-state.js';
+import type { Recorder } from '../recorder.js';
+import { printNames, printRecords, printRows } from './comparison-text.js';
+
+type Comparison = Omit<Expectation, 'kind' | 'met'>;
+
+/**
+ * Compares the scenario's expectations with the run and records each comparison in the trace. Expected outcomes, rows
+ * and offsets describe the scenario's default variant. If the final `violates` lists another variant by name, a run of
+ * that variant is checked only against its expected violations.
+ */
+export class ExpectationChecker {
+  readonly #checksAll: boolean;
+  readonly #finalViolations: Announcement | null;
+
+  constructor(
+    readonly recorder: Recorder,
+    readonly variant: string | undefined,
+    defaultVariant: string | undefined,
+    end: Announcement | null,
+  ) {
+    this.#checksAll = variant === defaultVariant || !this.#namesVariant(end);
+    this.#finalViolations = end;
+  }
+
+  /** Does nothing for a variant that is checked only against `violates`. */
+  compare(line: number, subject: string, expected: readonly string[], found: readonly string[]): void {
+    if (this.#checksAll) this.#emit({ line, subject, expected, found });
+  }
+
+  checkState({ tables, offsets, lag, log, assignment, lsn, ledger, violates }: StateExpectation): void {
+    const { world } = this.recorder.watch;
+    for (const { line, database, table, rows } of tables) {
+      const stored = world.databases.get(database)?.get(table);
+      const found = [...(stored?.rows() ?? [])].map(({ values }) => values);
+      const [expectedLines, foundLines] = printRows(rows, stored?.info.columns ?? [], found, 'any-order');
+      // A missing table must not pass as an empty one.
+      this.compare(line, `${database}.${table}`, expectedLines, stored ? foundLines : ['-']);
+    }
+    for (const expected of offsets) {
+      const { group, topic, partition } = expected;
+      this.#comparePartition('offset', expected, world.committed(group, topic, partition));
+    }
+    for (const expected of lag) {
+      const { group, topic, partition } = expected;
+      const committed = world.committed(group, topic, partition);
+      const end = world.partitions.get(topic)?.[partition]?.highWatermark ?? 0;
+      this.#comparePartition('lag', expected, committed === null ? null : end - committed);
+    }
+    for (const { line, topic, partition, records } of log) {
+      const found = world.partitions.get(topic)?.[partition];
+      this.compare(line, `${topic}-${partition}`, ...printRecords(records, found ? logOf(found) : []));
+    }
+    for (const { line, group, members } of assignment) {
+      const found = [...world.assignment(group)].map(([name, partitions]) => printAssigned(name, partitions));
+      const expected = Object.entries(members).map(([name, partitions]) => printAssigned(name, partitions));
+      this.compare(line, `members of ${group}`, expected.sort(), found.sort());
+    }
+    for (const { line, database, lsn: expected } of lsn) {
+      const position = world.commitCounts.get(database);
+      this.compare(line, `lsn of ${database}`, [expected], [position === undefined ? '-' : lsnText(position)]);
+    }
+    if (ledger) {
+      const found = world.ledger.map(({ effect, event }) => printValues([effect, event]));
+      this.compare(
+        ledger.line,
+        'ledger',
+        ledger.value.map(({ effect, event }) => printValues([effect, event])),
+        found,
+      );
+    }
+    if (violates) this.#checkViolations(violates);
+  }
+
+  #namesVariant(violations: Announcement | null): boolean {
+    return this.variant !== undefined && Object.hasOwn(violations?.byVariant ?? {}, this.variant);
+  }
+
+  #checkViolations(violations: Announcement): void {
+    // For a variant listed in the final `violates`, an earlier `violates` applies only if it lists the variant too.
+    if (!this.#checksAll && violations !== this.#finalViolations && !this.#namesVariant(violations)) return;
+    const expected = announcedFor(violations, this.variant);
+    const found = this.recorder.watch.verdicts().filter(({ verdict }) => verdict === 'violated');
+    this.#emit({
+      line: violations.line,
+      subject: 'violates',
+      expected: printNames(expected),
+      found: printNames(found.map(({ name }) => name)),
+    });
+  }
+
+  #comparePartition(
+    quantity: string,
+    { line, group, topic, partition, value }: ExpectedOfPartition,
+    found: number | null,
+  ): void {
+    this.compare(line, `${quantity} of ${group} in ${topic}-${partition}`, [printNumber(value)], [printNumber(found)]);
+  }
+
+  #emit(comparison: Comparison): void {
+    const met = comparison.expected.join('\n') === comparison.found.join('\n');
+    this.recorder.emit({ kind: 'expectation', ...comparison, met });
+  }
+}
+
+function logOf(partition: PartitionState): Required<ExpectedRecord>[] {
+  return partition.records.map(({ record, event }) => ({
+    event,
+    topic: record.topic,
+    partition: String(record.partition),
+    offset: String(record.offset),
+    key: record.key,
+    value: record.value,
+    timestamp: isoInstant(record.timestamp),
+  }));
+}
+
+function printNumber(value: number | null): string {
+  return value === null ? '-' : String(value);
+}
+
+function printAssigned(member: string, partitions: readonly number[]): string {
+  return `${member}: ${[...partitions].sort((first, second) => first - second).join(', ') || '-'}`;
+}
+
+function printValues(values: readonly SqlValue[]): string {
+  return JSON.stringify(values);
+}

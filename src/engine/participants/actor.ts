@@ -1,0 +1,172 @@
+import { yieldIfDue } from '../../base/event-loop.js';
+import { sessionName } from '../../model/session-name.js';
+import type { SqlResult } from '../../model/sql.js';
+import type { Database } from '../../postgres/ports.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { ActorSpec, GroupSpec } from '../../scenario/setup.js';
+import type { ActorAction } from '../../scenario/steps/registry.js';
+import type { ConsumerSession } from '../clients/consumer-session.js';
+import { ProducerSession } from '../clients/producer-session.js';
+import { expectsErrors } from '../expectations/step-expectations.js';
+import type { FaultPlan } from '../operations/fault-plan.js';
+import { evaluateItemAccess, type ItemAccess, missingColumn } from '../operations/item-access.js';
+import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
+import { type ActorRequest, runActorStep } from '../steps/actor-steps.js';
+import { originOf, type StepOrigin, skipStep } from '../steps/skip-step.js';
+import type { ActorLife } from './actor-life.js';
+import { ActorMemory, evaluateRecords, type MemoryValue, NoValue, type Scope } from './memory.js';
+import { type Life, type LifeState, Participant, type ParticipantWorld } from './participant.js';
+
+interface StepInProgress {
+  readonly step: Step & ActorAction;
+  readonly origin: StepOrigin;
+  readonly plan: FaultPlan;
+  readonly life: ActorLife;
+  /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
+  items: ItemAccess | undefined;
+  /** Whether a request of the current iteration has failed without a fault. */
+  failed: boolean;
+  /** Whether the step has already stored a value under its `as` name. */
+  hasStored: boolean;
+}
+
+type Requests = Iterator<ActorRequest | null, void>;
+
+/**
+ * A participant without a program: the steps script each of its operations. steps/actor-steps.ts turns a step word into
+ * requests. This class sends them and handles the modifiers `each`, `as`, `concludes`, `writes` and `reads`.
+ */
+export class Actor extends Participant<ActorLife> {
+  constructor(
+    world: ParticipantWorld,
+    readonly spec: ActorSpec,
+    databases: ReadonlyMap<string, Database>,
+    group: GroupSpec | null,
+  ) {
+    super(world, spec, databases, group);
+  }
+
+  protected createLife({ consumer, connections, gate }: Life): ActorLife {
+    const memory = new ActorMemory(this.spec.memory);
+    const producer = new ProducerSession(this.world, this.spec.producer);
+    return { consumer, connections, gate, memory, producer, lastFetched: null, waitingSessions: new Set() };
+  }
+
+  /** A group member waits for its `join` step. With fixed partitions, the first `fetch` is the first poll. */
+  protected startConsumer(consumer: ConsumerSession): void {
+    if (consumer.spec.partitions) consumer.subscribe();
+  }
+
+  get waiting(): boolean {
+    return (this.life?.waitingSessions.size ?? 0) > 0;
+  }
+
+  waitsIn(session: string): boolean {
+    return this.life?.waitingSessions.has(session) ?? false;
+  }
+
+  /** Like `state`, except that a pending reply holds up only SQL in the same session. */
+  stateFor(action: ActorAction): LifeState {
+    const { state } = this;
+    if (state !== 'waiting') return state;
+    return action.action === 'sql' && this.waitsIn(action.session) ? 'waiting' : 'ready';
+  }
+
+  /**
+   * Returns early if the actor dies or a statement has to wait. A waiting step continues when the reply arrives.
+   * @throws NoValue if an expression has no value.
+   */
+  async runStep(step: Step & ActorAction, plan: FaultPlan): Promise<void> {
+    const life = this.requireLife();
+    const origin = originOf(this.world.recorder, step);
+    const progress: StepInProgress = { step, origin, plan, life, items: undefined, failed: false, hasStored: false };
+    await this.#sendAll(progress, this.#requestsOf(progress));
+  }
+
+  /** Lazy, because an iteration of `each` may depend on the replies to earlier ones. */
+  *#requestsOf(progress: StepInProgress): Requests {
+    const { step, life } = progress;
+    const remember = (value: MemoryValue) => storeResult(progress, value);
+    for (const item of step.each === null ? [null] : life.memory.itemsOf(step.each)) {
+      const scope: Scope = { memory: life.memory, item, lastFetched: life.lastFetched };
+      progress.failed = false;
+      progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
+      yield* runActorStep(step.action, step, { world: this.world, life, scope, remember });
+      // After an unexpected error the actor concludes nothing.
+      if (!progress.failed || expectsErrors(step)) conclude(progress, scope);
+    }
+  }
+
+  async #sendAll(progress: StepInProgress, requests: Requests): Promise<void> {
+    const { step, plan, life } = progress;
+    for (let next = requests.next(); !next.done; next = requests.next()) {
+      await yieldIfDue();
+      const request = next.value;
+      if (!request) continue;
+      const unfiredBefore = plan.unfired().length;
+      const sender = this.createSender(life, { unit: 0, items: progress.items });
+      const result = await sendWithFault(this.world, sender, request.call, plan, async (late) => {
+        if (step.action === 'sql') life.waitingSessions.delete(step.session);
+        if (this.life !== life) return;
+        this.#handleResult(progress, request, late);
+        if (step.action === 'sql') await this.#resume(progress, requests);
+      });
+      if (result.kind === 'dead') return;
+      // Only SQL is synchronous. After any other request the step continues without the reply.
+      if (result.kind === 'waiting' && step.action === 'sql') return void life.waitingSessions.add(step.session);
+      // An error caused by a fault is expected.
+      if (result.kind === 'error' && plan.unfired().length === unfiredBefore) progress.failed = true;
+      this.#handleResult(progress, request, result);
+    }
+  }
+
+  /** Continues during a later step. A missing value is reported for the original step. */
+  async #resume(progress: StepInProgress, requests: Requests): Promise<void> {
+    try {
+      await this.#sendAll(progress, requests);
+    } catch (error) {
+      if (!(error instanceof NoValue)) throw error;
+      this.world.recorder.emit({ ...error.skipped, of: progress.origin });
+    }
+  }
+
+  #handleResult(progress: StepInProgress, request: ActorRequest, result: ClientResult): void {
+    if (result.kind !== 'value') return;
+    request.onReply?.(result.value);
+    this.#validateItemAccess(progress, result.value);
+  }
+
+  /** Records a skip if the invariants cannot use the step's `writes` or `reads`. */
+  #validateItemAccess({ step, life, items, origin }: StepInProgress, reply: unknown): void {
+    if (!items || step.action !== 'sql') return;
+    const { recorder } = this.world;
+    if (life.connections.latest(step.session)?.inTransaction) {
+      skipStep(recorder, { why: 'item-in-transaction', subject: sessionName(this.name, step.session) }, origin);
+    } else if (items.reads) {
+      const { columns, rows } = reply as SqlResult;
+      const column = missingColumn(items.reads, columns);
+      const holds = { what: 'rows', count: rows.length, columns } as const;
+      if (column !== null) skipStep(recorder, { why: 'no-column', subject: column, holds }, origin);
+    }
+  }
+}
+
+/** The first result of a step replaces the value under its `as` name. Later results are appended. */
+function storeResult(progress: StepInProgress, value: MemoryValue): void {
+  const { step, life } = progress;
+  if (step.as === null) return;
+  if (progress.hasStored) life.memory.add(step.as, value);
+  else life.memory.set(step.as, value);
+  progress.hasStored = true;
+}
+
+function conclude({ step, life }: StepInProgress, scope: Scope): void {
+  const { concludes } = step;
+  if (!concludes) return;
+  const [item] = scope.item?.kind === 'records' ? scope.item.records : [];
+  const records = concludes.record ? evaluateRecords(concludes.record, scope) : [item ?? life.lastFetched];
+  for (const record of records) {
+    if (!record || !life.consumer) throw new NoValue('concludes');
+    life.consumer.conclude(record, concludes.outcome);
+  }
+}

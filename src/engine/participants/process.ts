@@ -1,0 +1,200 @@
+import { present } from '../../base/assert.js';
+import { yieldIfDue } from '../../base/event-loop.js';
+import type { Outcome } from '../../model/names.js';
+import type { Database } from '../../postgres/ports.js';
+import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
+import type { UnitEnd } from '../../programs/program.js';
+import type { SetVariant } from '../../programs/variant-of.js';
+import type { GroupSpec, ProcessSpec } from '../../scenario/setup.js';
+import type { Until } from '../../scenario/steps/world/run.js';
+import type { Connection } from '../clients/connection.js';
+import type { ConsumerSession } from '../clients/consumer-session.js';
+import { ProducerSession } from '../clients/producer-session.js';
+import type { FaultPlan } from '../operations/fault-plan.js';
+import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
+import type { ServerCall } from '../operations/server-call.js';
+import { type Life, Participant } from './participant.js';
+import { type Clients, type ProcessWorld, portsOf } from './process-ports.js';
+import { type Signal, UnitOfWork } from './unit-of-work.js';
+
+interface ProcessLife extends Clients {
+  readonly memory: unknown;
+  unit: UnitOfWork | null;
+  /** The request that the paused program sends next. */
+  pausedCall: (Signal & { readonly kind: 'call' }) | null;
+  /** Whether the program waits for the reply to a delayed or blocked request. */
+  waiting: boolean;
+  /** Where to pause, and how many operations of that name the program has reached so far. */
+  pause: { readonly until: Pause; seen: number } | null;
+  /** See `whenResumed`. */
+  onResumed: ((end: RunEnd) => Promise<void>) | null;
+}
+
+export interface VolatileState extends Pick<ProcessLife, 'memory' | 'stream' | 'request' | 'ids'> {
+  readonly connection: Connection | null;
+}
+
+/** Pause before a given operation, or before the next one of any kind. */
+export type Pause = Exclude<Until, 'idle'> | 'next';
+
+/** Why `runUnit` returned. */
+export type RunEnd = UnitEnd | 'dead' | 'waiting' | 'paused';
+
+/** A participant that runs a program, one unit of work at a time. */
+export class Process extends Participant<ProcessLife> {
+  #lastUnit = 0;
+  /** The id of the operation that caused each error, for errors that the program passes to `conclude`. */
+  readonly #errorSources = new WeakMap<object, number>();
+
+  constructor(
+    override readonly world: ProcessWorld,
+    readonly spec: ProcessSpec,
+    readonly program: SetVariant,
+    group: GroupSpec | null,
+    database: Database | null,
+  ) {
+    super(world, spec, new Map(database ? [['', database]] : []), group);
+  }
+
+  protected createLife({ consumer, connections, gate }: Life): ProcessLife {
+    const { spec, world } = this;
+    return {
+      consumer,
+      connections,
+      gate,
+      memory: this.program.variant.newMemory(),
+      producer: spec.topic === null ? null : new ProducerSession(world, spec.producer),
+      request: null,
+      stream: { slot: null, position: 0 },
+      ids: [],
+      unit: null,
+      pausedCall: null,
+      waiting: false,
+      pause: null,
+      onResumed: null,
+    };
+  }
+
+  protected startConsumer(consumer: ConsumerSession): void {
+    consumer.start();
+  }
+
+  get waiting(): boolean {
+    return this.life?.waiting ?? false;
+  }
+
+  seek(partition: number, offset: number): void {
+    present(this.requireLife().consumer, `consumer of ${this.name}`).seek(partition, offset);
+  }
+
+  /** The request that the process sends next; null unless it is paused. */
+  get nextCall(): ServerCall | null {
+    return this.life?.pausedCall?.call ?? null;
+  }
+
+  /** The number of its latest unit of work, from 1. */
+  get unit(): number {
+    return this.#lastUnit;
+  }
+
+  /** The program's memory and the state of its clients, for inspection; null if the process is dead. */
+  get volatileState(): VolatileState | null {
+    if (!this.life) return null;
+    const { memory, connections, stream, request, ids } = this.life;
+    return { memory, connection: connections.latest(), stream, request, ids };
+  }
+
+  /** Hands the process an incoming request. Null keeps the pending one. */
+  submitRequest(request: Request | null): void {
+    if (request) this.requireLife().request = request;
+  }
+
+  /** Runs the program until its unit of work ends, it dies, it has to wait, or it reaches the operation `until`. */
+  async runUnit(plan: FaultPlan, until: Pause | null): Promise<RunEnd> {
+    const life = this.requireLife();
+    const { variant, knobs } = this.program;
+    life.pause = until && { until, seen: 0 };
+    life.unit ??= new UnitOfWork(++this.#lastUnit, (send) => variant.unit(this.#ports(life, send), life.memory, knobs));
+    return this.#runProgram(plan, life, life.unit);
+  }
+
+  async #runProgram(plan: FaultPlan, life: ProcessLife, unit: UnitOfWork): Promise<RunEnd> {
+    const { pause } = life;
+    for (;;) {
+      const signal: Signal = life.pausedCall ?? (await unit.next());
+      if (signal.kind === 'failed') throw signal.error;
+      if (signal.kind === 'ended') {
+        life.unit = null;
+        life.ids = [];
+        life.consumer?.waitInPoll();
+        return signal.end;
+      }
+      // Never pause twice before the same request.
+      const wasPaused = life.pausedCall !== null;
+      life.pausedCall = null;
+      if (!wasPaused && pause && reachesPause(pause, signal.call)) {
+        life.pausedCall = signal;
+        return 'paused';
+      }
+      await yieldIfDue();
+      const sender = this.createSender(life, {
+        unit: unit.number,
+        onError: (error, operation) => this.#errorSources.set(error, operation),
+      });
+      const result = await sendWithFault(this.world, sender, signal.call, plan, (late) =>
+        this.#resume(life, unit, signal, late, plan),
+      );
+      if (result.kind === 'dead') return 'dead';
+      if (result.kind === 'waiting') {
+        life.waiting = true;
+        return 'waiting';
+      }
+      signal.settle(result);
+    }
+  }
+
+  /** Continues the program after a late reply. */
+  async #resume(
+    life: ProcessLife,
+    unit: UnitOfWork,
+    signal: Signal & { kind: 'call' },
+    result: ClientResult,
+    plan: FaultPlan,
+  ): Promise<void> {
+    const { onResumed } = life;
+    life.waiting = false;
+    life.onResumed = null;
+    signal.settle(result);
+    const end = await this.#runProgram(plan, life, unit);
+    if (this.life !== life || !onResumed) return;
+    if (life.waiting) life.onResumed = onResumed;
+    else await onResumed(end);
+  }
+
+  /** Calls `onResumed` once the waiting program has continued and its run has ended. A crash drops the callback. */
+  whenResumed(onResumed: (end: RunEnd) => Promise<void>): void {
+    this.requireLife().onResumed = onResumed;
+  }
+
+  #ports(life: ProcessLife, send: (call: ServerCall) => Promise<unknown>): Ports {
+    const { name, world, spec } = this;
+    return {
+      ...portsOf({ name, world, topic: spec.topic }, life, send),
+      conclude: (record, outcome, error) => this.#conclude(record, outcome, error),
+    };
+  }
+
+  #conclude(record: ConsumedRecord, outcome: Outcome, error: unknown): void {
+    const source = typeof error === 'object' && error !== null ? this.#errorSources.get(error) : undefined;
+    present(this.requireLife().consumer, `consumer of ${this.name}`).conclude(record, outcome, this.#lastUnit, {
+      errorFrom: error === undefined ? null : (source ?? 'other'),
+      reason: source === undefined && error instanceof Error ? error.message : null,
+    });
+  }
+}
+
+/** Counts a request and returns whether to pause before it. */
+function reachesPause(pause: NonNullable<ProcessLife['pause']>, { name }: ServerCall): boolean {
+  const { until } = pause;
+  return until === 'next' || (name === until.operation && ++pause.seen === until.occurrence);
+}

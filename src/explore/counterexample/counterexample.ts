@@ -1,0 +1,262 @@
+import { assert, present } from '../../base/assert.js';
+import { StepRefused } from '../../engine/player.js';
+import { type Run, runBranch } from '../../engine/run.js';
+import type { EvidenceCode } from '../../invariants/registry.js';
+import type { Outcome } from '../../model/names.js';
+import type { DatabaseServer } from '../../postgres/ports.js';
+import { loadScenario } from '../../scenario/load.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { type FreeWorld, scenarioText } from '../../scenario/scenario-text.js';
+import type { Schedule, ScheduledStep } from '../../scenario/schedule.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
+import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
+import { type Description, describeRun } from './description.js';
+
+/** A schedule as an ordinary scenario, together with its run. */
+export interface Counterexample {
+  readonly schedule: Schedule;
+  readonly violated: readonly string[];
+  readonly faults: number;
+  readonly text: string;
+  readonly scenario: Scenario;
+  readonly run: Run;
+}
+
+/** The violation that shrinking must preserve. */
+export interface Violation {
+  readonly invariant: string;
+  readonly reason: EvidenceCode | undefined;
+}
+
+type ServerFor = (scenario: Scenario) => DatabaseServer;
+
+/**
+ * Whether the violation disappears when correct variants replace the wrong ones. Without this test, shrinking could
+ * cause the violation itself, by cutting a script short or removing every process.
+ */
+async function isCausedByVariant(
+  world: FreeWorld,
+  schedule: Schedule,
+  { invariant }: Violation,
+  serverFor: ServerFor,
+): Promise<boolean> {
+  const corrected = await play(scheduleToYaml({ ...world, mended: true }, schedule, {}), serverFor);
+  if (!corrected || corrected === 'refused') return false;
+  return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
+}
+
+/** In the order that shrinking tries to remove them. */
+const removableDefinitions = ['processes', 'actors', 'events'] as const;
+
+/**
+ * Shrinks a schedule greedily until no further removal preserves `violation`. Candidates are played on cached replies,
+ * and the result is confirmed on `server`. Returns null if the engine refuses the schedule, or if a wrong variant runs
+ * but is not the cause.
+ */
+export async function shrink(
+  setup: RunSetup,
+  steps: readonly ScheduledStep[],
+  violation: Violation,
+  server: DatabaseServer,
+  signal?: AbortSignal,
+): Promise<Counterexample | null> {
+  const { world } = setup;
+  const hasWrongVariant = runsWrongVariant(setup);
+  const pool = new CachingServerPool(server);
+  const serverFor: ServerFor = (scenario) => pool.of(scenario);
+  let schedule: Schedule = { steps, without: {} };
+  const tried = new Set<string>();
+  const isCounterexample = async (smaller: Schedule) => {
+    const text = scheduleToYaml(world, smaller, {});
+    // Removing a name that the YAML does not define gives the same text again.
+    if (tried.has(text)) return false;
+    tried.add(text);
+    if (!reproduces(violation, await play(text, serverFor))) return false;
+    return !hasWrongVariant || isCausedByVariant(world, smaller, violation, serverFor);
+  };
+  const first = await play(scheduleToYaml(world, schedule, {}), serverFor);
+  if (first === 'refused') return null;
+  assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
+  if (!(await isCounterexample(schedule))) return null;
+  for (let next: Schedule | null = schedule; next; ) {
+    schedule = next;
+    next = null;
+    for (const smaller of shrinkCandidates(schedule, setup.scenario, hasWrongVariant)) {
+      if (signal?.aborted) break;
+      if (!(await isCounterexample(smaller))) continue;
+      next = smaller;
+      break;
+    }
+  }
+  const found = await toScenario(world, schedule, server);
+  assert(found, `a counterexample of ${world.scenario.id} is not reproducible`);
+  return found;
+}
+
+/**
+ * Yields the schedule with one thing removed: a range of steps, a partition choice, a fault, an `until` or a
+ * definition. The author's steps and definitions are removed only if `mayDropScript` is true.
+ */
+function* shrinkCandidates(
+  { steps, without }: Schedule,
+  scenario: Scenario,
+  mayDropScript: boolean,
+): Generator<Schedule> {
+  for (let count = steps.length - 1; count > 0; count--) {
+    for (let from = 0; from + count <= steps.length; from++) {
+      const removed = steps.slice(from, from + count);
+      if (mayDropScript || removed.every((step) => !('step' in step)))
+        yield { steps: steps.toSpliced(from, count), without };
+    }
+  }
+  for (const [index, step] of steps.entries()) {
+    const { firstPartition, ...withoutPartition } = step;
+    if (firstPartition !== undefined) yield { steps: steps.with(index, withoutPartition), without };
+    if (!('run' in step)) continue;
+    for (const fault of step.faults ?? []) {
+      const faults = step.faults?.filter((each) => each !== fault) ?? [];
+      yield { steps: steps.with(index, { ...step, faults }), without };
+    }
+    const { until, ...rest } = step;
+    if (until) yield { steps: steps.with(index, rest), without };
+  }
+  for (const kind of mayDropScript ? removableDefinitions : []) {
+    const removed = without[kind] ?? [];
+    for (const { name } of scenario[kind]) {
+      if (!removed.includes(name)) yield { steps, without: { ...without, [kind]: [...removed, name] } };
+    }
+  }
+}
+
+interface Played {
+  readonly scenario: Scenario;
+  readonly run: Run;
+}
+
+/** Returns null if the text does not load, as when it uses a removed definition, and `refused` for a refused step. */
+async function play(text: string, serverFor: ServerFor): Promise<Played | 'refused' | null> {
+  const loaded = loadScenario(text);
+  if (loaded.kind !== 'scenario') return null;
+  const { scenario } = loaded;
+  try {
+    return { scenario, run: await runBranch(scenario, present(scenario.branches[0], 'branch'), serverFor(scenario)) };
+  } catch (error) {
+    if (error instanceof StepRefused) return 'refused';
+    throw error;
+  }
+}
+
+/** Plays a scenario that is already known to load and run. */
+async function playAgain(text: string, server: DatabaseServer): Promise<Played> {
+  const played = await play(text, () => server);
+  assert(played !== null && played !== 'refused', 'a counterexample cannot be played again');
+  return played;
+}
+
+/** A run with a skipped step or an unfired fault does not count: it did not follow the schedule. */
+function reproduces({ invariant, reason }: Violation, played: Played | 'refused' | null): boolean {
+  if (!played || played === 'refused') return false;
+  const { run } = played;
+  if (run.trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired')) return false;
+  const found = run.invariants.find(({ name }) => name === invariant);
+  return found?.verdict === 'violated' && found.evidence[0]?.code === reason;
+}
+
+/**
+ * Turns a schedule into a scenario that expects the observed outcomes, errors and final state. Returns null if that
+ * scenario does not pass, because a step is skipped or a fault does not fire.
+ */
+export async function toScenario(
+  world: FreeWorld,
+  schedule: Schedule,
+  server: DatabaseServer,
+): Promise<Counterexample | null> {
+  const first = await playAgain(scheduleToYaml(world, schedule, {}), server);
+  // An invariant that the schedule does not exercise would make the scenario inconclusive.
+  const notExercised = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
+  const without = { ...schedule.without, invariants: notExercised.map(({ name }) => name) };
+  const steps = schedule.steps.map((step, index) => {
+    const outcome = 'run' in step ? outcomeOf(first.run, index + 1) : null;
+    const errors = 'step' in step || 'yaml' in step ? errorsOf(first.run, index + 1) : null;
+    return { ...step, ...(outcome ? { outcome } : {}), ...(errors ? { errors } : {}) };
+  });
+  const violated = first.run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+  const end = { ...finalStateOf(first.run.world), violates: violated };
+  const text = scheduleToYaml(world, { steps, without }, end, describeRun(world, first.scenario, first.run));
+  const second = await playAgain(text, server);
+  if (second.run.verdict !== 'as-announced') return null;
+  const faults = steps.reduce((sum, step) => sum + ('run' in step ? (step.faults?.length ?? 0) : 0), 0);
+  return { schedule: { steps, without }, violated, faults, text, ...second };
+}
+
+/** The last outcome within a step; `step` counts from 1. */
+function outcomeOf({ trace }: Run, step: number): Outcome | null {
+  const from = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
+  const to = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);
+  const last = trace.slice(from, to).findLast(({ kind }) => kind === 'concluded');
+  return last?.kind === 'concluded' ? last.outcome : null;
+}
+
+/** The errors of a step, one per operation and `-` for none. Null if the step had no unexpected error. */
+function errorsOf({ trace }: Run, step: number): readonly string[] | null {
+  let number = 0;
+  for (const event of trace) {
+    if (event.kind === 'step-began') number = event.step;
+    if (event.kind === 'expectation' && number === step && event.subject === 'error' && !event.met) return event.found;
+  }
+  return null;
+}
+
+/** Tables, offsets, logs and effects, in the form of a scenario's final expectations. */
+function finalStateOf(world: WorldState): Readonly<Record<string, unknown>> {
+  const tables = [...world.databases].flatMap(([database, all]) =>
+    [...all].map(
+      ([table, stored]) => [`${database}.${table}`, [...stored.rows()].map(({ values }) => values)] as const,
+    ),
+  );
+  const logs = [...world.partitions].map(([topic, all]) => {
+    return [topic, Object.fromEntries(all.map(({ records }, number) => [number, records.map(({ event }) => event)]))];
+  });
+  const offsets = [...world.groups.values()].flatMap(({ name, topic }) => {
+    const committed = (world.partitions.get(topic) ?? []).flatMap(({ partition }) => {
+      const offset = world.committed(name, topic, partition);
+      return offset === null ? [] : [[partition, offset] as const];
+    });
+    return committed.length === 0 ? [] : [[name, { [topic]: Object.fromEntries(committed) }] as const];
+  });
+  return {
+    tables: Object.fromEntries(tables),
+    offsets: Object.fromEntries(offsets),
+    log: Object.fromEntries(logs),
+    ledger: world.ledger.map(({ effect, event }) => [effect, event]),
+  };
+}
+
+/** Writes a schedule as a YAML scenario. `end` holds the final expectations. Pass `description` for a file to save. */
+export function scheduleToYaml(
+  world: FreeWorld,
+  { steps, without }: Schedule,
+  end: Readonly<Record<string, unknown>>,
+  description?: Description,
+): string {
+  const { scenario, variant } = world;
+  const subject = variant ?? scenario.id;
+  const violated = Array.isArray(end.violates) ? end.violates.join(', ') : '';
+  const violatedText = violated || '-';
+  const story = { steps, without, end, ...description, withoutComments: description !== undefined };
+  if (world.asWritten) {
+    return scenarioText(world, {
+      id: `${scenario.id.slice(0, 56)}-by-hand`,
+      title: { en: `${scenario.id}, played by hand`, ru: `${scenario.id}, сыграно вручную` },
+      teaches: { en: `Violated: ${violatedText}.`, ru: `Нарушено: ${violatedText}.` },
+      ...story,
+    });
+  }
+  return scenarioText(world, {
+    id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, 64),
+    title: { en: `How ${subject} breaks`, ru: `Как ломается ${subject}` },
+    teaches: { en: `This schedule violates ${violatedText}.`, ru: `Это расписание нарушает ${violatedText}.` },
+    ...story,
+  });
+}

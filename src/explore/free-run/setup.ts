@@ -1,0 +1,83 @@
+import { assert, present } from '../../base/assert.js';
+import { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
+import { variantOf } from '../../engine/participants/variant.js';
+import { Recorder } from '../../engine/recorder.js';
+import { World } from '../../engine/world/world.js';
+import type { NamedVerdict } from '../../invariants/registry.js';
+import type { InvariantName } from '../../model/names.js';
+import type { DatabaseServer } from '../../postgres/ports.js';
+import { loadScenario } from '../../scenario/load.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { type FreeWorld, scenarioText } from '../../scenario/scenario-text.js';
+import { FreeRun } from './free-run.js';
+import { type Script, scriptOf } from './script.js';
+
+/** Everything needed to start a free run, any number of times. */
+export interface RunSetup {
+  readonly world: FreeWorld;
+  readonly scenario: Scenario;
+  readonly branch: BranchSpec;
+  readonly script: Script;
+}
+
+/** The branch of the original scenario that the world is based on. */
+export function branchOf({ scenario, branch }: FreeWorld): BranchSpec {
+  return present(
+    scenario.branches.find(({ name }) => name === branch),
+    `branch ${branch}`,
+  );
+}
+
+/** Whether some process runs a variant that is wrong on purpose. */
+export function runsWrongVariant({ scenario }: RunSetup): boolean {
+  return scenario.processes.some((spec) => !variantOf(spec, undefined).variant.correct);
+}
+
+/** Invariants that the running variants cannot keep under every fault, even if they are correct. */
+export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[] {
+  return [...new Set(scenario.processes.flatMap((spec) => variantOf(spec, undefined).variant.beyond ?? []))];
+}
+
+/** Reduces the branch to actors' steps and clients' requests, and loads the result as an ordinary scenario. */
+export function prepareSetup(world: FreeWorld): RunSetup {
+  const original = scriptOf(world.scenario, branchOf(world));
+  const scripted = [...original.steps.values()].flat().toSorted((one, other) => one.index - other.index);
+  const requestSteps = [...original.requests].flatMap(([run, requests]) =>
+    requests.map((request) => ({ run, request })),
+  );
+  const steps = [...scripted.map(({ index }) => ({ step: index })), ...requestSteps];
+  const { id, title, teaches } = world.scenario;
+  const loaded = loadScenario(scenarioText(world, { id, title, teaches, steps, without: {}, end: {} }));
+  assert(loaded.kind === 'scenario', `the free world of ${id} is not a valid scenario`);
+  const { scenario } = loaded;
+  const branch = present(scenario.branches[0], 'branch');
+  const reloaded = scriptOf(scenario, branch);
+  // Schedules refer to steps by their index in the original branch.
+  const reindexed = new Map(
+    [...reloaded.steps].map(([actor, all]) => [
+      actor,
+      all.map(({ index, step }) => ({ index: present(scripted[index], 'step').index, step })),
+    ]),
+  );
+  return { world, scenario, branch, script: { ...reloaded, steps: reindexed, omitted: original.omitted } };
+}
+
+/** Starts a free run, with every participant paused before its first move. */
+export async function startRun({ scenario, branch, script }: RunSetup, server: DatabaseServer): Promise<FreeRun> {
+  const recorder = new Recorder(branch);
+  const options = { scenario, branch, variant: undefined, server, recorder };
+  const run = new FreeRun(
+    await World.create(options),
+    new ExpectationChecker(recorder, undefined, undefined, null),
+    script,
+  );
+  await run.begin();
+  return run;
+}
+
+/** Drains the run and returns the verdicts of its invariants. */
+export async function finishAndJudge(run: FreeRun): Promise<readonly NamedVerdict[]> {
+  await run.drain();
+  await run.world.queryInvariants();
+  return run.world.recorder.watch.verdicts();
+}

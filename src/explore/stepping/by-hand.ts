@@ -1,0 +1,219 @@
+// Edits and plays schedules for the `step` and `play` commands. An edit never changes a running world: it produces a
+// new list of steps, which is played from the start.
+
+import { present } from '../../base/assert.js';
+import { canonicalJson } from '../../base/canonical.js';
+import { StepRefused } from '../../engine/player.js';
+import type { Statement } from '../../engine/recorder.js';
+import { type Run, runBranch } from '../../engine/run.js';
+import type { World } from '../../engine/world/world.js';
+import { type Diagnostic, isWarning } from '../../model/diagnostic.js';
+import type { Fault } from '../../model/fault.js';
+import type { Operation } from '../../model/names.js';
+import type { DatabaseServer } from '../../postgres/ports.js';
+import { loadScenario } from '../../scenario/load.js';
+import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
+import type { FreeWorld } from '../../scenario/scenario-text.js';
+import type { Place, ScheduledFault, ScheduledStep } from '../../scenario/schedule.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { type Counterexample, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
+import { branchOf } from '../free-run/setup.js';
+import type { Stop } from './stops.js';
+
+/** The unedited schedule of a branch. */
+export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
+  return steps.map((_, index) => ({ step: index }));
+}
+
+/** Expands a reference to an author's `run` step into its fields. Returns any other step unchanged. */
+function toEditable(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
+  const written = 'step' in step ? steps[step.step] : undefined;
+  if (!('step' in step) || written?.action !== 'run') return step;
+  return { ...turnOf(written), ...(step.faults ? { faults: step.faults } : {}) };
+}
+
+function turnOf({ actor, until, request, label, firstPartition, faults }: Step & { readonly action: 'run' }) {
+  return {
+    run: actor,
+    ...(until ? { until } : {}),
+    ...(request ? { request } : {}),
+    ...(label === null ? {} : { label }),
+    ...(firstPartition === null ? {} : { firstPartition }),
+    faults: faults.map(withoutLine),
+  };
+}
+
+function withoutLine({ operation, occurrence, fault }: Step['faults'][number]): ScheduledFault {
+  return { operation, occurrence, fault };
+}
+
+/** Injects a fault into the next operation at `stop`, replacing any fault already there. */
+export function withFault(
+  steps: readonly ScheduledStep[],
+  { steps: written }: BranchSpec,
+  { step: index, next }: Stop,
+  fault: Fault,
+): ScheduledStep[] {
+  const place = present(next, 'next operation');
+  const step = present(steps[index], 'step');
+  if (!('run' in step || 'step' in step)) return [...steps];
+  const writtenFaults = 'step' in step ? (written[step.step]?.faults ?? []).map(withoutLine) : [];
+  const others = (step.faults ?? writtenFaults).filter((each) => !isAt(each, place));
+  return steps.toSpliced(index, 1, { ...step, faults: [...others, { ...place, fault }] });
+}
+
+function isAt({ operation, occurrence }: Place, place: Place): boolean {
+  return operation === place.operation && occurrence === place.occurrence;
+}
+
+/**
+ * Inserts `other` at `stop`, splitting a `run` step in two if the stop is inside it. Returns null if that step cannot
+ * be split because it runs until idle.
+ */
+export function insertBefore(
+  steps: readonly ScheduledStep[],
+  branch: BranchSpec,
+  stop: Stop,
+  other: ScheduledStep,
+): ScheduledStep[] | null {
+  const { step: index, next, done } = stop;
+  const step = toEditable(present(steps[index], 'step'), branch);
+  if (done.length === 0 || !next) return steps.toSpliced(index, 0, other);
+  if (!('run' in step) || step.until === 'idle') return null;
+  const count = (operation: Operation) => done.filter((name) => name === operation).length;
+  const isDone = ({ operation, occurrence }: Place) => occurrence <= count(operation);
+  const { run, until, faults = [] } = step;
+  // When a step resumes a unit of work, `until` does not count the operation that it was paused before.
+  const seen = (operation: Operation) => count(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
+  const pause = { operation: next.operation, occurrence: seen(next.operation) + 1 };
+  const remaining = until && until.occurrence - seen(until.operation) - (until.operation === next.operation ? 1 : 0);
+  const rest: ScheduledStep = {
+    run,
+    ...(until && remaining ? { until: { ...until, occurrence: remaining } } : {}),
+    faults: faults
+      .filter((fault) => !isDone(fault))
+      .map((fault) => ({ ...fault, occurrence: fault.occurrence - count(fault.operation) })),
+  };
+  return steps.toSpliced(index, 1, { ...step, until: pause, faults: faults.filter(isDone) }, other, rest);
+}
+
+/** The steps before `stop`, or all steps without one. Null if the stop is inside a step that cannot be split. */
+export function stepsUpTo(
+  steps: readonly ScheduledStep[],
+  branch: BranchSpec,
+  stop: Stop | undefined,
+): readonly ScheduledStep[] | null {
+  if (!stop) return steps;
+  const end: ScheduledStep = { yaml: '' };
+  const split = insertBefore(steps, branch, stop, end);
+  return split?.slice(0, split.indexOf(end)) ?? null;
+}
+
+/** `at` is the length of the trace when the statement was sent. */
+export interface SentStatement extends Statement {
+  readonly at: number;
+}
+
+/** Drops the author's remarks, questions and checks from step `from` on: after a change they may be false. */
+export function withoutNarration(steps: readonly ScheduledStep[], branch: BranchSpec, from: number): ScheduledStep[] {
+  return steps.flatMap((step, index): ScheduledStep | ScheduledStep[] => {
+    const written = 'step' in step && index >= from ? branch.steps[step.step] : undefined;
+    if (!written) return step;
+    return written.action === 'say' || written.action === 'check' ? labelOnly(written) : { ...step, silent: true };
+  });
+}
+
+/** Replaces a dropped step. Its label has to stay, because a delayed request may wait for it. */
+function labelOnly({ label }: Step): ScheduledStep[] {
+  return label === null ? [] : [{ yaml: `{ advance: 0ms, label: ${JSON.stringify(label)} }` }];
+}
+
+/**
+ * Builds the scenario to save, without skipped steps, unreached pauses and unfired faults. Returns null if it does not
+ * pass. All of the author's remarks are dropped, because even an early one may describe the original ending.
+ */
+export async function scenarioToSave(
+  world: FreeWorld,
+  all: readonly ScheduledStep[],
+  server: DatabaseServer,
+): Promise<Counterexample | null> {
+  for (let steps = withoutNarration(all, branchOf(world), 0); ; ) {
+    const played = await playByHand(world, steps, server);
+    if ('problems' in played) return null;
+    const cleaned = withoutFirstMiss(steps, played.run);
+    if (!cleaned || canonicalJson(cleaned) === canonicalJson(steps))
+      return toScenario({ ...world, asWritten: true }, { steps, without: {} }, server);
+    steps = cleaned;
+  }
+}
+
+/** Removes the first skipped step, unreached pause or unfired fault. Returns null if there is none. */
+function withoutFirstMiss(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[] | null {
+  let number = 0;
+  for (const event of trace) {
+    if (event.kind === 'step-began') number = event.step;
+    if (event.kind !== 'step-skipped' && event.kind !== 'fault-unfired') continue;
+    const index = (event.kind === 'fault-unfired' ? event.step : (event.of?.step ?? number)) - 1;
+    const [step, played] = [steps[index], branch.steps[index]];
+    if (!step || !played) return null;
+    if (event.kind === 'fault-unfired') {
+      const faults = played.faults.filter((fault) => !isAt(fault, event)).map(withoutLine);
+      return steps.with(index, { ...step, faults });
+    }
+    if (event.why === 'never-came' && played.action === 'run')
+      return steps.with(index, turnOf({ ...played, until: null }));
+    return steps.toSpliced(index, 1, ...labelOnly(played));
+  }
+  return null;
+}
+
+export interface ManualRun {
+  readonly scenario: Scenario;
+  readonly run: Run;
+  readonly statements: readonly SentStatement[];
+  /** The servers' error messages, by the id of the operation. */
+  readonly messages: ReadonlyMap<number, string>;
+}
+
+/** Why an edited schedule cannot be played. */
+export interface PlayFailure {
+  /** Errors from loading the edited scenario. */
+  readonly problems: readonly Diagnostic[];
+  /** The engine's refusal; null if the scenario did not load. */
+  readonly refused: StepRefused | null;
+}
+
+/** Plays an edited schedule. `visit` receives the world after the last step. */
+export async function playByHand(
+  world: FreeWorld,
+  steps: readonly ScheduledStep[],
+  server: DatabaseServer,
+  visit?: (world: World) => void,
+): Promise<ManualRun | PlayFailure> {
+  const loaded = loadScenario(scheduleToYaml({ ...world, asWritten: true }, { steps, without: {} }, {}));
+  if (loaded.kind !== 'scenario') {
+    return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
+  }
+  const { scenario } = loaded;
+  const statements: SentStatement[] = [];
+  let at = 0;
+  const onEvent = ({ kind }: TraceEvent) => {
+    if (kind !== 'expectation') at++;
+  };
+  const onStatement = (statement: Statement) => void statements.push({ at, ...statement });
+  const branch = present(scenario.branches[0], 'branch');
+  let messages: ManualRun['messages'] = new Map();
+  const atEnd = (played: World) => {
+    messages = played.recorder.serverMessages;
+    visit?.(played);
+  };
+  try {
+    const run = await runBranch(scenario, branch, server, { visit: atEnd, onEvent, onStatement });
+    // A manual run has no expectations, not even the implicit one that steps succeed.
+    const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
+    return { scenario, run: { ...run, trace }, statements: statements, messages };
+  } catch (error) {
+    if (error instanceof StepRefused) return { problems: [], refused: error };
+    throw error;
+  }
+}

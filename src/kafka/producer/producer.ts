@@ -1,0 +1,240 @@
+import type { Instant } from '../../base/time.js';
+import type { LogRecord, NewRecord } from '../../model/record.js';
+import type { Cluster } from '../broker/cluster.js';
+import type { BatchIdentity } from '../broker/producer-state.js';
+import { configureProducer, type ProducerConfig, type ProducerOverrides } from '../config/client-config.js';
+import { KafkaRefusal } from '../errors.js';
+import { recordBatchBytes } from '../record-size.js';
+import { TopicMetadata } from '../topic-metadata.js';
+import { KeylessPartitioner } from './keyless-partitioner.js';
+import { partitionOfKey } from './partitioner.js';
+
+/** A record that the producer has accepted and given a partition. It may never reach the broker. */
+export interface EnqueuedRecord {
+  readonly record: NewRecord & { readonly partition: number };
+  /** The producer's timestamp; null means the time of arrival at the broker. */
+  readonly createTime: Instant | null;
+  readonly state: 'pending' | 'acked' | 'nacked';
+  /** Numbers the producer's sends. A retry keeps the number; a resend by the application gets a new one. */
+  readonly send: number;
+}
+
+/** The result of delivering a record to the broker. */
+export interface Acknowledgement {
+  /** Stays `pending` while acks=all waits for the follower. Call `ack` again later to get the reply. */
+  readonly enqueued: EnqueuedRecord;
+  /** The record in the log; null if the broker rejected it and acks=0 hides the error. */
+  readonly appended: LogRecord | null;
+  /** The broker recognised a retry and appended nothing (rule P5). */
+  readonly duplicate: boolean;
+  /** The offset that the client sees: -1 with acks=0, null while there is no reply (rule P3). */
+  readonly offset: number | null;
+  /** The broker error that acks=0 hides from the client. */
+  readonly refusal: KafkaRefusal | null;
+}
+
+/** The sequence numbers of one partition. */
+interface Sequences {
+  epoch: number;
+  next: number;
+  /** By send number. A send is `settled` once it is appended or abandoned, and is then never renumbered. */
+  readonly sends: Map<number, { epoch: number; sequence: number; settled: boolean }>;
+}
+
+/**
+ * The simulated `KafkaProducer`: call `enqueue`, then `ack` or `nack`. A second `ack` of one send is a client retry,
+ * which the broker deduplicates if the producer is idempotent (rule P5). A second `enqueue` of the same data is always
+ * a new record, in this session or the next (rules P4, P7).
+ */
+export class Producer {
+  readonly config: ProducerConfig;
+  readonly #producerId: number;
+  readonly #sequences = new Map<string, Sequences>();
+  /** By topic. */
+  readonly #keyless = new Map<string, KeylessPartitioner>();
+  readonly #metadata = new Map<string, TopicMetadata>();
+  /** By partition, the numbers of the sends that have no reply yet, oldest first. */
+  readonly #inFlight = new Map<string, number[]>();
+  #lastSend = 0;
+  #hasFatalError = false;
+
+  /** @throws KafkaRefusal ConfigException */
+  constructor(
+    readonly cluster: Cluster,
+    config: ProducerOverrides = {},
+  ) {
+    this.config = configureProducer(config);
+    this.#producerId = cluster.newProducerId();
+  }
+
+  /**
+   * Accepts a record and chooses its partition (rules P1, P2).
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION; KafkaException after a fatal error.
+   */
+  enqueue(record: NewRecord, createTime: Instant | null = null): EnqueuedRecord {
+    const partition = this.#partitionFor(record);
+    if (this.#hasFatalError) throw new KafkaRefusal('KafkaException', 'the producer is unusable after a fatal error');
+    const enqueued: EnqueuedRecord = {
+      record: { ...record, partition },
+      createTime,
+      state: 'pending',
+      send: ++this.#lastSend,
+    };
+    if (this.config['enable.idempotence']) this.#assignSequence(enqueued);
+    this.#inFlightOf(enqueued.record).push(enqueued.send);
+    return enqueued;
+  }
+
+  /**
+   * Throws if the client could not have sent the record yet, because too many earlier records of its partition are in
+   * flight (rule P5).
+   * @throws KafkaRefusal max.in.flight.requests.per.connection
+   */
+  checkInFlight({ record, send }: Pick<EnqueuedRecord, 'record' | 'send'>): void {
+    const max = this.config['max.in.flight.requests.per.connection'];
+    if (this.#inFlightOf(record).indexOf(send) < max) return;
+    throw new KafkaRefusal(
+      'max.in.flight.requests.per.connection',
+      `the client sends it when fewer than ${max} records before it wait for their answers`,
+    );
+  }
+
+  /**
+   * Delivers the record to the broker, which appends it and replies. The reply can still be lost.
+   * @throws KafkaRefusal the broker's error, unless acks=0. After OUT_OF_ORDER_SEQUENCE_NUMBER the client keeps the
+   * record, to retry it after the earlier one.
+   */
+  ack(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
+    const { record, createTime } = enqueued;
+    const log = this.cluster.partition(record.topic, record.partition);
+    const identity = this.config['enable.idempotence'] ? this.#assignSequence(enqueued) : null;
+    try {
+      const { record: appended, duplicate } = log.appendBatch(record, {
+        createTime: createTime ?? now,
+        now,
+        identity,
+      });
+      const hasReply = this.config.acks !== 'all' || appended.offset < log.highWatermark;
+      if (hasReply) this.#removeFromInFlight(enqueued);
+      const send = this.#sequencesOf(enqueued).sends.get(enqueued.send);
+      if (send) send.settled = true;
+      return {
+        enqueued: hasReply ? { ...enqueued, state: 'acked' } : enqueued,
+        ...{ appended, duplicate, refusal: null },
+        offset: hasReply ? this.#visibleOffset(appended.offset) : null,
+      };
+    } catch (error) {
+      if (!(error instanceof KafkaRefusal) || this.config.acks !== '0') throw error;
+      this.#removeFromInFlight(enqueued);
+      const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
+      return { enqueued: acked, appended: null, duplicate: false, offset: -1, refusal: error };
+    }
+  }
+
+  /**
+   * Abandons a send after a permanent error or after `delivery.timeout.ms`. An idempotent producer starts a new epoch
+   * for the partition and renumbers the remaining sends (KIP-360).
+   */
+  nack(enqueued: EnqueuedRecord): EnqueuedRecord {
+    this.#removeFromInFlight(enqueued);
+    const sequences = this.#sequencesOf(enqueued);
+    const abandoned = sequences.sends.get(enqueued.send);
+    if (abandoned) {
+      abandoned.settled = true;
+      sequences.epoch++;
+      sequences.next = 0;
+      for (const send of sequences.sends.values()) {
+        if (send.settled) continue;
+        send.epoch = sequences.epoch;
+        send.sequence = sequences.next++;
+      }
+    }
+    return { ...enqueued, state: 'nacked' };
+  }
+
+  /**
+   * Abandons the send. CLUSTER_AUTHORIZATION_FAILED is also fatal for an idempotent producer
+   * (`TransactionManager.maybeTransitionToErrorState`).
+   */
+  handleSendError(enqueued: EnqueuedRecord, code: string): void {
+    this.nack(enqueued);
+    this.#hasFatalError ||= code === 'CLUSTER_AUTHORIZATION_FAILED' && this.config['enable.idempotence'];
+  }
+
+  /**
+   * A fatal error also fails the records that were queued before it (`Sender.maybeAbortBatches`).
+   * @throws KafkaRefusal ClusterAuthorizationException
+   */
+  checkUsable(): void {
+    if (this.#hasFatalError)
+      throw new KafkaRefusal('ClusterAuthorizationException', 'the producer has dropped its queue');
+  }
+
+  #inFlightOf({ topic, partition }: EnqueuedRecord['record']): number[] {
+    const name = JSON.stringify([topic, partition]);
+    const sends = this.#inFlight.get(name) ?? [];
+    this.#inFlight.set(name, sends);
+    return sends;
+  }
+
+  #removeFromInFlight({ record, send }: EnqueuedRecord): void {
+    const sends = this.#inFlightOf(record);
+    if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
+  }
+
+  #visibleOffset(offset: number): number {
+    return this.config.acks === '0' ? -1 : offset;
+  }
+
+  /** Gives a new send the next sequence number. A retry keeps its number. */
+  #assignSequence(enqueued: EnqueuedRecord): BatchIdentity {
+    const sequences = this.#sequencesOf(enqueued);
+    const known = sequences.sends.get(enqueued.send);
+    const send = known ?? { epoch: sequences.epoch, sequence: sequences.next++, settled: false };
+    sequences.sends.set(enqueued.send, send);
+    return { producerId: this.#producerId, epoch: send.epoch, sequence: send.sequence };
+  }
+
+  #sequencesOf({ record }: EnqueuedRecord): Sequences {
+    const name = JSON.stringify([record.topic, record.partition]);
+    const sequences: Sequences = this.#sequences.get(name) ?? { epoch: 0, next: 0, sends: new Map() };
+    this.#sequences.set(name, sequences);
+    return sequences;
+  }
+
+  #partitionFor(record: NewRecord): number {
+    try {
+      const count = this.#partitionCount(record);
+      const partition = record.partition ?? this.#byKey(record.key, count) ?? this.#keylessPartition(record, count);
+      this.cluster.partition(record.topic, partition);
+      return partition;
+    } catch (error) {
+      if (!(error instanceof KafkaRefusal)) throw error;
+      // The real client waits for the partition to appear in the metadata, and times out after `max.block.ms`.
+      throw new KafkaRefusal(error.code, error.message, 'TimeoutException');
+    }
+  }
+
+  /**
+   * The cached partition count. The client refreshes it after `metadata.max.age.ms`, or when a record names an unknown
+   * partition (`KafkaProducer.waitOnMetadata`).
+   */
+  #partitionCount({ topic, partition }: NewRecord): number {
+    const { cluster, config } = this;
+    const metadata = this.#metadata.get(topic) ?? new TopicMetadata(cluster, topic, config['metadata.max.age.ms']);
+    this.#metadata.set(topic, metadata);
+    metadata.refreshIfExpired(cluster.now);
+    if (partition !== null && partition >= metadata.partitions) metadata.refresh(cluster.now);
+    return metadata.partitions;
+  }
+
+  #byKey(key: string | null, partitions: number): number | null {
+    return key === null ? null : partitionOfKey(this.config['partitioner.class'], key, partitions);
+  }
+
+  #keylessPartition(record: NewRecord, partitions: number): number {
+    const keyless = this.#keyless.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);
+    this.#keyless.set(record.topic, keyless);
+    return keyless.next(partitions, recordBatchBytes(record), this.cluster.now);
+  }
+}

@@ -1,0 +1,71 @@
+import { present } from '../../base/assert.js';
+import type { Row, RowChange } from '../../model/sql.js';
+import type { Backend, BackendReply } from '../pglite/backend.js';
+import type { BackendIdentity } from '../pglite/backend-identity.js';
+import type { DatabaseState } from '../pglite/database-state.js';
+import type { ServerIds } from '../server-ids.js';
+import { toRowChanges } from './row-changes.js';
+import { parseRowText } from './row-text.js';
+
+/** The layout of a captured row. Code reads these columns by position. */
+export const captureColumns = 'seq, database, relation, kind, before, after';
+
+/** Reads PGlite's capture table and reports each committed change exactly once. */
+export class CaptureReader {
+  /** The `seq` of each change that has been reported but is still in the table. */
+  readonly #reported = new Set<string>();
+
+  constructor(
+    readonly backend: Backend,
+    readonly identity: BackendIdentity,
+    readonly ids: ServerIds,
+    /** Called with the captured rows of each commit. */
+    readonly onCommit: (database: string, captured: readonly Row[]) => void,
+  ) {}
+
+  /** Returns the changes that a session has just committed. After COMMIT AND CHAIN, `status` is not idle. */
+  take(session: string, database: string, state: DatabaseState, status: BackendReply['status']): RowChange[] {
+    // Do not delete inside an open transaction: it may be read-only, and the error would abort it.
+    const take = status === 'I' ? 'DELETE FROM inbox_sim.capture RETURNING' : 'SELECT';
+    const from = status === 'I' ? '' : ' FROM inbox_sim.capture';
+    const statement = this.identity.wrapAsServerSql(`${take} ${captureColumns}${from}`);
+    let reply = this.backend.script(statement);
+    if (reply.failure?.code === '25006') {
+      // The session has made its transactions read-only by default, which applies to this one too.
+      reply = this.backend.script(`SET LOCAL transaction_read_only = off; ${statement}`);
+    }
+    this.identity.checkSettings(session, reply.results.at(-3), status);
+    const { rows } = present(reply.results.at(-2), 'captured rows');
+    const fresh = this.unreported(rows);
+    if (status === 'I') for (const [seq] of rows) this.#reported.delete(present(seq, 'number'));
+    else for (const [seq] of fresh) this.#reported.add(present(seq, 'number'));
+    this.onCommit(database, fresh);
+    return this.changes(fresh, database, state);
+  }
+
+  /** The captured rows of the backend's current transaction; null if it is aborted and cannot be queried. */
+  uncommitted(): Row[] | null {
+    const reply = this.backend.script(
+      this.identity.wrapAsServerSql(`SELECT ${captureColumns} FROM inbox_sim.capture ORDER BY seq`),
+    );
+    return reply.failure ? null : this.unreported(present(reply.results[1], 'captured rows').rows);
+  }
+
+  unreported(captured: readonly Row[]): Row[] {
+    return captured.filter(([seq]) => !this.#reported.has(present(seq, 'number')));
+  }
+
+  /** Converts captured rows to changes, in write order and with ids renumbered. */
+  changes(captured: readonly Row[], database: string, { columnTypes }: DatabaseState): RowChange[] {
+    return toRowChanges(captured, database, (row, table) => {
+      const types = present(columnTypes.get(table), `columns of ${table}`);
+      // A row without columns prints as "()", which would parse as one null.
+      return types.length === 0 ? [] : this.ids.renumberRow(parseRowText(row), types);
+    });
+  }
+
+  /** Call this when the capture table has been emptied. */
+  reset(): void {
+    this.#reported.clear();
+  }
+}

@@ -1,0 +1,22 @@
+import { present } from '../base/assert.js';
+import type { Row, SqlResult } from '../model/sql.js';
+
+/** Settings that a session must not change: the search path and the clock, followed by the output formats. */
+const protectedSettings = ['search_path', 'inbox_sim.now', 'TimeZone', 'DateStyle', 'IntervalStyle'];
+const alwaysCheckedCount = 2;
+
+/** Select-list items that read the protected settings. Put them last, where {@link settingsIn} expects them. */
+export const readSettingsSql = protectedSettings
+  .map((name) => `pg_catalog.current_setting('${name}', true)`)
+  .join(', ');
+
+export function settingsIn(result: SqlResult | undefined): Row {
+  return present(result?.rows[0], 'settings').slice(-protectedSettings.length);
+}
+
+/** The name of the first protected setting that has changed; null if none has. */
+export function findChangedSetting(before: Row, now: Row, status: 'I' | 'T' | 'E'): string | null {
+  // Inside a transaction, SET LOCAL may change the output formats.
+  const checked = status === 'I' ? protectedSettings : protectedSettings.slice(0, alwaysCheckedCount);
+  return checked.find((_, index) => (before[index] || null) !== (now[index] || null)) ?? null;
+}
