@@ -76,7 +76,7 @@ describe('the rank rule', () => {
       `src/index.ts:1: index.ts (rank 9) imports src/cli/a.ts; ${instead}`,
       `src/app/a.ts:1: app (rank 8) imports src/cli/a.ts; ${instead}`,
       `src/engine/a.ts:1: engine (rank 5) imports src/helpers/b.ts; ${instead}`,
-      'src/helpers/b.ts: src/helpers has no rank; give it one in the table of CONTRIBUTING.md and in test/tidy/rules.ts',
+      'src/helpers/b.ts: src/helpers has no rank; give it one in the table of docs/architecture.md and in test/tidy/rules.ts',
     ]);
   });
 });

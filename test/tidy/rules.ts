@@ -4,8 +4,8 @@ import { lineOf, type Source } from './source.js';
 /** A house rule: what it finds in the sources, as sentences that name the place and say what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
 
-/** The ranks of CONTRIBUTING.md ("Where things are"). A file in `src` itself counts as a folder of its own. */
-const ranks: Readonly<Record<string, number>> = {
+/** The ranks of docs/architecture.md. A file in `src` itself counts as a folder of its own. */
+export const ranks: Readonly<Record<string, number>> = {
   base: 0,
   model: 1,
   platform: 1,
@@ -42,7 +42,7 @@ export const rankRule: Rule = (sources) =>
     const rank = ranks[own];
     if (rank === undefined) {
       return [
-        `src/${source.path}: src/${own} has no rank; give it one in the table of CONTRIBUTING.md and in test/tidy/rules.ts`,
+        `src/${source.path}: src/${own} has no rank; give it one in the table of docs/architecture.md and in test/tidy/rules.ts`,
       ];
     }
     return importsOf(source).flatMap(({ file, line }) => {

@@ -212,7 +212,7 @@ export class FreeRun {
     if (step.action === 'restart' || step.action === 'crash') return true;
     if (step.action === 'thaw') return actor.state === 'frozen';
     if (step.action === 'freeze' || step.action === 'kill-session') return actor.state !== 'dead';
-    return isActorStep(step) && actor.stateFor(step) === 'ready';
+    return (isActorStep(step) ? actor.stateFor(step) : actor.state) === 'ready';
   }
 
   async #step(actor: string, firstPartition: number | null): Promise<void> {

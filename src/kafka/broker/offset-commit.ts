@@ -19,7 +19,7 @@ export function checkOffsetCommit(group: Group | undefined, member: MemberIdenti
   if (group.state === 'Dead') throw brokerError('COORDINATOR_NOT_AVAILABLE', `group ${group.id} is Dead`);
   if (generation < 0 && group.state === 'Empty') return;
   if (generation < 0 && memberId === '' && instanceId === null)
-    throw brokerError('UNKNOWN_MEMBER_ID', `group ${group.id} has members, and whoever is none cannot commit for it`);
+    throw brokerError('UNKNOWN_MEMBER_ID', `group ${group.id} has members, so a non-member cannot commit for it`);
   const error = group.validateMember(member);
   if (error === 'FENCED_INSTANCE_ID')
     throw brokerError(error, `another member has taken the place of ${instanceId} in group ${group.id}`);
