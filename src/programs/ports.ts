@@ -1,9 +1,11 @@
+// The interfaces through which programs reach the outside world. The engine implements them and injects the faults.
+
 import type { Instant } from '../base/time.js';
 import type { Outcome, StatementName } from '../model/names.js';
 import type { Headers, NewRecord } from '../model/record.js';
 import type { SqlResult, SqlValue } from '../model/sql.js';
 
-/** What a PostgreSQL driver throws: the server's SQLSTATE, or the driver's own when the connection is gone (class 08). */
+/** A PostgreSQL driver error. `code` is the server's SQLSTATE, or one of class 08 if the connection is lost. */
 export class SqlError extends Error {
   override readonly name = 'SqlError';
 
@@ -16,21 +18,21 @@ export class SqlError extends Error {
   }
 }
 
-/** What a Kafka client throws, by Kafka's name for the error. */
+/** A Kafka client error. `code` is Kafka's name for it. */
 export class KafkaError extends Error {
   override readonly name = 'KafkaError';
 
   constructor(
     readonly code: string,
     message: string,
-    /** The class of the Java client's exception; null where the client throws none. */
+    /** The exception class of the Java client; null if that client throws none. */
     readonly exception?: string | null,
   ) {
     super(message);
   }
 }
 
-/** What whoever does something outside the databases answers, by a name of the scenario's own, or that nobody answered. */
+/** An outside system returned an error, whose code the scenario chooses, or did not reply. */
 export class EffectError extends Error {
   override readonly name = 'EffectError';
 
@@ -44,11 +46,11 @@ export class EffectError extends Error {
 
 /** A process's connection to its database. Every method rejects with {@link SqlError}. */
 export interface SqlClient {
-  /** Opens a connection where there is none, then a transaction. */
+  /** Connects if necessary, then opens a transaction. */
   begin(): Promise<void>;
   /** `name` is one of `Program.statements`, or `sql`. */
   query(name: StatementName, statement: string, parameters: readonly SqlValue[]): Promise<SqlResult>;
-  /** Acknowledged only by the tag COMMIT: the tag ROLLBACK, which an aborted transaction gets, rejects with 40000. */
+  /** Succeeds only on the command tag COMMIT. An aborted transaction gets the tag ROLLBACK and rejects with 40000. */
   commit(): Promise<void>;
   rollback(): Promise<void>;
 }
@@ -60,23 +62,23 @@ export interface ConsumedRecord {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: Headers;
-  /** The first offset that the partition still holds, as every fetch response tells. */
+  /** The first offset that the partition still holds. Every fetch reply includes it. */
   readonly logStart: number;
 }
 
-/** A process's Kafka consumer. Methods that ask the broker reject with {@link KafkaError}. */
+/** A process's Kafka consumer. Requests to the broker reject with {@link KafkaError}. */
 export interface ConsumerClient {
-  /** The next record of some assigned partition; null where there is none. */
+  /** Returns the next record of any assigned partition, or null if there is none. */
   fetch(): Promise<ConsumedRecord | null>;
-  /** Commits `offset`, the next one to read, and waits for the broker's answer. */
+  /** Commits `offset`, the next one to read, and waits for the broker's reply. */
   commitOffset(topic: string, partition: number, offset: number): Promise<void>;
-  /** Reads on from `offset`. @throws KafkaError where the partition is not, or no longer, assigned. */
+  /** Makes the next fetch start at `offset`. @throws KafkaError if the partition is not assigned to this consumer. */
   seek(topic: string, partition: number, offset: number): void;
 }
 
-/** A record that the producer has taken over and not sent yet. */
+/** A record in the producer's buffer, not sent yet. */
 export interface QueuedRecord {
-  /** Sends it, and waits for the broker's answer; rejects with {@link KafkaError}. */
+  /** Sends the record and waits for the broker's ack. Rejects with {@link KafkaError}. */
   deliver(): Promise<void>;
 }
 
@@ -84,57 +86,55 @@ export interface QueuedRecord {
 export interface ProducerClient {
   /** The topic that the process writes to. */
   readonly topic: string;
-  /** Sends a record and waits for the broker's answer; rejects with {@link KafkaError}. */
+  /** Sends a record and waits for the broker's ack. Rejects with {@link KafkaError}. */
   send(record: NewRecord): Promise<void>;
-  /** Hands a record over and goes on; whether the broker ever gets it shows later. @throws KafkaError */
+  /** Buffers a record and returns at once. The broker may never receive it. @throws KafkaError */
   enqueue(record: NewRecord): QueuedRecord;
 }
 
-/** One committed transaction, as logical decoding hands it out: the rows that it has inserted into the outbox. */
+/** A committed transaction, as logical decoding delivers it. */
 export interface CommittedRows {
-  /** Where in the order of commits it stands; confirming it confirms everything before it too. */
+  /** Its position in commit order. Confirming it also confirms all earlier transactions. */
   readonly position: number;
-  /** The rows in the order in which they were written, each by its columns. */
+  /** The rows that it inserted into the outbox, in insertion order. */
   readonly rows: readonly OutboxRow[];
 }
 
-/** A row of an outbox, by its columns. */
+/** Values by column name. */
 export type OutboxRow = Readonly<Record<string, SqlValue>>;
 
 /**
- * A replication slot and the connection that streams from it. The slot lives at the server: it keeps the confirmed
- * position, and what follows it is streamed again over a new connection. Methods reject with {@link SqlError}.
+ * A replication slot and the connection that streams from it. The server stores the confirmed position, and a new
+ * connection receives all later transactions again. Methods reject with {@link SqlError}.
  */
 export interface ChangeStream {
-  /** Transactions in the order of their commits, whole ones: at least one where there is any, with at most `rows` rows. */
-  read(rows: number): Promise<readonly CommittedRows[]>;
+  /** Returns whole transactions in commit order, up to `maxRows` rows in total. The first one may exceed the limit. */
+  read(maxRows: number): Promise<readonly CommittedRows[]>;
   confirm(position: number): Promise<void>;
-  /** Drops the connection: the next read begins behind the confirmed position. */
+  /** Drops the connection. The next read starts after the confirmed position. */
   reconnect(): void;
 }
 
-/** What is done outside the databases. Rejects with {@link EffectError}. */
+/** Calls an outside system, such as a payment provider. Rejects with {@link EffectError}. */
 export interface EffectClient {
   perform(effect: string, event: string): Promise<void>;
 }
 
-/** Names and texts, as a client of the service sends them. */
+/** The fields of a client's request to a service. */
 export type Request = Readonly<Record<string, string>>;
 
-/** What clients ask of a service. */
 export interface RequestQueue {
-  /** The next request; null where there is none. */
+  /** Takes the next request, or returns null if there is none. */
   next(): Request | null;
 }
 
-/** The clock of the machine. */
 export interface Clock {
   now(): Instant;
-  /** Sleeps; returns at once where that instant has passed. */
+  /** Returns at once if the instant has passed. */
   sleepUntil(instant: Instant): Promise<void>;
 }
 
-/** Everything that a program may be given for one unit of work; it gets what it says that it needs. */
+/** The dependencies of a unit of work. A program declares the ones that it needs in `Program.ports`. */
 export interface Ports {
   readonly sql: SqlClient;
   readonly consumer: ConsumerClient;
@@ -143,11 +143,10 @@ export interface Ports {
   readonly changes: ChangeStream;
   readonly requests: RequestQueue;
   readonly clock: Clock;
-  /** Mints an id that nobody has had before (a UUID). */
+  /** Generates a UUID. */
   newId(): string;
-  /** Says what the program makes of a record. */
+  /** Reports the outcome of handling a record. */
   conclude(record: ConsumedRecord, outcome: Outcome, error?: unknown): void;
 }
 
-/** What a consuming program is given for one unit of work. */
 export type ConsumerPorts = Pick<Ports, 'sql' | 'consumer' | 'conclude'>;

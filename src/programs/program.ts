@@ -6,54 +6,54 @@ import type { Ports } from './ports.js';
 import type { SchemaAddition, SchemaDefinition } from './schemas.js';
 
 /**
- * What a program works with. A process of it has the keys that belong to them: `database`, `group` (and how it reads),
- * `topic` (and the settings of its producer). Time, effects and ids need nothing.
+ * The ports that a program can declare. They decide which keys its processes have in a scenario: `database`, `group`
+ * with the consumer settings, `topic` with the producer settings. The clock, effects and ids need no keys.
  */
 export const PORTS = ['database', 'consumer', 'producer', 'requests', 'changes', 'effects'] as const;
 export type PortName = (typeof PORTS)[number];
 
-/** How a unit of work ended: something was handled, there was nothing to do, or the program takes no more. */
+/** How a unit of work ended: it handled something, it found no work, or the program has stopped taking work. */
 export type UnitEnd = 'handled' | 'idle' | 'stopped';
 
-/** How often one unit of work sends each operation, at most; null where nothing limits it, absent where never. */
+/** The maximum count of each operation in one unit of work. Null means unlimited; a missing key means never. */
 export type Sends = Partial<Record<Operation, number | null>>;
 
-/** Programs that share the name of a statement declare it alike. */
+/** Programs that use the same statement name must declare it identically. */
 export interface NamedStatement extends Pick<OperationDescription, 'isFollowUp'> {
   readonly kind: StatementKind;
 }
 
-/** What a variant brings to the database of its process. */
-export interface BroughtSchema {
-  /** A schema of its own, in place of the one that the scenario names. */
+/** How a variant changes the database schema of its process. */
+export interface VariantSchema {
+  /** Replaces the schema that the scenario names. */
   readonly schema?: SchemaDefinition;
-  /** What it adds to a schema: tables of its own, other roles. */
+  /** Adds tables to the schema or changes its roles. */
   readonly addition?: SchemaAddition;
 }
 
 /**
- * One variant of a program, as a process runs it: one unit of work at a time, and between units memory, which is plain
- * data that the engine keeps and a crash wipes.
+ * One implementation of a program. A process calls `unit` once for each unit of work. `Memory` is the state between
+ * units: plain data that the engine stores and a crash erases. `run --step` prints it, keys included.
  */
-export interface ProgramVariant<Memory = unknown> extends BroughtSchema {
+export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   readonly name: string;
   readonly correct: boolean;
   readonly summary: LocalText;
-  /** Invariants about the program itself that it undertakes to keep. */
+  /** The invariants about its own behaviour that the variant opts in to, such as `repository-contract`. */
   readonly claims: readonly InvariantName[];
-  /** Invariants that nobody can keep against every fault who does what it does; absent where there are none. */
+  /** Invariants that no program doing this job can keep under every fault. */
   readonly beyond?: readonly InvariantName[];
-  /** The knobs that make it this variant; none where its code does. */
+  /** The knob values that select this variant. Absent for the default and for variants that differ in code. */
   readonly knobs?: KnobValues;
-  /** In what it differs from what the program sends. */
+  /** Overrides entries of `Program.sends`. */
   readonly sends?: Sends;
   newMemory(): Memory;
   unit(ports: Ports, memory: Memory, knobs: KnobValues): Promise<UnitEnd>;
 }
 
-/** Knobs that make no sense together. */
+/** Two knobs with incompatible values. */
 export interface KnobConflict {
-  /** The knob that has to give way, and the one that stands in its way. */
+  /** The knob that the user should change. It conflicts with `other`. */
   readonly knob: string;
   readonly other: string;
   readonly why: LocalText;
@@ -64,18 +64,18 @@ export interface Program {
   readonly summary: LocalText;
   readonly ports: readonly PortName[];
   readonly knobs: readonly Knob[];
-  /** The statements that it sends under a name. Faults, `until` and reports use these names. */
+  /** The program's named statements. Faults, `until` and reports use these names. */
   readonly statements: Readonly<Record<StatementName, NamedStatement>>;
   readonly sends: Sends;
-  /** The keys of a request that it takes from clients; absent where it takes none. */
+  /** The fields of a client request. Absent if the program takes no requests. */
   readonly request?: readonly string[];
   readonly defaultVariant: string;
   readonly variants: readonly ProgramVariant[];
-  /** What makes no sense about `knobs`, of which `given` are written in the scenario; null where all is well. */
+  /** Returns null if the values are compatible. `given` names the knobs that the scenario sets explicitly. */
   conflict?(knobs: KnobValues, given: readonly string[]): KnobConflict | null;
 }
 
-/** The engine hands a program's memory back to that program alone, and does not look into it. */
+/** Erases the memory type. This is safe because the engine passes a memory only to the variant that created it. */
 export function asVariant<Memory>(variant: ProgramVariant<Memory>): ProgramVariant {
   return variant as ProgramVariant;
 }

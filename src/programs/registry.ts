@@ -9,7 +9,7 @@ import { relay } from './relay/program.js';
 /** Every program that a scenario can name. */
 export const programs: readonly Program[] = [history, relay, orderService, billing, inventory];
 
-/** The program of a process, whose name has been checked. */
+/** The program name must already be validated. */
 export function programOf({ program }: { readonly program: string }): Program {
   return present(
     programs.find(({ name }) => name === program),

@@ -1,24 +1,23 @@
 import type { RoleBinding } from '../model/sql.js';
 
-/** The tables of a database and what they are to the checks. */
+/** The tables of a database and their roles for the invariants. */
 export interface SchemaDefinition {
   readonly sql: string;
-  /** The names of the tables, in the order in which they are created. */
+  /** Table names in creation order. */
   readonly tables: readonly string[];
   readonly bindings: readonly RoleBinding[];
 }
 
-/** What a program adds to the schema of a database that is not its own. */
+/** A variant's additions to the schema that the scenario names. */
 export interface SchemaAddition {
-  /** Statements that follow those of the schema. */
+  /** Runs after the schema's statements. */
   readonly sql: string;
-  /** The names of the tables that it creates. */
+  /** The tables that `sql` creates. */
   readonly tables: readonly string[];
-  /** What a built-in schema's own roles become. */
-  bindings?(own: readonly RoleBinding[]): readonly RoleBinding[];
+  /** Rewrites the role bindings of a built-in schema. */
+  bindings?(original: readonly RoleBinding[]): readonly RoleBinding[];
 }
 
-/** The schema of the History database. */
 const history: SchemaDefinition = {
   sql: `CREATE TABLE inbox (
     event_id text PRIMARY KEY
@@ -38,7 +37,7 @@ CREATE TABLE history_events (
   ],
 };
 
-/** The unprotected service: no inbox, and nothing that would notice a second row. */
+/** History without an inbox or a unique key, so it accepts duplicate rows. */
 export const unprotectedHistory: SchemaDefinition = {
   sql: `CREATE TABLE history_events (
     event_id    text        NOT NULL,
@@ -51,7 +50,6 @@ export const unprotectedHistory: SchemaDefinition = {
   bindings: [{ table: 'history_events', role: 'effect', eventColumn: 'event_id' }],
 };
 
-/** What the inventory service keeps: the events that it has processed, and what is reserved of each product. */
 const inventory: SchemaDefinition = {
   sql: `CREATE TABLE processed_events (
     event_id     text        PRIMARY KEY,
@@ -66,13 +64,12 @@ CREATE TABLE inventory (
   bindings: [{ table: 'processed_events', role: 'marker', eventColumn: 'event_id' }],
 };
 
-/** The same without the key that would notice a second insert. */
+/** Inventory without the primary key that rejects a duplicate marker. */
 export const keylessInventory: SchemaDefinition = {
   ...inventory,
   sql: inventory.sql.replace('event_id     text        PRIMARY KEY', 'event_id     text        NOT NULL'),
 };
 
-/** The ticket service's database, with the outbox that its publisher reads. */
 const tickets: SchemaDefinition = {
   sql: `CREATE TABLE tickets (
     ticket_id text PRIMARY KEY,
@@ -90,7 +87,6 @@ CREATE TABLE outbox (
   bindings: [{ table: 'outbox', role: 'source', eventColumn: 'event_id', pendingColumns: ['published_at'] }],
 };
 
-/** The order service's database, with the outbox that its relay reads. */
 const orders: SchemaDefinition = {
   sql: `CREATE TABLE orders (
     id          text PRIMARY KEY,
@@ -111,7 +107,7 @@ CREATE TABLE outbox (
   bindings: [{ table: 'outbox', role: 'source', eventColumn: 'id', pendingColumns: ['published_at'] }],
 };
 
-/** What billing remembers; its charges are made elsewhere. */
+/** Markers only: the charges happen in an outside system. */
 const billing: SchemaDefinition = {
   sql: `CREATE TABLE processed_events (
     event_id     text        PRIMARY KEY,

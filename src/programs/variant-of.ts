@@ -3,76 +3,79 @@ import type { LocalText } from '../model/text.js';
 import type { KnobValues } from './knob.js';
 import type { Program, ProgramVariant } from './program.js';
 
-/** A variant, and every knob of its program as it is set. */
+/** A variant with a value for every knob of its program. */
 export interface SetVariant {
   readonly variant: ProgramVariant;
   readonly knobs: KnobValues;
 }
 
 /**
- * The variant `name` of a program with the knobs `given`. Knobs that make a variant can be set without naming it: then
- * the one that they make, or several of them in one, is what the process runs.
+ * Picks the variant that a process runs: the one called `name`, or the default. If the `given` knobs contradict that
+ * variant, the knobs win, and the result is the variant or combination of variants that they select.
  */
 export function setVariant(program: Program, name: string | null, given: KnobValues): SetVariant {
-  const wanted = program.variants.find((variant) => variant.name === name) ?? defaultOf(program);
-  const making = makingKnobs(program);
-  const knobs = { ...initialOf(program), ...wanted.knobs, ...given };
-  if (making.every((knob) => !Object.hasOwn(given, knob) || given[knob] === complete(program, wanted)[knob])) {
-    return { variant: wanted, knobs };
+  const requested = program.variants.find((variant) => variant.name === name) ?? defaultVariantOf(program);
+  const selectors = makingKnobs(program);
+  const knobs = { ...defaultKnobsOf(program), ...requested.knobs, ...given };
+  if (selectors.every((knob) => !Object.hasOwn(given, knob) || given[knob] === allKnobsOf(program, requested)[knob])) {
+    return { variant: requested, knobs };
   }
   const exact = program.variants.find((variant) => {
-    const all = complete(program, variant);
-    return making.every((knob) => all[knob] === knobs[knob]);
+    const all = allKnobsOf(program, variant);
+    return selectors.every((knob) => all[knob] === knobs[knob]);
   });
-  return { variant: exact ?? combined(program, knobs), knobs };
+  return { variant: exact ?? combineVariants(program, knobs), knobs };
 }
 
-/** The variant `name` in place of whatever makes up the variant in `given`; what makes none stays as it is set. */
+/**
+ * Switches to the variant `name`, keeping only the `given` knobs that do not select a variant. Returns null if the
+ * program has no such variant.
+ */
 export function otherVariant(program: Program, name: string, given: KnobValues): SetVariant | null {
   if (program.variants.every((variant) => variant.name !== name)) return null;
-  const making = makingKnobs(program);
-  const rest = Object.fromEntries(Object.entries(given).filter(([knob]) => !making.includes(knob)));
+  const selectors = makingKnobs(program);
+  const rest = Object.fromEntries(Object.entries(given).filter(([knob]) => !selectors.includes(knob)));
   return setVariant(program, name, rest);
 }
 
-/** The knobs by which variants of a program differ. */
+/** The names of the knobs that select a variant. */
 export function makingKnobs({ variants }: Program): string[] {
   return [...new Set(variants.flatMap(({ knobs }) => Object.keys(knobs ?? {})))];
 }
 
-function initialOf({ knobs }: Program): KnobValues {
+function defaultKnobsOf({ knobs }: Program): KnobValues {
   return Object.fromEntries(knobs.map(({ name, initial }) => [name, initial]));
 }
 
-function complete(program: Program, { knobs }: ProgramVariant): KnobValues {
-  return { ...initialOf(program), ...knobs };
+function allKnobsOf(program: Program, { knobs }: ProgramVariant): KnobValues {
+  return { ...defaultKnobsOf(program), ...knobs };
 }
 
-function defaultOf({ variants, defaultVariant }: Program): ProgramVariant {
+function defaultVariantOf({ variants, defaultVariant }: Program): ProgramVariant {
   return present(
     variants.find((variant) => variant.name === defaultVariant),
     `variant ${defaultVariant}`,
   );
 }
 
-/** Several variants in one, such as a cursor that is also moved before the record is sent. */
-function combined(program: Program, knobs: KnobValues): ProgramVariant {
-  const base = defaultOf(program);
+/** Merges all variants that `knobs` select, for example into `before-send+id-cursor`. */
+function combineVariants(program: Program, knobs: KnobValues): ProgramVariant {
+  const base = defaultVariantOf(program);
   const parts = program.variants.filter(
     (variant) =>
       variant !== base &&
       variant.knobs !== undefined &&
       Object.entries(variant.knobs).every(([knob, value]) => knobs[knob] === value),
   );
-  const joined = (text: (variant: ProgramVariant) => string, by: string) => parts.map(text).join(by);
+  const joinParts = (text: (variant: ProgramVariant) => string, separator: string) => parts.map(text).join(separator);
   const summary: LocalText = {
-    en: joined((variant) => variant.summary.en, '; '),
-    ru: joined((variant) => variant.summary.ru, '; '),
+    en: joinParts((variant) => variant.summary.en, '; '),
+    ru: joinParts((variant) => variant.summary.ru, '; '),
   };
   return {
     ...base,
     ...Object.assign({}, ...parts),
-    name: joined((variant) => variant.name, '+'),
+    name: joinParts((variant) => variant.name, '+'),
     correct: parts.every(({ correct }) => correct),
     summary,
     knobs: Object.assign({}, ...parts.map((part) => part.knobs)),

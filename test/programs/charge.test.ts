@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { chargeOnce, type Remembers } from '../../src/programs/billing/charge.js';
+import { chargeOnce, type Deduplication } from '../../src/programs/billing/charge.js';
 import { fakeOutside, type OutsideScript } from '../support/fake-outside.js';
 import { consumed } from '../support/fake-ports.js';
 
-test.each<[string, Remembers, OutsideScript, string, string[]]>([
+test.each<[string, Deduplication, OutsideScript, string, string[]]>([
   [
     'charges between marker and commit',
     'events',

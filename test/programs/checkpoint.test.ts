@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import {
   type Checkpoint,
   type CheckpointRule,
+  markFetched,
+  markResolved,
   newCheckpoint,
-  recordArrived,
-  recordResolved,
 } from '../../src/programs/history/checkpoint.js';
 
 type Move = readonly ['arrived', offset: number, logStart?: number] | readonly ['resolved', offset: number];
@@ -19,8 +19,8 @@ const done = (...offsets: number[]): Move[] =>
 function checkpointAfter(moves: readonly Move[], rule: CheckpointRule = 'contiguous', from = 0): Checkpoint {
   const checkpoint = newCheckpoint(from);
   for (const [what, offset, logStart = 0] of moves) {
-    if (what === 'arrived') recordArrived(checkpoint, offset, logStart);
-    else recordResolved(checkpoint, offset, rule);
+    if (what === 'arrived') markFetched(checkpoint, offset, logStart);
+    else markResolved(checkpoint, offset, rule);
   }
   return checkpoint;
 }

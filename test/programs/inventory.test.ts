@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { HistoryResult } from '../../src/programs/history/process-once.js';
+import type { HandlerResult } from '../../src/programs/history/process-once.js';
 import {
+  checkAndReserve,
   claimAndReserve,
   type Handler,
-  lookAndReserve,
   markThenReserve,
   reserveEveryTime,
   reserveThenMark,
@@ -38,7 +38,7 @@ function recorded(known: boolean, fails?: string): { repository: InventoryReposi
   return { repository, calls };
 }
 
-async function handled(handler: Handler, known: boolean, fails?: string): Promise<[HistoryResult, string]> {
+async function handled(handler: Handler, known: boolean, fails?: string): Promise<[HandlerResult, string]> {
   const { repository, calls } = recorded(known, fails);
   return [await handler(repository, order), calls.join(' ')];
 }
@@ -50,7 +50,7 @@ const unknown = { outcome: 'unknown', error: failure };
 describe('a handler of the inventory', () => {
   test.each<[string, Handler, string, string]>([
     ['claims and reserves', claimAndReserve, 'begin claim reserve commit', 'begin claim rollback'],
-    ['looks, inserts and reserves', lookAndReserve, 'begin look insert reserve commit', 'begin look rollback'],
+    ['looks, inserts and reserves', checkAndReserve, 'begin look insert reserve commit', 'begin look rollback'],
     ['reserves, then marks', reserveThenMark, 'begin look reserve commit begin claim commit', 'begin look rollback'],
     ['marks, then reserves', markThenReserve, 'begin claim commit begin reserve commit', 'begin claim rollback'],
   ])('that %s', async (_, handler, fresh, known) => {
@@ -66,7 +66,7 @@ describe('a handler of the inventory', () => {
     expect(await handled(claimAndReserve, false, 'begin')).toEqual([unknown, 'begin']);
     expect(await handled(claimAndReserve, false, 'claim')).toEqual([unknown, 'begin claim rollback']);
     expect(await handled(claimAndReserve, false, 'reserve')).toEqual([unknown, 'begin claim reserve rollback']);
-    expect(await handled(lookAndReserve, false, 'insert')).toEqual([unknown, 'begin look insert rollback']);
+    expect(await handled(checkAndReserve, false, 'insert')).toEqual([unknown, 'begin look insert rollback']);
     expect(await handled(claimAndReserve, false, 'commit')).toEqual([unknown, 'begin claim reserve commit rollback']);
   });
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { placeOrderOnce, type Write } from '../../src/programs/orders/place-order.js';
+import { placeOrderOnce, type WriteStrategy } from '../../src/programs/orders/place-order.js';
 import { fakeOutside, type OutsideScript } from '../support/fake-outside.js';
 
 const requests = [{ order_id: 'order-7', customer_id: 'anna' }];
 const outboxRow = 'saveOutbox order-7 {"order_id":"order-7","customer_id":"anna"}';
 
 describe('one request', () => {
-  test.each<[string, Write, OutsideScript, string[]]>([
+  test.each<[string, WriteStrategy, OutsideScript, string[]]>([
     ['both rows in one transaction', 'outbox', {}, ['begin', 'saveOrder order-7 anna', outboxRow, 'commit']],
     [
       'no second event for an order that is there',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { OutboxRow } from '../../src/programs/ports.js';
-import { recordOf } from '../../src/programs/relay/outbox.js';
+import { toRecord } from '../../src/programs/relay/outbox.js';
 import { newRelayMemory, type RelayDesign, relayOnce } from '../../src/programs/relay/relay.js';
 import { claim, flag, idCursor, timestampCursor } from '../../src/programs/relay/strategies.js';
 import { fakeOutside, type OutsideScript } from '../support/fake-outside.js';
@@ -175,7 +175,7 @@ describe('the record of a row', () => {
   const mint = () => 'minted';
 
   test('of the ticket service carries the payload, keyed by the ticket', () => {
-    expect(recordOf(row(1), 't', 'row', mint)).toEqual({
+    expect(toRecord(row(1), 't', 'row', mint)).toEqual({
       topic: 't',
       partition: null,
       key: 'ticket-42',
@@ -192,15 +192,15 @@ describe('the record of a row', () => {
       event_type: 'OrderPlaced',
       payload: '{"order_id": "order-7"}',
     };
-    expect(recordOf(ofOrder, 't', 'row', mint)).toMatchObject({
+    expect(toRecord(ofOrder, 't', 'row', mint)).toMatchObject({
       key: 'order-7',
       value: '{"event_type":"OrderPlaced","order_id":"order-7","event_id":"u1"}',
     });
-    expect(recordOf(ofOrder, 't', 'publish', mint).value).toContain('"event_id":"minted"');
+    expect(toRecord(ofOrder, 't', 'publish', mint).value).toContain('"event_id":"minted"');
   });
 
   test('keeps a payload that is no object beside its id', () => {
-    expect(recordOf({ event_id: 'e1', payload: '[1]' }, 't', 'row', mint).value).toBe(
+    expect(toRecord({ event_id: 'e1', payload: '[1]' }, 't', 'row', mint).value).toBe(
       '{"payload":[1],"event_id":"e1"}',
     );
   });

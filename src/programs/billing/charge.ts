@@ -1,51 +1,51 @@
 import { eventIdOf } from '../../model/record.js';
-import { cleanUp, type HistoryResult } from '../history/process-once.js';
+import { type HandlerResult, tryRollback } from '../history/process-once.js';
 import type { ConsumedRecord, Ports, SqlClient } from '../ports.js';
 
-/** How billing finds out that it has charged for an event before. */
-export type Remembers = 'events' | 'nothing';
+/** Whether billing stores event ids to detect duplicates. */
+export type Deduplication = 'events' | 'nothing';
 
-const markStatement = `INSERT INTO processed_events (event_id, processed_at)
+const insertMarkerStatement = `INSERT INTO processed_events (event_id, processed_at)
 VALUES ($1, now())
 ON CONFLICT (event_id) DO NOTHING
 RETURNING event_id`;
 
 /**
- * Charges for the order that a record tells of. A charge is made outside the database, and no transaction takes it back:
- * it stands between the marker and its commit, so that a crash there is a second charge rather than none.
+ * Charges for the order in `record`. The charge is a call to an outside system, so a rollback cannot undo it. It runs
+ * before the marker is committed: a crash in between then causes a second charge rather than a missing one.
  */
 export async function chargeOnce(
   { sql, effects }: Pick<Ports, 'sql' | 'effects'>,
   record: ConsumedRecord,
-  remembers: Remembers,
-): Promise<HistoryResult> {
-  const event = eventIdOf(record.value);
-  if (event === null) return { outcome: 'unknown', error: new Error('the value has no text "event_id"') };
-  const charge = () => effects.perform('charge', event);
+  remembers: Deduplication,
+): Promise<HandlerResult> {
+  const eventId = eventIdOf(record.value);
+  if (eventId === null) return { outcome: 'unknown', error: new Error('the value has no text "event_id"') };
+  const charge = () => effects.perform('charge', eventId);
   try {
     if (remembers === 'nothing') {
       await charge();
       return { outcome: 'applied' };
     }
-    return await remembering(sql, event, charge);
+    return await chargeIfNew(sql, eventId, charge);
   } catch (error) {
     return { outcome: 'unknown', error };
   }
 }
 
-async function remembering(sql: SqlClient, event: string, charge: () => Promise<void>): Promise<HistoryResult> {
+async function chargeIfNew(sql: SqlClient, eventId: string, charge: () => Promise<void>): Promise<HandlerResult> {
   await sql.begin();
   try {
-    const { rows } = await sql.query('tryInbox', markStatement, [event]);
+    const { rows } = await sql.query('tryInbox', insertMarkerStatement, [eventId]);
     if (rows.length === 0) {
-      await cleanUp(sql);
+      await tryRollback(sql);
       return { outcome: 'already-applied' };
     }
     await charge();
     await sql.commit();
     return { outcome: 'applied' };
   } catch (error) {
-    await cleanUp(sql);
+    await tryRollback(sql);
     throw error;
   }
 }

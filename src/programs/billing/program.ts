@@ -6,17 +6,17 @@ import {
   type OnUnknown,
 } from '../history/consumer.js';
 import { onUnknown } from '../history/program.js';
-import { words } from '../knob.js';
+import { enumKnob } from '../knob.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
-import { chargeOnce, type Remembers } from './charge.js';
+import { chargeOnce, type Deduplication } from './charge.js';
 
-const remembers = words(
+const remembers = enumKnob(
   'remembers',
   { en: 'what billing remembers about earlier charges', ru: 'что billing помнит о прошлых списаниях' },
   {
     events: { en: 'the ids of processed events', ru: 'event_id обработанных событий' },
     nothing: { en: 'nothing', ru: 'ничего' },
-  } satisfies Record<Remembers, unknown>,
+  } satisfies Record<Deduplication, unknown>,
 );
 
 const offsets: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
@@ -31,7 +31,7 @@ const variants: readonly BillingVariant[] = [
       en: 'charges only if the event_id is new',
       ru: 'списывает деньги, только если event_id новый',
     },
-    // The charge is no part of the transaction that remembers it.
+    // The charge and the commit of its marker are not atomic.
     beyond: ['effect-once'],
   },
   {
@@ -46,7 +46,6 @@ const variants: readonly BillingVariant[] = [
   },
 ];
 
-/** The service that charges for orders it hears of. */
 export const billing: Program = {
   name: 'billing',
   summary: {
@@ -65,7 +64,7 @@ export const billing: Program = {
       newMemory: newConsumerMemory,
       unit: (ports, memory, knobs) =>
         consume(ports, memory, offsets, knobs['on-unknown'] as OnUnknown, (record) =>
-          chargeOnce(ports, record, knobs.remembers as Remembers),
+          chargeOnce(ports, record, knobs.remembers as Deduplication),
         ),
     }),
   ),

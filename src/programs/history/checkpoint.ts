@@ -1,19 +1,19 @@
-/**
- * What a consumer knows of one partition between two records. Plain data: it is memory of the process, and a crash
- * wipes it.
- */
+// Decides which offset a consumer may commit. A record is resolved once its outcome is applied or already-applied. A
+// committed offset covers all earlier records, so it must never pass an unresolved one.
+
+/** A consumer's progress in one partition. It is part of the process's memory, so a crash erases it. */
 export interface Checkpoint {
-  /** Where reading began. */
+  /** The offset at which reading began. */
   from: number;
-  /** The first offset that is not resolved: everything from where reading began up to here may be committed. */
+  /** The first unresolved offset, which is the highest offset that is safe to commit. */
   next: number;
-  /** The offset that was last sent to be committed, or where reading began. */
+  /** The offset in the latest commit request, even a failed one. Initially equal to `from`. */
   sent: number;
-  /** Offsets at or above `next` that are resolved already, waiting for the ones before them. */
+  /** Offsets above `next` that are resolved and wait for earlier ones. */
   readonly resolved: Record<number, true>;
-  /** The offset of the record that came last. */
+  /** The offset of the most recently fetched record. */
   last: number;
-  /** Stretches that reading left out (a seek, a reset), each from its first offset to where reading went on. */
+  /** Ranges skipped by a seek or an offset reset: maps the first skipped offset to the one at which reading resumed. */
   readonly leaps: Record<number, number>;
 }
 
@@ -25,19 +25,20 @@ export function newCheckpoint(offset: number): Checkpoint {
 }
 
 /**
- * Takes note that the record at `offset` has come. What a leap forward (a seek, a reset) leaves out leaves the prefix
- * too, but a record that came before and is not resolved still holds it. A seek to before where reading began begins a
- * new prefix; records below `logStart` are gone.
+ * Call for each fetched record. Handles three kinds of jump:
+ * - Forward (a seek or a reset): skipped offsets do not block the checkpoint, but earlier unresolved records still do.
+ * - Back to before `from`: the checkpoint starts again at `offset`.
+ * - A higher `logStart`: the records below it are deleted and no longer block the checkpoint.
  */
-export function recordArrived(checkpoint: Checkpoint, offset: number, logStart: number): void {
+export function markFetched(checkpoint: Checkpoint, offset: number, logStart: number): void {
   if (offset > checkpoint.last + 1) {
-    const held = checkpoint.next <= checkpoint.last;
-    const leftOut = Math.max(checkpoint.last + 1, checkpoint.next);
-    if (offset > leftOut) checkpoint.leaps[leftOut] = offset;
-    takeResolved(checkpoint);
-    if (!held) checkpoint.sent = checkpoint.next;
+    const isBlocked = checkpoint.next <= checkpoint.last;
+    const firstSkipped = Math.max(checkpoint.last + 1, checkpoint.next);
+    if (offset > firstSkipped) checkpoint.leaps[firstSkipped] = offset;
+    advance(checkpoint);
+    if (!isBlocked) checkpoint.sent = checkpoint.next;
   } else if (offset < checkpoint.from) {
-    // What was committed stays: the prefix has to grow past it again before there is anything to commit.
+    // Keep `sent`, so that the consumer commits nothing until `next` passes it again.
     checkpoint.from = offset;
     checkpoint.next = offset;
   }
@@ -50,22 +51,21 @@ function forgetBelow(checkpoint: Checkpoint, logStart: number): void {
   for (const offset of Object.keys(checkpoint.resolved).map(Number)) {
     if (offset < logStart) delete checkpoint.resolved[offset];
   }
-  takeResolved(checkpoint);
+  advance(checkpoint);
 }
 
-/** Takes note that the record at `offset` is resolved. */
-export function recordResolved(checkpoint: Checkpoint, offset: number, rule: CheckpointRule): void {
+export function markResolved(checkpoint: Checkpoint, offset: number, rule: CheckpointRule): void {
   if (rule === 'highest') {
-    // The mistake: an offset is a watermark, not a set, and this one also covers what is not resolved.
+    // Wrong on purpose: committing this offset also covers earlier records that are still unresolved.
     checkpoint.next = Math.max(checkpoint.next, offset + 1);
     return;
   }
   if (offset >= checkpoint.next) checkpoint.resolved[offset] = true;
-  takeResolved(checkpoint);
+  advance(checkpoint);
 }
 
-/** Moves the prefix over what is resolved already and over what was left out. */
-function takeResolved(checkpoint: Checkpoint): void {
+/** Moves `next` past resolved offsets and skipped ranges. */
+function advance(checkpoint: Checkpoint): void {
   const { resolved, leaps } = checkpoint;
   for (;;) {
     const { next } = checkpoint;

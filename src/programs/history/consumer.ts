@@ -1,29 +1,29 @@
+// The consumer loop: fetch, handle, commit the offset. Billing and inventory use it too.
+
 import type { ConsumedRecord, ConsumerPorts, Ports, SqlClient } from '../ports.js';
 import type { UnitEnd } from '../program.js';
-import { type Checkpoint, type CheckpointRule, newCheckpoint, recordArrived, recordResolved } from './checkpoint.js';
-import type { HistoryResult } from './process-once.js';
+import { type Checkpoint, type CheckpointRule, markFetched, markResolved, newCheckpoint } from './checkpoint.js';
+import type { HandlerResult } from './process-once.js';
 import { decodeHistoryEvent, type HistoryEvent, type HistoryRepository } from './repository.js';
 
-/** How a consumer treats offsets, whatever it does with its records. */
+/** When a consumer commits an offset, and which one. */
 export interface OffsetDesign {
-  /** Whether the offset is committed after the database has the event, or (wrongly) before. */
+  /** Whether the offset is committed after the record is handled or, wrongly, before. */
   readonly commitOffset: 'after' | 'before';
   readonly checkpoint: CheckpointRule;
   /** Whether `unknown` (wrongly) counts as resolved. */
   readonly unknownResolves: boolean;
 }
 
-/** How a consumer round `processHistoryOnce` behaves; the defaults of the right one are in `variants.ts`. */
+/** The parts in which the variants of the History consumer differ. See `variants.ts`. */
 export interface ConsumerDesign extends OffsetDesign {
-  handle(repository: HistoryRepository, event: HistoryEvent): Promise<HistoryResult>;
-  /** The repository that it handles events with, over a connection. */
+  handle(repository: HistoryRepository, event: HistoryEvent): Promise<HandlerResult>;
   repository(sql: SqlClient): HistoryRepository;
 }
 
-/** What a consumer does after `unknown`: goes on, reads the same record again, or reads no more until a restart. */
+/** After an `unknown` outcome, a consumer takes the next record, rereads the same one, or stops until a restart. */
 export type OnUnknown = 'continue' | 'seek-back' | 'stop';
 
-/** What the consumer keeps between two records. */
 export interface ConsumerMemory {
   readonly checkpoints: Record<string, Checkpoint>;
   stopped: boolean;
@@ -44,43 +44,43 @@ export function consumeOnce(
 }
 
 /**
- * One unit of work: takes the next record, handles it, and commits the offset as far as all earlier records of its
- * partition are resolved. A failed offset commit is not retried here: the next one covers it.
+ * One unit of work: fetches a record, handles it, and commits the offset as `design` specifies. A failed offset commit
+ * is not retried, because the next commit covers it.
  */
 export async function consume(
   ports: Pick<Ports, 'consumer' | 'conclude'>,
   memory: ConsumerMemory,
   design: OffsetDesign,
   onUnknown: OnUnknown,
-  handleRecord: (record: ConsumedRecord) => Promise<HistoryResult>,
+  handleRecord: (record: ConsumedRecord) => Promise<HandlerResult>,
 ): Promise<UnitEnd> {
   if (memory.stopped) return 'stopped';
   const record = await fetchNext(ports);
   if (!record) return 'idle';
 
   const { topic, partition, offset } = record;
-  const place = `${topic}-${partition}`;
-  const checkpoint = memory.checkpoints[place] ?? newCheckpoint(offset);
-  memory.checkpoints[place] = checkpoint;
-  recordArrived(checkpoint, offset, record.logStart);
-  if (design.commitOffset === 'before') await commitQuietly(ports, record, offset + 1);
+  const topicPartition = `${topic}-${partition}`;
+  const checkpoint = memory.checkpoints[topicPartition] ?? newCheckpoint(offset);
+  memory.checkpoints[topicPartition] = checkpoint;
+  markFetched(checkpoint, offset, record.logStart);
+  if (design.commitOffset === 'before') await tryCommitOffset(ports, record, offset + 1);
 
   const result = await handleRecord(record);
   ports.conclude(record, result.outcome, result.outcome === 'unknown' ? result.error : undefined);
 
-  if (result.outcome !== 'unknown' || design.unknownResolves) recordResolved(checkpoint, offset, design.checkpoint);
+  if (result.outcome !== 'unknown' || design.unknownResolves) markResolved(checkpoint, offset, design.checkpoint);
   if (design.commitOffset === 'after' && checkpoint.next > checkpoint.sent) {
     checkpoint.sent = checkpoint.next;
-    await commitQuietly(ports, record, checkpoint.next);
+    await tryCommitOffset(ports, record, checkpoint.next);
   }
   if (result.outcome === 'unknown') {
-    if (onUnknown === 'seek-back') seekQuietly(ports, record);
+    if (onUnknown === 'seek-back') trySeekBack(ports, record);
     if (onUnknown === 'stop') memory.stopped = true;
   }
   return 'handled';
 }
 
-/** A poll that fails gives nothing to handle; the program polls again next time. */
+/** Treats a failed fetch as an empty one. The next unit of work tries again. */
 async function fetchNext(ports: Pick<Ports, 'consumer'>): Promise<ConsumedRecord | null> {
   try {
     return await ports.consumer.fetch();
@@ -89,7 +89,7 @@ async function fetchNext(ports: Pick<Ports, 'consumer'>): Promise<ConsumedRecord
   }
 }
 
-async function handle(ports: ConsumerPorts, record: ConsumedRecord, design: ConsumerDesign): Promise<HistoryResult> {
+async function handle(ports: ConsumerPorts, record: ConsumedRecord, design: ConsumerDesign): Promise<HandlerResult> {
   let event: HistoryEvent;
   try {
     event = decodeHistoryEvent(record.value);
@@ -99,18 +99,18 @@ async function handle(ports: ConsumerPorts, record: ConsumedRecord, design: Cons
   return design.handle(design.repository(ports.sql), event);
 }
 
-async function commitQuietly(ports: Pick<Ports, 'consumer'>, record: ConsumedRecord, offset: number): Promise<void> {
+async function tryCommitOffset(ports: Pick<Ports, 'consumer'>, record: ConsumedRecord, offset: number): Promise<void> {
   try {
     await ports.consumer.commitOffset(record.topic, record.partition, offset);
   } catch {
-    // The group stays where it was, or where the broker moved it unseen; either way the next commit overwrites.
+    // The broker may or may not have stored the offset. Either way, the next commit overwrites it.
   }
 }
 
-function seekQuietly(ports: Pick<Ports, 'consumer'>, { topic, partition, offset }: ConsumedRecord): void {
+function trySeekBack(ports: Pick<Ports, 'consumer'>, { topic, partition, offset }: ConsumedRecord): void {
   try {
     ports.consumer.seek(topic, partition, offset);
   } catch {
-    // The partition is somebody else's by now, who reads on from what is committed.
+    // The partition was reassigned. Its new owner continues from the committed offset.
   }
 }

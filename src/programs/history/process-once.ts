@@ -1,25 +1,26 @@
 import type { HistoryEvent, HistoryRepository } from './repository.js';
 
-/** `error` is the very value that the repository threw, unwrapped, and only there with `unknown`. */
-export type HistoryResult =
+/** `error` is exactly the value that the repository threw, not a wrapper. */
+export type HandlerResult =
   | { readonly outcome: 'applied' | 'already-applied' }
   | { readonly outcome: 'unknown'; readonly error: unknown };
 
 /**
- * Handles one delivery of `event`: marker and history row in one transaction.
+ * Handles one delivery of `event`: writes the inbox marker and the history row in one transaction.
  *
- * A new marker leads to the row and the commit; only an acknowledged commit is `applied`. A known marker is
- * `already-applied`, which is no error. Any failure is `unknown`: whether the pair is stored cannot be told from here,
- * and the next delivery finds out. Every way out after `begin` except an acknowledged commit rolls back exactly once,
- * as a clean-up whose own failure hides nothing.
+ * - `applied`: the marker was new, and the server acknowledged the commit.
+ * - `already-applied`: the marker exists, so this delivery is a duplicate. That is not an error.
+ * - `unknown`: a call failed. The event may or may not be stored; the next delivery finds out.
+ *
+ * Once `begin` succeeds, every path except an acknowledged commit rolls back exactly once.
  */
-export async function processHistoryOnce(repository: HistoryRepository, event: HistoryEvent): Promise<HistoryResult> {
+export async function processHistoryOnce(repository: HistoryRepository, event: HistoryEvent): Promise<HandlerResult> {
   try {
     await repository.begin();
   } catch (error) {
     return { outcome: 'unknown', error };
   }
-  let result: HistoryResult;
+  let result: HandlerResult;
   try {
     if (await repository.tryInbox(event.eventId)) {
       await repository.saveHistory(event);
@@ -30,15 +31,15 @@ export async function processHistoryOnce(repository: HistoryRepository, event: H
   } catch (error) {
     result = { outcome: 'unknown', error };
   }
-  await cleanUp(repository);
+  await tryRollback(repository);
   return result;
 }
 
-/** One rollback whose failure is of no interest: a session that is gone has been rolled back by the server. */
-export async function cleanUp(repository: Pick<HistoryRepository, 'rollback'>): Promise<void> {
+/** Rolls back and ignores a failure: if the connection is lost, the server rolls back by itself. */
+export async function tryRollback(repository: Pick<HistoryRepository, 'rollback'>): Promise<void> {
   try {
     await repository.rollback();
   } catch {
-    // The outcome was decided before.
+    // A rollback error must not replace the handler's outcome or its original error.
   }
 }

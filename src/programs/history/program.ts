@@ -1,10 +1,9 @@
-import { words } from '../knob.js';
+import { enumKnob } from '../knob.js';
 import { asVariant, type Program } from '../program.js';
 import { type ConsumerMemory, consumeOnce, newConsumerMemory, type OnUnknown } from './consumer.js';
 import { historyVariants } from './variants.js';
 
-/** What the consumer does after `unknown`. */
-export const onUnknown = words(
+export const onUnknown = enumKnob(
   'on-unknown',
   { en: 'what the consumer does after an unknown outcome', ru: 'что делает консьюмер, если результат неизвестен' },
   {
@@ -14,7 +13,6 @@ export const onUnknown = words(
   } satisfies Record<OnUnknown, unknown>,
 );
 
-/** The consumer of ticket transitions, round the handler of the repository. */
 export const history: Program = {
   name: 'history',
   summary: {

@@ -1,7 +1,7 @@
 import { isText } from '../../model/record.js';
 import type { SqlClient } from '../ports.js';
 
-/** One transition of a ticket, as the payload of its event tells it. */
+/** A change of a ticket's status. */
 export interface HistoryEvent {
   readonly eventId: string;
   readonly ticketId: string;
@@ -11,10 +11,10 @@ export interface HistoryEvent {
   readonly changedAt: string;
 }
 
-/** The five calls that a handler makes. Each rejects when it fails; what the rejection means is the caller's to decide. */
+/** Each method rejects on failure. The handler decides what the failure means for the outcome. */
 export interface HistoryRepository {
   begin(): Promise<void>;
-  /** True: the marker is new, inside the open transaction. False: a committed pair is there already. */
+  /** Inserts the event's marker in the open transaction. Returns false if the marker already exists. */
   tryInbox(eventId: string): Promise<boolean>;
   saveHistory(event: HistoryEvent): Promise<void>;
   commit(): Promise<void>;
@@ -29,7 +29,6 @@ RETURNING event_id`;
 const saveHistoryStatement = `INSERT INTO history_events(event_id, ticket_id, from_status, to_status, changed_at)
 VALUES ($1, $2, $3, $4, $5)`;
 
-/** The repository over a connection to the History database. */
 export function sqlHistoryRepository(sql: SqlClient): HistoryRepository {
   return {
     begin: () => sql.begin(),
@@ -42,7 +41,7 @@ export function sqlHistoryRepository(sql: SqlClient): HistoryRepository {
   };
 }
 
-/** Reads a record's JSON value. @throws Error that says what is wrong with it, in words of our own. */
+/** Parses a record's JSON value. @throws Error if it is not a valid event. */
 export function decodeHistoryEvent(value: string | null): HistoryEvent {
   const payload = parseJson(value);
   if (typeof payload !== 'object' || payload === null || Array.isArray(payload)) {
@@ -62,7 +61,7 @@ export function decodeHistoryEvent(value: string | null): HistoryEvent {
   };
 }
 
-/** Null for what is no JSON: the parser's own words differ from one engine to the next. */
+/** Returns null for invalid JSON, because the parser's error messages differ between JavaScript engines. */
 function parseJson(value: string | null): unknown {
   try {
     return value === null ? null : JSON.parse(value);

@@ -6,10 +6,9 @@ import { processHistoryOnce } from './process-once.js';
 import { sqlHistoryRepository } from './repository.js';
 import * as wrong from './wrong-handlers.js';
 
-/** One way to write the History consumer. */
 type HistoryVariant = Omit<ProgramVariant, 'newMemory' | 'unit'> & { readonly design: ConsumerDesign };
 
-const right: ConsumerDesign = {
+const correctDesign: ConsumerDesign = {
   handle: processHistoryOnce,
   repository: sqlHistoryRepository,
   commitOffset: 'after',
@@ -26,7 +25,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the marker and the history row together, then the offset',
       ru: 'пишет маркер и историю в одной транзакции, потом коммитит offset',
     },
-    design: right,
+    design: correctDesign,
     claims: contract,
   },
   {
@@ -36,7 +35,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the marker first, then the history row in a second transaction',
       ru: 'сначала коммитит маркер, затем строку истории второй транзакцией',
     },
-    design: { ...right, handle: wrong.splitInboxFirst },
+    design: { ...correctDesign, handle: wrong.splitInboxFirst },
     claims: [],
     sends: { begin: 2, commit: 2 },
   },
@@ -47,7 +46,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'writes the history row before the marker, in its own transaction; the foreign key rejects it',
       ru: 'пишет историю отдельной транзакцией раньше маркера и получает ошибку внешнего ключа',
     },
-    design: { ...right, handle: wrong.splitHistoryFirst },
+    design: { ...correctDesign, handle: wrong.splitHistoryFirst },
     claims: [],
     sends: { begin: 2, commit: 2 },
   },
@@ -58,7 +57,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'has no inbox, so every delivery adds a row',
       ru: 'работает без inbox: каждая доставка добавляет строку',
     },
-    design: { ...right, handle: wrong.noInbox },
+    design: { ...correctDesign, handle: wrong.noInbox },
     claims: [],
     sends: { tryInbox: 0 },
     schema: unprotectedHistory,
@@ -70,7 +69,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'checks for the marker with a SELECT, then inserts it',
       ru: 'ищет маркер через SELECT, а потом вставляет его',
     },
-    design: { ...right, repository: checkThenInsertRepository },
+    design: { ...correctDesign, repository: checkThenInsertRepository },
     claims: [],
   },
   {
@@ -80,7 +79,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the offset before it stores the event',
       ru: 'коммитит offset до записи в базу',
     },
-    design: { ...right, commitOffset: 'before' },
+    design: { ...correctDesign, commitOffset: 'before' },
     claims: contract,
   },
   {
@@ -90,7 +89,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the offset after the last processed record, even if an earlier outcome is unknown',
       ru: 'коммитит offset по последней обработанной записи, даже если результат более ранней неизвестен',
     },
-    design: { ...right, checkpoint: 'highest' },
+    design: { ...correctDesign, checkpoint: 'highest' },
     claims: contract,
   },
   {
@@ -100,7 +99,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'treats an unknown outcome as success and commits the offset',
       ru: 'считает неизвестный результат успехом и коммитит offset',
     },
-    design: { ...right, unknownResolves: true },
+    design: { ...correctDesign, unknownResolves: true },
     claims: contract,
   },
   {
@@ -110,7 +109,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'treats "no rows" from tryInbox as an error',
       ru: 'считает пустой ответ tryInbox ошибкой',
     },
-    design: { ...right, handle: wrong.noRowsIsError },
+    design: { ...correctDesign, handle: wrong.noRowsIsError },
     claims: contract,
   },
   {
@@ -120,7 +119,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'saves the history row even if the marker already exists',
       ru: 'пишет строку истории, даже если маркер уже есть',
     },
-    design: { ...right, handle: wrong.saveAfterFalse },
+    design: { ...correctDesign, handle: wrong.saveAfterFalse },
     claims: contract,
   },
   {
@@ -130,7 +129,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'always calls rollback, even after a successful commit',
       ru: 'всегда вызывает rollback, даже после успешного commit',
     },
-    design: { ...right, handle: wrong.rollbackAfterCommit },
+    design: { ...correctDesign, handle: wrong.rollbackAfterCommit },
     claims: contract,
   },
   {
@@ -140,7 +139,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'never calls rollback, so a duplicate leaves the transaction open',
       ru: 'не вызывает rollback, и после дубля транзакция остаётся открытой',
     },
-    design: { ...right, handle: wrong.noRollback },
+    design: { ...correctDesign, handle: wrong.noRollback },
     claims: contract,
     sends: { rollback: 0 },
   },
@@ -151,7 +150,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'wraps the repository error instead of returning it unchanged',
       ru: 'оборачивает ошибку репозитория, а не возвращает её как есть',
     },
-    design: { ...right, handle: wrong.wrappedError },
+    design: { ...correctDesign, handle: wrong.wrappedError },
     claims: contract,
   },
 ];

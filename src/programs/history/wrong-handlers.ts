@@ -1,17 +1,16 @@
-import { cleanUp, type HistoryResult, processHistoryOnce } from './process-once.js';
+// Handlers that are wrong on purpose. Each makes one common mistake and is otherwise correct, so a scenario shows that
+// mistake alone. The correct handler is in `process-once.ts`.
+
+import { type HandlerResult, processHistoryOnce, tryRollback } from './process-once.js';
 import type { HistoryEvent, HistoryRepository } from './repository.js';
 
-/**
- * Handlers that are wrong on purpose, each by one mistake that people make. Apart from that mistake they are careful:
- * what a scenario then shows is the mistake alone.
- */
-type Handler = (repository: HistoryRepository, event: HistoryEvent) => Promise<HistoryResult>;
+type Handler = (repository: HistoryRepository, event: HistoryEvent) => Promise<HandlerResult>;
 
-/** Begins, runs `work`, and turns whatever fails into `unknown`, after one clean-up where there is a transaction. */
+/** Opens a transaction for `work`, which must end it. Any failure returns `unknown`; a failed `work` is rolled back. */
 async function inTransaction(
   repository: HistoryRepository,
-  work: () => Promise<HistoryResult>,
-): Promise<HistoryResult> {
+  work: () => Promise<HandlerResult>,
+): Promise<HandlerResult> {
   try {
     await repository.begin();
   } catch (error) {
@@ -20,16 +19,16 @@ async function inTransaction(
   try {
     return await work();
   } catch (error) {
-    await cleanUp(repository);
+    await tryRollback(repository);
     return { outcome: 'unknown', error };
   }
 }
 
-/** Commits the marker in a transaction of its own, before the row. */
+/** Commits the marker and then the row separately. A crash between the two commits loses the event. */
 export const splitInboxFirst: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     if (!(await repository.tryInbox(event.eventId))) {
-      await cleanUp(repository);
+      await tryRollback(repository);
       return { outcome: 'already-applied' };
     }
     await repository.commit();
@@ -40,7 +39,7 @@ export const splitInboxFirst: Handler = (repository, event) =>
     });
   });
 
-/** Commits the row in a transaction of its own, before the marker; the foreign key never lets it. */
+/** Tries to commit the row before the marker. The foreign key rejects the row. */
 export const splitHistoryFirst: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     await repository.saveHistory(event);
@@ -52,7 +51,7 @@ export const splitHistoryFirst: Handler = (repository, event) =>
     });
   });
 
-/** Knows no inbox at all. */
+/** Writes no marker, so a redelivery adds a second row. */
 export const noInbox: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     await repository.saveHistory(event);
@@ -60,7 +59,7 @@ export const noInbox: Handler = (repository, event) =>
     return { outcome: 'applied' };
   });
 
-/** Takes "no row came back" for a failure, as one does who returns the driver's "no rows" as it comes. */
+/** Treats a duplicate as a failure, like code that passes on the driver's "no rows" error. */
 export const noRowsIsError: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     if (!(await repository.tryInbox(event.eventId))) throw new Error('no rows in result set');
@@ -69,7 +68,7 @@ export const noRowsIsError: Handler = (repository, event) =>
     return { outcome: 'applied' };
   });
 
-/** Does not look at the answer of `tryInbox` and saves the row again. */
+/** Saves the row even if `tryInbox` reports a duplicate. */
 export const saveAfterFalse: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     const isNew = await repository.tryInbox(event.eventId);
@@ -78,14 +77,14 @@ export const saveAfterFalse: Handler = (repository, event) =>
     return { outcome: isNew ? 'applied' : 'already-applied' };
   });
 
-/** Rolls back on every way out, after a successful commit too. */
+/** Rolls back even after a successful commit. */
 export const rollbackAfterCommit: Handler = async (repository, event) => {
   const result = await processHistoryOnce(repository, event);
-  if (result.outcome === 'applied') await cleanUp(repository);
+  if (result.outcome === 'applied') await tryRollback(repository);
   return result;
 };
 
-/** Never rolls back, so that a transaction stays open behind every duplicate and every failure. */
+/** Never rolls back, so a duplicate or a failure leaves the transaction open. */
 export const noRollback: Handler = async (repository, event) => {
   try {
     await repository.begin();
@@ -98,7 +97,7 @@ export const noRollback: Handler = async (repository, event) => {
   }
 };
 
-/** Wraps the error, so that its caller can no longer recognise it. */
+/** Wraps the error, so the caller can no longer recognise it. */
 export const wrappedError: Handler = async (repository, event) => {
   const result = await processHistoryOnce(repository, event);
   return result.outcome === 'unknown'

@@ -1,14 +1,16 @@
-import { cleanUp, type HistoryResult } from '../history/process-once.js';
+import { type HandlerResult, tryRollback } from '../history/process-once.js';
 import type { InventoryRepository, OrderPlaced } from './repository.js';
 
-/** One way to handle a delivery of an event that reserves something. */
-export type Handler = (repository: InventoryRepository, order: OrderPlaced) => Promise<HistoryResult>;
+export type Handler = (repository: InventoryRepository, order: OrderPlaced) => Promise<HandlerResult>;
 
-/** Begins, runs `work`, and turns whatever fails into `unknown`, after one clean-up where there is a transaction. */
+/**
+ * Opens a transaction for `work`, which commits it. Rolls back if `work` fails or finds a duplicate. Any failure
+ * returns `unknown`.
+ */
 async function inTransaction(
   repository: InventoryRepository,
-  work: () => Promise<HistoryResult>,
-): Promise<HistoryResult> {
+  work: () => Promise<HandlerResult>,
+): Promise<HandlerResult> {
   try {
     await repository.begin();
   } catch (error) {
@@ -16,15 +18,15 @@ async function inTransaction(
   }
   try {
     const result = await work();
-    if (result.outcome === 'already-applied') await cleanUp(repository);
+    if (result.outcome === 'already-applied') await tryRollback(repository);
     return result;
   } catch (error) {
-    await cleanUp(repository);
+    await tryRollback(repository);
     return { outcome: 'unknown', error };
   }
 }
 
-/** Event and reservation in one transaction; the key of the events says who comes first. */
+/** Writes the marker and the reservation in one transaction. The marker's primary key lets only one consumer win. */
 export const claimAndReserve: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     if (!(await repository.claim(order.eventId))) return { outcome: 'already-applied' };
@@ -34,11 +36,10 @@ export const claimAndReserve: Handler = (repository, order) =>
   });
 
 /**
- * Looks first and inserts what it has not found, in one transaction. Between the two somebody else may do the same: where
- * the events have a key, the loser gets an error and finds the event at its next attempt; where they have none, nothing
- * stops it.
+ * Checks for the marker, then inserts it, in one transaction. Two consumers can both pass the check. With a primary
+ * key, the second INSERT fails, and the retry finds the marker. Without one, both consumers reserve.
  */
-export const lookAndReserve: Handler = (repository, order) =>
+export const checkAndReserve: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     if (await repository.isProcessed(order.eventId)) return { outcome: 'already-applied' };
     await repository.insertProcessed(order.eventId);
@@ -47,7 +48,7 @@ export const lookAndReserve: Handler = (repository, order) =>
     return { outcome: 'applied' };
   });
 
-/** Wrong on purpose: commits the reservation before it writes down that the event was processed. */
+/** Wrong on purpose: commits the reservation before the marker. After a crash in between, it reserves twice. */
 export const reserveThenMark: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     if (await repository.isProcessed(order.eventId)) return { outcome: 'already-applied' };
@@ -60,7 +61,7 @@ export const reserveThenMark: Handler = (repository, order) =>
     });
   });
 
-/** Wrong on purpose: commits that the event was processed before it reserves anything. */
+/** Wrong on purpose: commits the marker before the reservation. After a crash in between, it never reserves. */
 export const markThenReserve: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     if (!(await repository.claim(order.eventId))) return { outcome: 'already-applied' };
@@ -72,7 +73,7 @@ export const markThenReserve: Handler = (repository, order) =>
     });
   });
 
-/** Wrong on purpose: remembers no event. */
+/** Wrong on purpose: writes no marker, so a redelivery reserves again. */
 export const reserveEveryTime: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     await repository.reserve(order);

@@ -5,15 +5,15 @@ import {
   type OffsetDesign,
   type OnUnknown,
 } from '../history/consumer.js';
-import type { HistoryResult } from '../history/process-once.js';
+import type { HandlerResult } from '../history/process-once.js';
 import { onUnknown } from '../history/program.js';
 import type { ConsumedRecord, SqlClient } from '../ports.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import { keylessInventory } from '../schemas.js';
 import {
+  checkAndReserve,
   claimAndReserve,
   type Handler,
-  lookAndReserve,
   markThenReserve,
   reserveEveryTime,
   reserveThenMark,
@@ -44,7 +44,7 @@ const variants: readonly InventoryVariant[] = [
       en: 'runs SELECT, then INSERT, in one transaction; the primary key stops duplicates',
       ru: 'делает SELECT и INSERT в одной транзакции; от дублей защищает первичный ключ',
     },
-    handle: lookAndReserve,
+    handle: checkAndReserve,
     sends: { tryInbox: 0 },
   },
   {
@@ -55,7 +55,7 @@ const variants: readonly InventoryVariant[] = [
       ru: 'делает SELECT и INSERT, но без первичного ключа дубль может пройти',
     },
     schema: keylessInventory,
-    handle: lookAndReserve,
+    handle: checkAndReserve,
     sends: { tryInbox: 0 },
   },
   {
@@ -90,7 +90,7 @@ const variants: readonly InventoryVariant[] = [
   },
 ];
 
-async function handle(sql: SqlClient, record: ConsumedRecord, handler: Handler): Promise<HistoryResult> {
+async function handle(sql: SqlClient, record: ConsumedRecord, handler: Handler): Promise<HandlerResult> {
   try {
     return await handler(sqlInventoryRepository(sql), decodeOrderPlaced(record.value));
   } catch (error) {
@@ -98,7 +98,6 @@ async function handle(sql: SqlClient, record: ConsumedRecord, handler: Handler):
   }
 }
 
-/** The service that keeps what is reserved of each product. */
 export const inventory: Program = {
   name: 'inventory',
   summary: {

@@ -2,29 +2,28 @@ import { eventIdOf, isText } from '../../model/record.js';
 import { rowCountOf } from '../../model/sql.js';
 import type { SqlClient } from '../ports.js';
 
-/** An order of some pieces of a product, as the payload of its event tells it. */
 export interface OrderPlaced {
   readonly eventId: string;
   readonly productId: string;
   readonly quantity: number;
 }
 
-/** What a handler asks of the inventory's database. Each call rejects when it fails. */
+/** Each method rejects on failure. */
 export interface InventoryRepository {
   begin(): Promise<void>;
-  /** Whether the event has been processed, as far as a plain look can tell. */
+  /** A plain SELECT: it does not see another transaction's uncommitted marker. */
   isProcessed(eventId: string): Promise<boolean>;
-  /** Writes the event down as processed. An error where it is there already, if its table has a key. */
+  /** Inserts the event's marker. Rejects on a duplicate if the table has a primary key. */
   insertProcessed(eventId: string): Promise<void>;
-  /** The same where nobody has done so: false where the event is there already. */
+  /** Inserts the event's marker. Returns false if the marker already exists. */
   claim(eventId: string): Promise<boolean>;
-  /** Adds to what is reserved of a product. */
+  /** Adds the order's quantity to the product's reserved stock. Rejects if the product does not exist. */
   reserve(order: OrderPlaced): Promise<void>;
   commit(): Promise<void>;
   rollback(): Promise<void>;
 }
 
-const lookStatement = 'SELECT 1 FROM processed_events WHERE event_id = $1';
+const selectStatement = 'SELECT 1 FROM processed_events WHERE event_id = $1';
 
 const insertStatement = 'INSERT INTO processed_events (event_id, processed_at) VALUES ($1, now())';
 
@@ -35,11 +34,10 @@ RETURNING event_id`;
 
 const reserveStatement = 'UPDATE inventory SET reserved = reserved + $1 WHERE product_id = $2';
 
-/** The repository over a connection to the inventory's database. */
 export function sqlInventoryRepository(sql: SqlClient): InventoryRepository {
   return {
     begin: () => sql.begin(),
-    isProcessed: async (eventId) => (await sql.query('sql', lookStatement, [eventId])).rows.length > 0,
+    isProcessed: async (eventId) => (await sql.query('sql', selectStatement, [eventId])).rows.length > 0,
     insertProcessed: async (eventId) => {
       await sql.query('mark', insertStatement, [eventId]);
     },
@@ -53,7 +51,7 @@ export function sqlInventoryRepository(sql: SqlClient): InventoryRepository {
   };
 }
 
-/** Reads a record's JSON value. @throws Error that says what is wrong with it, in words of our own. */
+/** Parses a record's JSON value. @throws Error if it is not a valid event. */
 export function decodeOrderPlaced(value: string | null): OrderPlaced {
   const eventId = eventIdOf(value);
   if (eventId === null) throw new Error('the value has no text "event_id"');

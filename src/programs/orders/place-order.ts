@@ -2,8 +2,8 @@ import type { NewRecord } from '../../model/record.js';
 import type { Ports, Request, SqlClient } from '../ports.js';
 import type { UnitEnd } from '../program.js';
 
-/** Where the service writes, and in which order. Two writes to two stores have no transaction in common. */
-export type Write = 'outbox' | 'dual-db-first' | 'dual-broker-first';
+/** Where the service writes, and in which order. A dual write is unsafe: no transaction covers both systems. */
+export type WriteStrategy = 'outbox' | 'dual-db-first' | 'dual-broker-first';
 
 export type OrderPorts = Pick<Ports, 'sql' | 'producer' | 'requests'>;
 
@@ -15,39 +15,39 @@ RETURNING id`;
 const saveOutboxStatement = `INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
 VALUES (gen_random_uuid(), 'order', $1, 'OrderPlaced', $2)`;
 
-/** One unit of work: one request. Its client learns of a failure, and may ask again with the same order. */
-export async function placeOrderOnce(ports: OrderPorts, write: Write): Promise<UnitEnd> {
+/** One unit of work: handles one request. After a failure, the client may retry with the same order. */
+export async function placeOrderOnce(ports: OrderPorts, write: WriteStrategy): Promise<UnitEnd> {
   const request = ports.requests.next();
   if (!request) return 'idle';
   try {
     await handlers[write](ports, request);
   } catch {
-    // The client gets an error, whatever has been done by now.
+    // The client gets an error, even if some of the writes succeeded.
   }
   return 'handled';
 }
 
-const handlers: Readonly<Record<Write, (ports: OrderPorts, request: Request) => Promise<void>>> = {
+const handlers: Readonly<Record<WriteStrategy, (ports: OrderPorts, request: Request) => Promise<void>>> = {
   outbox: ({ sql }, request) => inTransaction(sql, () => saveWithEvent(sql, request)),
   'dual-db-first': async ({ sql, producer }, request) => {
     await inTransaction(sql, () => saveOrder(sql, request));
-    await producer.send(orderPlaced(request, producer.topic));
+    await producer.send(toOrderPlacedRecord(request, producer.topic));
   },
   'dual-broker-first': async ({ sql, producer }, request) => {
-    await producer.send(orderPlaced(request, producer.topic));
+    await producer.send(toOrderPlacedRecord(request, producer.topic));
     await inTransaction(sql, () => saveOrder(sql, request));
   },
 };
 
-/** The order and its event are rows of one transaction. Who asks again for an order that is there adds no second event. */
+/** Saves the order and its event in the caller's transaction. A retry of an existing order adds no second event. */
 async function saveWithEvent(sql: SqlClient, request: Request): Promise<void> {
   if (!(await saveOrder(sql, request))) return;
-  await sql.query('saveOutbox', saveOutboxStatement, [idOf(request), JSON.stringify(request)]);
+  await sql.query('saveOutbox', saveOutboxStatement, [orderIdOf(request), JSON.stringify(request)]);
 }
 
 /** Returns whether the order is new. */
 async function saveOrder(sql: SqlClient, request: Request): Promise<boolean> {
-  const { rows } = await sql.query('saveOrder', saveOrderStatement, [idOf(request), request.customer_id ?? null]);
+  const { rows } = await sql.query('saveOrder', saveOrderStatement, [orderIdOf(request), request.customer_id ?? null]);
   return rows.length === 1;
 }
 
@@ -62,13 +62,13 @@ async function inTransaction(sql: SqlClient, work: () => Promise<unknown>): Prom
   }
 }
 
-/** The event as a dual write sends it. Nothing has stored an id for it, so that it bears the id of its order. */
-function orderPlaced(request: Request, topic: string): NewRecord {
-  const id = idOf(request);
+/** A dual write stores no event id, so the event uses the order's id. */
+function toOrderPlacedRecord(request: Request, topic: string): NewRecord {
+  const id = orderIdOf(request);
   const value = JSON.stringify({ event_type: 'OrderPlaced', ...request, event_id: id });
   return { topic, partition: null, key: id, value, headers: [] };
 }
 
-function idOf({ order_id = '' }: Request): string {
+function orderIdOf({ order_id = '' }: Request): string {
   return order_id;
 }

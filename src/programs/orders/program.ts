@@ -1,24 +1,24 @@
-import { words } from '../knob.js';
+import { enumKnob } from '../knob.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import type { SchemaAddition } from '../schemas.js';
-import { placeOrderOnce, type Write } from './place-order.js';
+import { placeOrderOnce, type WriteStrategy } from './place-order.js';
 
-const write = words(
+const write = enumKnob(
   'write',
   { en: 'where the service writes an order and its event', ru: 'куда сервис пишет заказ и событие' },
   {
     outbox: { en: 'both to the database, in one transaction', ru: 'только в базу, одной транзакцией' },
     'dual-db-first': { en: 'to the database, then to the broker', ru: 'сначала в базу, затем в брокер' },
     'dual-broker-first': { en: 'to the broker, then to the database', ru: 'сначала в брокер, затем в базу' },
-  } satisfies Record<Write, unknown>,
+  } satisfies Record<WriteStrategy, unknown>,
 );
 
-/** Without an outbox the order itself is the fact that an event tells of. */
-const ordersAreFacts: SchemaAddition = {
+/** Without an outbox, the invariants treat the `orders` table as the source of events. */
+const ordersAsSource: SchemaAddition = {
   sql: '',
   tables: [],
-  bindings: (own) => [
-    ...own.filter(({ role }) => role !== 'source'),
+  bindings: (original) => [
+    ...original.filter(({ role }) => role !== 'source'),
     { table: 'orders', role: 'source', eventColumn: 'id' },
   ],
 };
@@ -43,7 +43,7 @@ const variants: readonly OrderVariant[] = [
       ru: 'коммитит заказ, затем отправляет событие в брокер',
     },
     knobs: { write: 'dual-db-first' },
-    addition: ordersAreFacts,
+    addition: ordersAsSource,
     sends: { saveOutbox: 0 },
   },
   {
@@ -54,12 +54,11 @@ const variants: readonly OrderVariant[] = [
       ru: 'отправляет событие в брокер, затем коммитит заказ',
     },
     knobs: { write: 'dual-broker-first' },
-    addition: ordersAreFacts,
+    addition: ordersAsSource,
     sends: { saveOutbox: 0 },
   },
 ];
 
-/** The service that places orders. */
 export const orderService: Program = {
   name: 'order-service',
   summary: {
@@ -77,7 +76,7 @@ export const orderService: Program = {
       ...variant,
       claims: [],
       newMemory: () => null,
-      unit: (ports, _memory, knobs) => placeOrderOnce(ports, knobs.write as Write),
+      unit: (ports, _memory, knobs) => placeOrderOnce(ports, knobs.write as WriteStrategy),
     }),
   ),
 };

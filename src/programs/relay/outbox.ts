@@ -2,20 +2,18 @@ import type { NewRecord } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
 import type { OutboxRow } from '../ports.js';
 
-/** Where the id comes from that a record carries: the row, which keeps it, or whoever publishes it. */
+/** Whether the event id is stored in the outbox row or, wrongly, generated on every publish. */
 export type EventIdSource = 'row' | 'publish';
 
-/** The rows of an answer, each by its columns. */
 export function rowsOf({ columns, rows }: SqlResult): OutboxRow[] {
   return rows.map((row) => Object.fromEntries(columns.map((column, index) => [column, row[index] ?? null])));
 }
 
 /**
- * The record that publishes a row of an outbox: of the ticket service, whose payload carries the event's id, or of the
- * order service, whose row has it beside the payload. Its key is whatever the event is about, so that all events of one
- * ticket or order go to one partition.
+ * Builds the Kafka record for a row of the ticket outbox (`event_id`, `ticket_id`) or the order outbox (`id`,
+ * `aggregate_id`). The key is the ticket or order id, so all of its events go to one partition.
  */
-export function recordOf(row: OutboxRow, topic: string, eventId: EventIdSource, newId: () => string): NewRecord {
+export function toRecord(row: OutboxRow, topic: string, eventId: EventIdSource, newId: () => string): NewRecord {
   const payload: unknown = JSON.parse(row.payload ?? 'null');
   const fields = typeof payload === 'object' && payload !== null && !Array.isArray(payload) ? payload : { payload };
   const type = row.event_type == null ? {} : { event_type: row.event_type };

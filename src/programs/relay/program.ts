@@ -1,11 +1,11 @@
-import { duration, type KnobValues, rowCount, words } from '../knob.js';
+import { durationKnob, enumKnob, type KnobValues, rowCountKnob } from '../knob.js';
 import { asVariant, type KnobConflict, type Program, type ProgramVariant, type Sends } from '../program.js';
 import type { EventIdSource } from './outbox.js';
-import { type Mark, newRelayMemory, type RelayDesign, type RelayMemory, relayOnce } from './relay.js';
-import { additions, claim, flag, idCursor, type Polling, timestampCursor, xmin } from './strategies.js';
+import { type MarkTiming, newRelayMemory, type RelayDesign, type RelayMemory, relayOnce } from './relay.js';
+import { additions, claim, flag, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.js';
 
-/** How a relay finds what is to be published; `cdc` does not poll. */
-const strategies: Readonly<Record<string, Polling | null>> = {
+/** `cdc` is null because it does not poll. */
+const strategies: Readonly<Record<string, PollingStrategy | null>> = {
   flag,
   'id-cursor': idCursor,
   'timestamp-cursor': timestampCursor,
@@ -14,7 +14,7 @@ const strategies: Readonly<Record<string, Polling | null>> = {
   cdc: null,
 };
 
-const strategy = words(
+const strategy = enumKnob(
   'strategy',
   { en: 'how the relay finds unpublished rows', ru: 'как relay ищет неотправленные строки' },
   {
@@ -39,7 +39,7 @@ const strategy = words(
   },
 );
 
-const mark = words(
+const mark = enumKnob(
   'mark',
   { en: 'when the relay marks a row as published', ru: 'когда relay помечает строку как опубликованную' },
   {
@@ -49,37 +49,37 @@ const mark = words(
       en: "as soon as the record is in the producer's buffer",
       ru: 'как только запись попала в буфер продюсера',
     },
-  } satisfies Record<Mark, unknown>,
+  } satisfies Record<MarkTiming, unknown>,
 );
 
-const eventId = words('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
+const eventId = enumKnob('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
   row: { en: 'stored in the outbox row', ru: 'хранится в строке outbox' },
   publish: { en: 'generated on every publish', ru: 'генерируется при каждой отправке' },
 } satisfies Record<EventIdSource, unknown>);
 
-const batch = rowCount(
+const batch = rowCountKnob(
   'batch',
   { en: 'maximum number of rows per poll', ru: 'размер батча: максимум строк за один опрос' },
   100,
 );
 
-const interval = duration('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
+const interval = durationKnob('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
 
 function designOf(knobs: KnobValues): RelayDesign {
   return {
     polling: strategies[knobs.strategy ?? 'flag'] ?? null,
     batch: Number(knobs.batch),
     interval: Number(knobs.interval),
-    mark: knobs.mark as Mark,
+    mark: knobs.mark as MarkTiming,
     eventId: knobs['event-id'] as EventIdSource,
   };
 }
 
 type RelayVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'knobs' | 'addition' | 'sends'>;
 
-/** A cursor or a flag is polled and marked; only a claim needs a transaction of several statements, only cdc a slot. */
+/** Only `cdc` uses a replication slot, and only `claim` opens a transaction. */
 const noSlot: Sends = { 'read-changes': 0, confirm: 0 };
-const polls: Sends = { ...noSlot, begin: 0, commit: 0, rollback: 0 };
+const autocommitPolling: Sends = { ...noSlot, begin: 0, commit: 0, rollback: 0 };
 
 const variants: readonly RelayVariant[] = [
   {
@@ -89,7 +89,7 @@ const variants: readonly RelayVariant[] = [
       en: 'sends rows whose published_at is NULL and marks each after the ack',
       ru: 'отправляет строки с published_at IS NULL и помечает каждую после ack',
     },
-    sends: polls,
+    sends: autocommitPolling,
   },
   {
     name: 'before-send',
@@ -99,7 +99,7 @@ const variants: readonly RelayVariant[] = [
       ru: 'помечает строку как опубликованную ещё до отправки',
     },
     knobs: { mark: 'before-send' },
-    sends: polls,
+    sends: autocommitPolling,
   },
   {
     name: 'on-enqueue',
@@ -109,14 +109,14 @@ const variants: readonly RelayVariant[] = [
       ru: 'помечает строку, как только запись попала в буфер продюсера, и не ждёт ack',
     },
     knobs: { mark: 'on-enqueue' },
-    sends: polls,
+    sends: autocommitPolling,
   },
   {
     name: 'fresh-id',
     correct: false,
     summary: { en: 'generates a new event_id on every publish', ru: 'генерирует новый event_id при каждой отправке' },
     knobs: { 'event-id': 'publish' },
-    sends: polls,
+    sends: autocommitPolling,
   },
   {
     name: 'id-cursor',
@@ -127,7 +127,7 @@ const variants: readonly RelayVariant[] = [
     },
     knobs: { strategy: 'id-cursor' },
     addition: additions['id-cursor'],
-    sends: polls,
+    sends: autocommitPolling,
   },
   {
     name: 'timestamp-cursor',
@@ -138,7 +138,7 @@ const variants: readonly RelayVariant[] = [
     },
     knobs: { strategy: 'timestamp-cursor' },
     addition: additions['timestamp-cursor'],
-    sends: polls,
+    sends: autocommitPolling,
   },
   {
     name: 'xmin',
@@ -149,7 +149,7 @@ const variants: readonly RelayVariant[] = [
     },
     knobs: { strategy: 'xmin' },
     addition: additions.xmin,
-    sends: polls,
+    sends: autocommitPolling,
   },
   {
     name: 'claim',
@@ -174,7 +174,6 @@ const variants: readonly RelayVariant[] = [
   },
 ];
 
-/** The publisher of an outbox. */
 export const relay: Program = {
   name: 'relay',
   summary: {

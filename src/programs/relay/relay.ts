@@ -1,27 +1,25 @@
 import type { Instant } from '../../base/time.js';
 import type { CommittedRows, OutboxRow, Ports, QueuedRecord } from '../ports.js';
 import type { UnitEnd } from '../program.js';
-import { type EventIdSource, recordOf, rowsOf } from './outbox.js';
-import type { Polling } from './strategies.js';
+import { type EventIdSource, rowsOf, toRecord } from './outbox.js';
+import type { PollingStrategy } from './strategies.js';
 
-/** When a row counts as published: once the broker has said so, or (wrongly) before. */
-export type Mark = 'after-ack' | 'before-send' | 'on-enqueue';
+/** When the relay marks a row as published. Only `after-ack` is safe. */
+export type MarkTiming = 'after-ack' | 'before-send' | 'on-enqueue';
 
-/** How a relay works. */
 export interface RelayDesign {
-  /** Null: it does not poll but streams from a replication slot. */
-  readonly polling: Polling | null;
-  /** Rows of one poll, at most. */
+  /** Null if the relay streams from a replication slot instead. */
+  readonly polling: PollingStrategy | null;
+  /** The maximum number of rows per poll. */
   readonly batch: number;
-  /** From one poll to the next, in milliseconds. */
+  /** The pause between polls, in milliseconds. */
   readonly interval: number;
-  readonly mark: Mark;
+  readonly mark: MarkTiming;
   readonly eventId: EventIdSource;
 }
 
-/** What a relay keeps between two polls. */
 export interface RelayMemory {
-  /** Before this instant it does not poll again. */
+  /** The earliest time of the next poll. */
   nextPoll: Instant;
 }
 
@@ -31,87 +29,88 @@ export function newRelayMemory(): RelayMemory {
   return { nextPoll: 0 };
 }
 
-/** One unit of work: one poll, with everything that it finds, in order; what fails ends it, and the next one takes it up. */
+/** One unit of work: publishes one batch in order. After a failure, the next unit retries the unmarked rows. */
 export async function relayOnce(ports: RelayPorts, memory: RelayMemory, design: RelayDesign): Promise<UnitEnd> {
-  if (!design.polling) return stream(ports, design);
+  if (!design.polling) return streamChanges(ports, design);
   await ports.clock.sleepUntil(memory.nextPoll);
   const end = await poll(ports, design, design.polling);
   memory.nextPoll = ports.clock.now() + design.interval;
   return end;
 }
 
-async function poll(ports: RelayPorts, design: RelayDesign, polling: Polling): Promise<UnitEnd> {
+async function poll(ports: RelayPorts, design: RelayDesign, polling: PollingStrategy): Promise<UnitEnd> {
   const { sql } = ports;
   const queued: QueuedRecord[] = [];
-  let progress = 0;
+  let published = 0;
   try {
-    if (polling.holds) await sql.begin();
+    if (polling.locksRows) await sql.begin();
     const rows = rowsOf(await sql.query('poll', polling.poll, [String(design.batch)]));
-    const mark = async (row: OutboxRow) => void (await sql.query('mark', polling.mark, polling.marked(row)));
+    const mark = async (row: OutboxRow) => void (await sql.query('mark', polling.mark, polling.markParameters(row)));
     for (const row of rows) {
-      if (!(await publish(ports, design, row, mark, queued))) break;
-      progress++;
+      if (!(await publishRow(ports, design, row, mark, queued))) break;
+      published++;
     }
-    if (polling.holds) await (progress > 0 ? sql.commit() : quietly(() => sql.rollback()));
+    if (polling.locksRows) await (published > 0 ? sql.commit() : ignoreFailure(() => sql.rollback()));
   } catch {
-    // What is not marked is found again by a later poll. What is held is given back, where the session still lives.
-    if (polling.holds) await quietly(() => sql.rollback());
+    // A later poll finds the unmarked rows again. Release the row locks, in case the session is still alive.
+    if (polling.locksRows) await ignoreFailure(() => sql.rollback());
   }
-  for (const record of queued) await quietly(() => record.deliver());
-  return progress > 0 ? 'handled' : 'idle';
+  for (const record of queued) await ignoreFailure(() => record.deliver());
+  return published > 0 ? 'handled' : 'idle';
 }
 
 /**
- * Publishes one row and marks it, in the order that `mark` says. Returns false where the broker has not acknowledged it
- * and it is not marked: later rows must not overtake it.
+ * Sends and marks one row, in the order that the design specifies. Returns false if the send failed and the row is
+ * unmarked. The caller must then stop, so that later rows do not overtake it.
  */
-async function publish(
+async function publishRow(
   ports: RelayPorts,
-  { mark: when, eventId }: RelayDesign,
+  { mark: markTiming, eventId }: RelayDesign,
   row: OutboxRow,
   mark: (row: OutboxRow) => Promise<void>,
   queued: QueuedRecord[],
 ): Promise<boolean> {
   const { producer } = ports;
-  const record = recordOf(row, producer.topic, eventId, ports.newId);
-  switch (when) {
+  const record = toRecord(row, producer.topic, eventId, ports.newId);
+  switch (markTiming) {
     case 'after-ack':
       if (!(await succeeds(() => producer.send(record)))) return false;
       await mark(row);
       return true;
     case 'before-send':
       await mark(row);
-      await quietly(() => producer.send(record));
+      await ignoreFailure(() => producer.send(record));
       return true;
     case 'on-enqueue':
-      // The client takes it over at once. Its delivery report comes when the row has long been marked.
+      // `enqueue` only buffers the record. If the delivery fails later, the row is already marked.
       queued.push(producer.enqueue(record));
       await mark(row);
       return true;
   }
 }
 
-/** Takes what has been committed since, and confirms each transaction as a whole. */
-async function stream(ports: RelayPorts, design: RelayDesign): Promise<UnitEnd> {
+/** Publishes the next transactions from the replication slot and confirms each as a whole. */
+async function streamChanges(ports: RelayPorts, design: RelayDesign): Promise<UnitEnd> {
   const { changes } = ports;
   const queued: QueuedRecord[] = [];
-  let progress = 0;
+  let published = 0;
   try {
     for (const transaction of await changes.read(design.batch)) {
-      if (!(await pass(ports, design, transaction, queued))) {
+      if (!(await publishTransaction(ports, design, transaction, queued))) {
         changes.reconnect();
         break;
       }
-      progress++;
+      published++;
     }
   } catch {
     changes.reconnect();
   }
-  for (const record of queued) await quietly(() => record.deliver());
-  return progress > 0 ? 'handled' : 'idle';
+  for (const record of queued) await ignoreFailure(() => record.deliver());
+  return published > 0 ? 'handled' : 'idle';
 }
 
-async function pass(
+/** Like `publishRow`, but confirms the position instead of marking rows. Returns false if it stays unconfirmed. */
+async function publishTransaction(
   ports: RelayPorts,
   { mark, eventId }: RelayDesign,
   { position, rows }: CommittedRows,
@@ -120,7 +119,7 @@ async function pass(
   const { producer, changes } = ports;
   if (mark === 'before-send') await changes.confirm(position);
   for (const row of rows) {
-    const record = recordOf(row, producer.topic, eventId, ports.newId);
+    const record = toRecord(row, producer.topic, eventId, ports.newId);
     if (mark === 'on-enqueue') queued.push(producer.enqueue(record));
     else if (!(await succeeds(() => producer.send(record))) && mark === 'after-ack') return false;
   }
@@ -128,16 +127,15 @@ async function pass(
   return true;
 }
 
-async function succeeds(act: () => Promise<void>): Promise<boolean> {
+async function succeeds(action: () => Promise<void>): Promise<boolean> {
   try {
-    await act();
+    await action();
     return true;
   } catch {
     return false;
   }
 }
 
-/** Does something whose failure changes nothing any more. */
-async function quietly(act: () => Promise<void>): Promise<void> {
-  await succeeds(act);
+async function ignoreFailure(action: () => Promise<void>): Promise<void> {
+  await succeeds(action);
 }

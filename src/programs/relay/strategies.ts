@@ -2,72 +2,77 @@ import type { SqlValue } from '../../model/sql.js';
 import type { OutboxRow } from '../ports.js';
 import type { SchemaAddition } from '../schemas.js';
 
-/** How a relay that polls finds rows that are not published, and how it keeps what it has published. */
-export interface Polling {
-  /** One parameter: how many rows at most. */
+/** How a polling relay finds unpublished rows and stores its progress. */
+export interface PollingStrategy {
+  /** Selects the next batch. `$1` is the batch size. */
   readonly poll: string;
   readonly mark: string;
-  /** The parameters of `mark` for a row. */
-  marked(row: OutboxRow): readonly SqlValue[];
-  /** Whether the rows are held until the mark is committed with them, so that no other relay takes them meanwhile. */
-  readonly holds: boolean;
+  markParameters(row: OutboxRow): readonly SqlValue[];
+  /** Whether the batch runs in one transaction that locks its rows against other relays until the marks commit. */
+  readonly locksRows: boolean;
 }
 
 const bySeq = ({ seq = null }: OutboxRow): readonly SqlValue[] => [seq];
 
 const markRow = 'UPDATE outbox SET published_at = now() WHERE seq = $1';
 
-/** The row says itself whether it has been published. */
-export const flag: Polling = {
+/** A row is unpublished while its `published_at` is NULL. */
+export const flag: PollingStrategy = {
   poll: 'SELECT * FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT $1',
   mark: markRow,
-  marked: bySeq,
-  holds: false,
+  markParameters: bySeq,
+  locksRows: false,
 };
 
-/** The same, and the rows stay locked while they are published; another relay skips them. */
-export const claim: Polling = {
+/** Like `flag`, but locks the rows while it publishes them. Other relays skip locked rows. */
+export const claim: PollingStrategy = {
   ...flag,
   poll: `${flag.poll} FOR UPDATE SKIP LOCKED`,
-  holds: true,
-};
-
-/** The highest number so far. A sequence gives numbers at INSERT, and rows appear at COMMIT, which is another order. */
-export const idCursor: Polling = {
-  poll: 'SELECT * FROM outbox WHERE seq > (SELECT last_seq FROM relay_cursor) ORDER BY seq LIMIT $1',
-  mark: 'UPDATE relay_cursor SET last_seq = $1',
-  marked: bySeq,
-  holds: false,
-};
-
-/** The latest timestamp so far. `now()` is when a transaction began, and rows with equal timestamps are one to it. */
-export const timestampCursor: Polling = {
-  poll: 'SELECT * FROM outbox WHERE created_at > (SELECT last_at FROM relay_cursor) ORDER BY created_at, seq LIMIT $1',
-  mark: 'UPDATE relay_cursor SET last_at = $1',
-  marked: ({ created_at = null }) => [created_at],
-  holds: false,
+  locksRows: true,
 };
 
 /**
- * A cursor over transaction ids that never passes the oldest transaction that is still open: whatever has a lower id has
- * ended, and what it has written is there.
+ * Wrong on purpose: stores the highest `seq` sent. A row gets its number at INSERT but becomes visible at COMMIT, so
+ * the cursor can pass a row that commits late.
  */
-export const xmin: Polling = {
+export const idCursor: PollingStrategy = {
+  poll: 'SELECT * FROM outbox WHERE seq > (SELECT last_seq FROM relay_cursor) ORDER BY seq LIMIT $1',
+  mark: 'UPDATE relay_cursor SET last_seq = $1',
+  markParameters: bySeq,
+  locksRows: false,
+};
+
+/**
+ * Wrong on purpose: stores the latest `created_at` sent. `now()` is the start of the transaction, so the cursor can
+ * pass a row that commits late. It also skips unsent rows whose timestamp equals the cursor.
+ */
+export const timestampCursor: PollingStrategy = {
+  poll: 'SELECT * FROM outbox WHERE created_at > (SELECT last_at FROM relay_cursor) ORDER BY created_at, seq LIMIT $1',
+  mark: 'UPDATE relay_cursor SET last_at = $1',
+  markParameters: ({ created_at = null }) => [created_at],
+  locksRows: false,
+};
+
+/**
+ * A cursor over transaction ids that never passes the oldest open transaction. All transactions with lower ids have
+ * ended, so no row can appear behind the cursor.
+ */
+export const xmin: PollingStrategy = {
   poll: `SELECT outbox.* FROM outbox, relay_cursor
 WHERE (xid, seq) > (last_xid, last_seq) AND xid < pg_snapshot_xmin(pg_current_snapshot())
 ORDER BY xid, seq LIMIT $1`,
   mark: 'UPDATE relay_cursor SET (last_xid, last_seq) = (SELECT xid, seq FROM outbox WHERE seq = $1)',
-  marked: bySeq,
-  holds: false,
+  markParameters: bySeq,
+  locksRows: false,
 };
 
-/** Nothing of a row says that it waits: a relay that keeps a position of its own never touches it. */
-function unmarked(sql: string, tables: readonly string[]): SchemaAddition {
+/** A relay with a cursor or a slot never sets `published_at`, so the outbox's binding loses its `pendingColumns`. */
+function withoutPublishedFlag(sql: string, tables: readonly string[]): SchemaAddition {
   return {
     sql,
     tables,
-    bindings: (own) =>
-      own.map((binding) => {
+    bindings: (original) =>
+      original.map((binding) => {
         const { table, role, eventColumn } = binding;
         return role === 'source' ? { table, role, eventColumn } : binding;
       }),
@@ -76,23 +81,23 @@ function unmarked(sql: string, tables: readonly string[]): SchemaAddition {
 
 const cursorTable = ['relay_cursor'];
 
-/** What each strategy needs in the database; the others need nothing. */
+/** Schema changes by strategy. `flag` and `claim` need none. */
 export const additions = {
-  'id-cursor': unmarked(
+  'id-cursor': withoutPublishedFlag(
     'CREATE TABLE relay_cursor (last_seq bigint NOT NULL);\nINSERT INTO relay_cursor VALUES (0);',
     cursorTable,
   ),
-  'timestamp-cursor': unmarked(
+  'timestamp-cursor': withoutPublishedFlag(
     `ALTER TABLE outbox ADD COLUMN created_at timestamptz NOT NULL DEFAULT now();
 CREATE TABLE relay_cursor (last_at timestamptz NOT NULL);
 INSERT INTO relay_cursor VALUES ('-infinity');`,
     cursorTable,
   ),
-  xmin: unmarked(
+  xmin: withoutPublishedFlag(
     `ALTER TABLE outbox ADD COLUMN xid xid8 NOT NULL DEFAULT pg_current_xact_id();
 CREATE TABLE relay_cursor (last_xid xid8 NOT NULL, last_seq bigint NOT NULL);
 INSERT INTO relay_cursor VALUES ('0', 0);`,
     cursorTable,
   ),
-  cdc: unmarked('', []),
+  cdc: withoutPublishedFlag('', []),
 } as const;
