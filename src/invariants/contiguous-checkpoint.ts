@@ -1,12 +1,12 @@
 import { partitionKey, recordName } from '../model/record.js';
 import type { PartitionState } from '../trace/partition-state.js';
 import {
+  addEvidence,
   type BuiltInInvariant,
-  byName,
   type Findings,
-  find,
   type InvariantTexts,
-  noFindings,
+  newDictionary,
+  newFindings,
   verdictOf,
 } from './invariant.js';
 
@@ -27,11 +27,11 @@ const texts = {
 
 type Code = keyof typeof texts.evidence;
 
-/** What one reader of a partition has behind it. */
+/** One consumer's progress in one partition. */
 interface Prefix {
-  /** Every record from where reading began up to here is resolved. */
+  /** All records from the consumer's starting offset to just before this one are resolved. */
   next: number;
-  /** Records that ended unknown since the reader started: a seek past them does not resolve them. */
+  /** Offsets with an `unknown` outcome since the consumer started. A seek past them does not resolve them. */
   readonly unknown: Record<number, true>;
 }
 
@@ -39,20 +39,23 @@ export interface State {
   readonly findings: Findings<Code>;
   /** By process and partition. */
   readonly prefixes: Record<string, Prefix>;
-  /** What anybody has resolved for a group stays resolved, by group and partition. */
+  /** By group and partition. A record that one consumer resolves stays resolved for the whole group. */
   readonly resolved: Record<string, Record<number, true>>;
 }
 
-/** An offset is committed only over a contiguous prefix of resolved records, judged at each commit. */
+/**
+ * Tracks the resolved records (applied or already-applied) of each group. At each offset commit, looks for an
+ * unresolved record between the consumer's starting offset and the committed offset.
+ */
 export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   name: 'contiguous-checkpoint',
   texts,
   isViolationFinal: true,
-  initial: () => ({ findings: noFindings(), prefixes: byName(), resolved: byName() }),
+  initial: () => ({ findings: newFindings(), prefixes: newDictionary(), resolved: newDictionary() }),
   step: (state, event, world) => {
     switch (event.kind) {
       case 'position-moved': {
-        // A life, a reset or a seek begins a new prefix.
+        // A start, an offset reset or a seek begins a new prefix.
         const key = partitionKey(event.process, event.topic, event.partition);
         const unknown = event.cause === 'seek' ? (state.prefixes[key]?.unknown ?? {}) : {};
         state.prefixes[key] = { next: event.offset, unknown };
@@ -71,7 +74,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         break;
       }
       case 'log-truncated':
-        // Other records will have these offsets; nobody has resolved them.
+        // New records will reuse these offsets, so forget their outcomes.
         for (const { name, group } of world.processes.values()) {
           if (group == null) continue;
           const prefix = prefixOf(state, name, event.topic, event.partition);
@@ -89,9 +92,9 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const { topic, partition } = event;
         const prefix = prefixOf(state, event.process, topic, partition);
         const resolved = resolvedOf(state, event.group, topic, partition);
-        const gap = firstUnresolved(prefix, resolved, world.partition(topic, partition), event.offset);
+        const gap = findFirstUnresolved(prefix, resolved, world.partition(topic, partition), event.offset);
         if (gap === null) return;
-        find(state.findings, {
+        addEvidence(state.findings, {
           code: 'offset-over-unresolved',
           step: world.step,
           args: {
@@ -126,8 +129,8 @@ function resolvedOf(state: State, group: string, topic: string, partition: numbe
   return resolved;
 }
 
-/** The first record below `limit` that nobody has resolved; null when the prefix reaches so far. */
-function firstUnresolved(
+/** Returns the first unresolved offset below `limit`, or null. Also advances `prefix.next`. */
+function findFirstUnresolved(
   prefix: Prefix,
   resolved: Readonly<Record<number, true>>,
   log: PartitionState,

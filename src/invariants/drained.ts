@@ -3,12 +3,12 @@ import type { TraceEvent } from '../trace/event.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
 import {
+  addEvidence,
   type BuiltInInvariant,
-  byName,
   type Evidence,
-  find,
   type InvariantTexts,
-  noFindings,
+  newDictionary,
+  newFindings,
   verdictOf,
 } from './invariant.js';
 
@@ -48,9 +48,9 @@ const texts = {
 
 type Code = keyof typeof texts.evidence;
 
-interface LastTry {
+interface FailedAttempt {
   readonly step: number;
-  /** The error's code, or what it says. */
+  /** The error code, or the message if there is no code. */
   readonly code: string;
 }
 
@@ -58,21 +58,27 @@ export interface State {
   drained: boolean;
   /** Records that a group has resolved, by group and record. */
   readonly resolved: Record<string, true>;
-  /** For records that ended unknown: when last, and with what error. */
-  readonly unknown: Record<string, LastTry>;
-  /** The errors that each process has got since it last concluded something, by the operation that gave them. */
+  /** The latest attempt with an `unknown` outcome, by group and record. */
+  readonly unknown: Record<string, FailedAttempt>;
+  /** The error codes that each process has received since its last outcome, by operation id. */
   readonly errors: Record<string, Record<number, string>>;
   unfinished: readonly string[];
 }
 
 /**
- * After the faults have ended and everything has restarted once, nothing is left to do: no reachable record is
- * unresolved, no row of a source is pending, the lag is 0, and nobody waits. Evidence is the first thing that cannot move.
+ * Judged on the world after the drain, the final phase in which every process restarts once and runs without faults.
+ * The evidence lists unfinished participants, pending source rows and the first blocker of each lagging partition.
  */
 export const drained: BuiltInInvariant<State, Code> = {
   name: 'drained',
   texts,
-  initial: () => ({ drained: false, resolved: byName(), unknown: byName(), errors: byName(), unfinished: [] }),
+  initial: () => ({
+    drained: false,
+    resolved: newDictionary(),
+    unknown: newDictionary(),
+    errors: newDictionary(),
+    unfinished: [],
+  }),
   step: (state, event, world) => {
     switch (event.kind) {
       case 'drain-began':
@@ -82,7 +88,7 @@ export const drained: BuiltInInvariant<State, Code> = {
         if (event.error) state.errors[event.actor] = { ...state.errors[event.actor], [event.id]: event.error.code };
         break;
       case 'log-truncated':
-        // Other records will have these offsets; nobody has resolved them.
+        // New records will reuse these offsets, so forget their outcomes.
         for (const group of world.groups.keys()) {
           for (let offset = event.offset; offset < event.from; offset++) {
             const key = `${group} ${recordName({ ...event, offset })}`;
@@ -92,7 +98,7 @@ export const drained: BuiltInInvariant<State, Code> = {
         }
         break;
       case 'concluded':
-        noteConclusion(state, event, world);
+        trackOutcome(state, event, world);
         break;
       case 'run-ended':
         state.unfinished = event.unfinished;
@@ -100,20 +106,20 @@ export const drained: BuiltInInvariant<State, Code> = {
     }
   },
   verdict: (state, world) => {
-    const findings = noFindings<Code>();
+    const findings = newFindings<Code>();
     if (!state.drained) return verdictOf(findings);
-    for (const evidence of stuckThings(state, world)) find(findings, evidence);
+    for (const evidence of findRemainingWork(state, world)) addEvidence(findings, evidence);
     findings.exercised ||=
       [...world.partitions.values()].flat().some(({ start, end }) => end > start) ||
       world.tablesOf('source').some(({ table }) => table.size > 0);
     return verdictOf(findings);
   },
-  // Everything else says why something is left.
+  // The rest of the state affects only the evidence, not the verdict.
   fingerprint: ({ drained: isDrained, unfinished }) => [isDrained, unfinished],
   interest: ({ kind }) => (kind === 'drain-began' || kind === 'run-ended' ? 'event' : 'nothing'),
 };
 
-function noteConclusion(state: State, event: TraceEvent & { kind: 'concluded' }, world: WorldState): void {
+function trackOutcome(state: State, event: TraceEvent & { kind: 'concluded' }, world: WorldState): void {
   const group = world.processes.get(event.process)?.group;
   if (group == null) return;
   const key = `${group} ${recordName(event.record)}`;
@@ -128,7 +134,7 @@ function noteConclusion(state: State, event: TraceEvent & { kind: 'concluded' },
   delete state.unknown[key];
 }
 
-function* stuckThings(state: State, world: WorldState): Generator<Evidence<Code>> {
+function* findRemainingWork(state: State, world: WorldState): Generator<Evidence<Code>> {
   for (const actor of state.unfinished) yield { code: 'unfinished', step: world.step, args: { actor } };
   for (const { database, table } of world.tablesOf('source')) {
     for (const row of table.rows()) {
@@ -151,12 +157,12 @@ function* stuckThings(state: State, world: WorldState): Generator<Evidence<Code>
         continue;
       }
       if (position === log.highWatermark) continue;
-      yield stuckPartition(state, world, group.name, log.topic, log.partition, position);
+      yield explainLag(state, world, group.name, log.topic, log.partition, position);
     }
   }
 }
 
-function stuckPartition(
+function explainLag(
   state: State,
   world: WorldState,
   group: string,

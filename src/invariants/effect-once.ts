@@ -1,4 +1,4 @@
-import { type BuiltInInvariant, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
+import { addEvidence, type BuiltInInvariant, type InvariantTexts, newFindings, verdictOf } from './invariant.js';
 
 const texts = {
   explanation: {
@@ -17,7 +17,7 @@ const texts = {
 
 type Code = keyof typeof texts.evidence;
 
-/** What is done outside the databases is done at most once for each event: no mail twice, no second charge. */
+/** Searches the world's ledger of effects for two entries with the same effect and event. */
 export const effectOnce: BuiltInInvariant<null, Code> = {
   name: 'effect-once',
   texts,
@@ -26,15 +26,15 @@ export const effectOnce: BuiltInInvariant<null, Code> = {
   step: () => {},
   interest: () => 'nothing',
   verdict: (_, world) => {
-    const findings = noFindings<Code>();
+    const findings = newFindings<Code>();
     const first = new Map<string, string>();
     for (const { actor, effect, event, step } of world.ledger) {
       if (event === null) continue;
       findings.exercised = true;
       const key = JSON.stringify([effect, event]);
-      const before = first.get(key);
-      if (before === undefined) first.set(key, actor);
-      else find(findings, { code: 'effect-again', step, args: { effect, event, actor, first: before } });
+      const firstActor = first.get(key);
+      if (firstActor === undefined) first.set(key, actor);
+      else addEvidence(findings, { code: 'effect-again', step, args: { effect, event, actor, first: firstActor } });
     }
     return verdictOf(findings);
   },

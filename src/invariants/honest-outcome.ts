@@ -1,5 +1,12 @@
 import { recordName } from '../model/record.js';
-import { type BuiltInInvariant, type Findings, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
+import {
+  addEvidence,
+  type BuiltInInvariant,
+  type Findings,
+  type InvariantTexts,
+  newFindings,
+  verdictOf,
+} from './invariant.js';
 
 const texts = {
   explanation: {
@@ -21,15 +28,12 @@ const texts = {
 
 type Code = keyof typeof texts.evidence;
 
-/**
- * Whoever says `applied` or `already-applied` must be right at that moment: the committed row of effect is there.
- * `unknown` claims nothing and is never accused.
- */
+/** At each outcome except `unknown`, looks for the event's committed row in the group's `effect` tables. */
 export const honestOutcome: BuiltInInvariant<Findings<Code>, Code> = {
   name: 'honest-outcome',
   texts,
   isViolationFinal: true,
-  initial: noFindings,
+  initial: newFindings,
   step: (findings, event, world) => {
     if (event.kind !== 'concluded' || event.outcome === 'unknown' || event.record.event === null) return;
     const group = world.processes.get(event.process)?.group;
@@ -38,7 +42,7 @@ export const honestOutcome: BuiltInInvariant<Findings<Code>, Code> = {
     findings.exercised = true;
     const id = event.record.event;
     if (effects.some(({ table }) => table.ofEvent(id).length > 0)) return;
-    find(findings, {
+    addEvidence(findings, {
       code: 'claim-without-row',
       step: world.step,
       args: {

@@ -6,45 +6,49 @@ import type { WorldState } from '../trace/world-state.js';
 
 export type EvidenceArgs = Readonly<Record<string, string>>;
 
-/** One thing that shows a violation. The report words it; `args` are the names and numbers that the sentence needs. */
+/** One instance of a violation. `code` selects the sentence in the report, and `args` fill it in. */
 export interface Evidence<Code extends string = string> {
   readonly code: Code;
-  /** The step at which it came about, from 1; 0 for what the scenario starts with. */
+  /** The step that caused it, from 1; 0 for the initial state or if the step is unknown. */
   readonly step: number;
   readonly args: EvidenceArgs;
 }
 
 export interface Verdict<Code extends string = string> {
   readonly verdict: InvariantVerdict;
-  /** The first few pieces. */
+  /** At most `limits.evidencePieces` entries. */
   readonly evidence: readonly Evidence<Code>[];
-  /** How many more there are. */
+  /** The number of entries omitted from `evidence`. */
   readonly furtherEvidence: number;
 }
 
-/** What an invariant remembers of an event: nothing, something of the event itself, or also of the rows or the logs at that moment. */
+/**
+ * The data that an invariant's fingerprint depends on when it handles an event: none, only the event, the event and the
+ * current table rows, the event and the current Kafka logs, or all of them.
+ */
 export type Interest = 'nothing' | 'event' | 'rows' | 'logs' | 'everything';
 
 /**
- * An invariant as a fold over the trace. `step` is called after `world` has taken the event in; its state is plain data.
- * `verdict` judges what is known so far, and may be asked at any time.
+ * An invariant is a fold over the trace, with plain data as its state. `step` is called after the event is applied to
+ * `world`. `verdict` judges the trace so far and may be called at any time.
  */
 export interface Invariant<State, Code extends string> {
-  /** One of the registry's, or the name that a scenario gives an invariant of its own. */
+  /** A built-in name, or the name of a scenario's custom invariant. */
   readonly name: string;
-  /** True for an invariant about the process itself, which only programs that claim it are held to. */
-  readonly claimed?: true;
+  /** The invariant applies only to program variants that list it in `claims`. */
+  readonly requiresClaim?: true;
   /** No later event can undo a violation, so a run that stops early still reports it. */
   readonly isViolationFinal?: true;
   initial(): State;
   step(state: State, event: TraceEvent, world: WorldState): void;
   verdict(state: State, world: WorldState): Verdict<Code>;
   /**
-   * What of the state can still make a difference to whether the invariant is violated, where that is not all of it. What
-   * `world` knows besides, and what each process has heard in its unit of work, is known to whoever asks.
+   * The part of the state that can still affect the verdict (default: all of it). `explore` uses it to recognise equal
+   * states. It may omit data that follows from `world` or from the replies that a process has received in its current
+   * unit of work, because `explore` compares those too.
    */
   fingerprint?(state: State): unknown;
-  /** What of an event goes into that memory; everything where this is left out. */
+  /** Lets `explore` skip the invariant for events that cannot change its fingerprint. Default: `everything`. */
   interest?(event: TraceEvent): Interest;
 }
 
@@ -63,30 +67,27 @@ export interface InvariantTexts<Code extends string = string> {
   readonly evidence: EvidenceTexts<Code>;
 }
 
-/** A sentence for each way to violate an invariant. The codes appear in JSON traces, and no two invariants share one. */
+/** A sentence for each way to violate an invariant. The codes appear in JSON traces and must be unique. */
 export type EvidenceTexts<Code extends string = string> = Readonly<Record<Code, (args: EvidenceArgs) => LocalText>>;
 
-/**
- * What a check keeps by name. Names are the scenario's, and some of them are what every other object has from the start:
- * `constructor`, `__proto__`.
- */
-export function byName<T>(): Record<string, T> {
+/** Has no prototype, because the keys come from the scenario and may be `constructor` or `__proto__`. */
+export function newDictionary<T>(): Record<string, T> {
   return Object.create(null);
 }
 
-/** What a check that judges as it goes keeps: whether it ever judged anything, and what it found. */
+/** Collects evidence for a verdict. `exercised` is true once the invariant has had something to judge. */
 export interface Findings<Code extends string> {
   exercised: boolean;
   readonly evidence: Evidence<Code>[];
   furtherEvidence: number;
 }
 
-export function noFindings<Code extends string>(): Findings<Code> {
+export function newFindings<Code extends string>(): Findings<Code> {
   return { exercised: false, evidence: [], furtherEvidence: 0 };
 }
 
-/** Keeps the first few and counts the others, which say the same again. */
-export function find<Code extends string>(findings: Findings<Code>, evidence: Evidence<NoInfer<Code>>): void {
+/** Keeps the first few entries and only counts the rest, which tend to repeat them. */
+export function addEvidence<Code extends string>(findings: Findings<Code>, evidence: Evidence<NoInfer<Code>>): void {
   findings.exercised = true;
   if (findings.evidence.length < limits.evidencePieces) findings.evidence.push(evidence);
   else findings.furtherEvidence++;

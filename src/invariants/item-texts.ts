@@ -1,6 +1,6 @@
 import type { LocalText } from '../model/text.js';
 
-// In evidence an item is its value, `-` if it is absent, or `+` if only its presence is known.
+// Evidence shows an item as its value, as `-` if it is absent, or as `+` if only its presence is known.
 
 /** The note after the name of an item. */
 export function valueNote(value: string | undefined): LocalText {

@@ -1,57 +1,62 @@
+// Numbers the writes of each item and works out which version a read returned. Shared by `read-your-writes` and
+// `monotonic-reads`.
+
 import type { ItemRead, ItemWritten } from '../model/item.js';
 import type { SqlValue } from '../model/sql.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
-import { byName, type Interest } from './invariant.js';
+import { type Interest, newDictionary } from './invariant.js';
 
-/**
- * What items have been, each from its first version on, in the order in which writes took effect. Version 0 is what was
- * there before anybody wrote.
- */
+/** An item's versions count from 1, in the order in which the server applied the writes. 0 is the initial state. */
 export interface ItemVersions {
   readonly written: Record<string, ItemWritten[]>;
-  /** The version that each operation has written, by its id: one that is delayed is told of more than once. */
+  /** The version written, by operation id. A delayed operation appears in the trace more than once. */
   readonly byOperation: Record<string, number>;
-  /** What stood in the rows of each item before its first version, in whatever table. */
-  readonly before: Record<string, readonly SqlValue[]>;
-  /** Items of which a row has been removed since their latest version. */
+  /** By item: the values in its rows, across all tables, at the time of its first write. They stand for version 0. */
+  readonly initialValues: Record<string, readonly SqlValue[]>;
+  /** Items that have had a row deleted since their latest version. */
   readonly removed: Record<string, true>;
 }
 
-export function noVersions(): ItemVersions {
-  return { written: byName(), byOperation: byName(), before: byName(), removed: byName() };
+export function newItemVersions(): ItemVersions {
+  return {
+    written: newDictionary(),
+    byOperation: newDictionary(),
+    initialValues: newDictionary(),
+    removed: newDictionary(),
+  };
 }
 
-/** Follows what is written. Answers the version that an operation has written, in this event or in an earlier one. */
-export function followWrites(versions: ItemVersions, event: TraceEvent, world: WorldState): number | null {
+/** Updates `versions`. Returns the version that the event's operation wrote, now or earlier; otherwise null. */
+export function trackWrites(versions: ItemVersions, event: TraceEvent, world: WorldState): number | null {
   if (event.kind === 'rows-committed') {
     for (const item of Object.keys(versions.written)) {
-      const isGone = event.changes.some(
+      const isDeleted = event.changes.some(
         ({ kind, before }) => kind === 'truncate' || (kind === 'delete' && before?.includes(item)),
       );
-      if (isGone) versions.removed[item] = true;
+      if (isDeleted) versions.removed[item] = true;
     }
   }
   if (event.kind !== 'operation') return null;
   const { id, writes } = event;
   const known = versions.byOperation[id];
   if (known !== undefined || !writes) return known ?? null;
-  const all = versions.written[writes.item] ?? [];
-  if (all.length === 0) versions.before[writes.item] = valuesBeside(writes.item, world);
-  versions.written[writes.item] = all;
+  const itemWrites = versions.written[writes.item] ?? [];
+  if (itemWrites.length === 0) versions.initialValues[writes.item] = collectRowValues(writes.item, world);
+  versions.written[writes.item] = itemWrites;
   delete versions.removed[writes.item];
-  versions.byOperation[id] = all.push(writes);
-  return all.length;
+  versions.byOperation[id] = itemWrites.push(writes);
+  return itemWrites.length;
 }
 
-/** What a check that follows writes keeps of an event: an operation may be the first to write an item that is in some rows. */
+/** Operations on items depend on the rows, because the first write of an item copies the values in its rows. */
 export function interestInItems(event: TraceEvent): Interest {
   if (event.kind === 'operation') return event.reads || event.writes ? 'rows' : 'event';
   return event.kind === 'process' || event.kind === 'rows-committed' ? 'event' : 'nothing';
 }
 
-/** All values of all rows that have `item` among them: those of replicas and projections are as they were. */
-function valuesBeside(item: string, { databases }: WorldState): SqlValue[] {
+/** The values of all rows that contain `item`. At its first write, replicas and projections still have the old ones. */
+function collectRowValues(item: string, { databases }: WorldState): SqlValue[] {
   const values = new Set<SqlValue>();
   for (const tables of databases.values()) {
     for (const table of tables.values()) {
@@ -62,31 +67,32 @@ function valuesBeside(item: string, { databases }: WorldState): SqlValue[] {
 }
 
 /**
- * The latest version that looks like what was read: no client is blamed for what may as well be new. Null where nothing
- * tells how old it is, because somebody has written without saying so.
+ * Returns the latest version that matches the read, so that an ambiguous read never counts as stale. Returns null if
+ * the version is unknown because a step changed the item without declaring `writes`.
  */
-export function versionRead({ written, before, removed }: ItemVersions, read: ItemRead): number | null {
+export function findVersionRead({ written, initialValues, removed }: ItemVersions, read: ItemRead): number | null {
   const { item, found, values } = read;
-  const version = (written[item] ?? []).findLastIndex((each) => looksLike(read, each)) + 1;
+  const version = (written[item] ?? []).findLastIndex((write) => matchesWrite(read, write)) + 1;
   if (version > 0) return version;
   if (!found) return removed[item] ? null : 0;
-  const isOld = values === null || written[item] === undefined || values.some((value) => before[item]?.includes(value));
-  return isOld ? 0 : null;
+  const isInitial =
+    values === null || written[item] === undefined || values.some((value) => initialValues[item]?.includes(value));
+  return isInitial ? 0 : null;
 }
 
-function looksLike({ found, values }: ItemRead, { value }: ItemWritten): boolean {
+function matchesWrite({ found, values }: ItemRead, { value }: ItemWritten): boolean {
   if (!found) return value === null;
   if (value === null) return false;
   return values === null || value === undefined || values.includes(value);
 }
 
-/** A version in few words: its value, `+` where it is only known to be there, `-` where it is not. */
+/** Formats a version for evidence: its value, `+` if only its presence is known, or `-` if it is deleted. */
 export function versionText({ written }: ItemVersions, item: string, version: number): string {
   const value = written[item]?.[version - 1]?.value;
   return value === null ? '-' : (value ?? '+');
 }
 
-/** What was read, in the same words. */
+/** Formats a read like {@link versionText}. */
 export function readText({ found, values }: ItemRead): string {
   if (!found) return '-';
   return values === null ? '+' : values.map((value) => value ?? 'NULL').join(', ');

@@ -2,12 +2,12 @@ import { sourceEventOf } from '../model/sql.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import {
+  addEvidence,
   type BuiltInInvariant,
-  byName,
   type Findings,
-  find,
   type InvariantTexts,
-  noFindings,
+  newDictionary,
+  newFindings,
   verdictOf,
 } from './invariant.js';
 
@@ -33,41 +33,47 @@ type Code = keyof typeof texts.evidence;
 
 export interface State {
   readonly findings: Findings<Code>;
-  /** The place of each event in the order in which events came to be: as rows of a source, else as records that somebody has sent or tried to send. */
-  readonly places: Record<string, number>;
-  /** For each place where events of a key arrive (the topic, a group), the last event there and its place. */
-  readonly last: Record<string, { readonly event: string; readonly place: number }>;
+  /** Each event's rank in creation order. An event is created by its source row or by the first attempt to send it. */
+  readonly ranks: Record<string, number>;
+  /** The highest-ranked event that has arrived, by destination (the log or a group), topic and key. */
+  readonly last: Record<string, { readonly event: string; readonly rank: number }>;
   readonly seen: Record<string, true>;
-  lastPlace: number;
+  lastRank: number;
 }
 
-/** Events of one key come into the log, and are applied by each group, in the order in which they came to be. */
+/** Ranks events by creation. The ranks of each key must ascend in the log and in each group's `applied` outcomes. */
 export const keyOrder: BuiltInInvariant<State, Code> = {
   name: 'key-order',
   texts,
-  initial: () => ({ findings: noFindings(), places: byName(), last: byName(), seen: byName(), lastPlace: 0 }),
+  initial: () => ({
+    findings: newFindings(),
+    ranks: newDictionary(),
+    last: newDictionary(),
+    seen: newDictionary(),
+    lastRank: 0,
+  }),
   step: (state, event, world) => {
     switch (event.kind) {
       case 'rows-committed':
         for (const { table, after } of event.changes) {
           const id = sourceEventOf(world.table(event.database, table).info, after);
-          if (id !== null) cameToBe(state, id);
+          if (id !== null) assignRank(state, id);
         }
         break;
       case 'record-queued':
-        if (event.event !== null) cameToBe(state, event.event);
+        if (event.event !== null) assignRank(state, event.event);
         break;
       case 'operation':
-        // Also a request that never arrives tells when its event came to be.
-        if (event.name === 'produce' && event.subject !== null) cameToBe(state, event.subject);
+        // Even a lost request shows that its event exists by now.
+        if (event.name === 'produce' && event.subject !== null) assignRank(state, event.subject);
         break;
       case 'record-appended': {
         const { topic, key } = event.record;
-        if (event.event !== null && key !== null) arrived(state, world, event.event, topic, key, 'log');
+        if (event.event !== null && key !== null) judgeArrival(state, world, event.event, topic, key, 'log');
         break;
       }
       case 'concluded':
-        if (event.outcome === 'applied') applied(state, world, event);
+        if (event.outcome === 'applied') judgeApplied(state, world, event);
         break;
     }
   },
@@ -79,33 +85,33 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
   },
 };
 
-function cameToBe(state: State, event: string): number {
-  const place = state.places[event] ?? ++state.lastPlace;
-  state.places[event] = place;
-  return place;
+function assignRank(state: State, event: string): number {
+  const rank = state.ranks[event] ?? ++state.lastRank;
+  state.ranks[event] = rank;
+  return rank;
 }
 
-function applied(state: State, world: WorldState, { process, record }: TraceEvent & { kind: 'concluded' }): void {
+function judgeApplied(state: State, world: WorldState, { process, record }: TraceEvent & { kind: 'concluded' }): void {
   const group = world.processes.get(process)?.group;
   const log = world.partitions.get(record.topic)?.[record.partition];
   const key = log?.at(record.offset)?.record.key;
   if (group == null || key == null || record.event === null) return;
-  arrived(state, world, record.event, record.topic, key, group);
+  judgeArrival(state, world, record.event, record.topic, key, group);
 }
 
-/** Only the first arrival of an event counts: a redelivery comes late by nature. */
-function arrived(state: State, world: WorldState, event: string, topic: string, key: string, where: string): void {
-  const at = JSON.stringify([where, topic, key]);
-  const once = JSON.stringify([at, event]);
-  if (state.seen[once]) return;
-  state.seen[once] = true;
-  const place = cameToBe(state, event);
-  const last = state.last[at];
+/** Only the first arrival of an event counts, because a redelivery is always late. */
+function judgeArrival(state: State, world: WorldState, event: string, topic: string, key: string, where: string): void {
+  const streamKey = JSON.stringify([where, topic, key]);
+  const arrivalKey = JSON.stringify([streamKey, event]);
+  if (state.seen[arrivalKey]) return;
+  state.seen[arrivalKey] = true;
+  const rank = assignRank(state, event);
+  const last = state.last[streamKey];
   if (last) state.findings.exercised = true;
-  if (!last || last.place < place) {
-    state.last[at] = { event, place };
+  if (!last || last.rank < rank) {
+    state.last[streamKey] = { event, rank };
     return;
   }
   const args = { event, later: last.event, key, where: where === 'log' ? topic : where };
-  find(state.findings, { code: 'later-before-earlier', step: world.step, args });
+  addEvidence(state.findings, { code: 'later-before-earlier', step: world.step, args });
 }

@@ -1,6 +1,13 @@
 import type { TableRows } from '../trace/table-rows.js';
 import type { WorldState } from '../trace/world-state.js';
-import { type BuiltInInvariant, type Findings, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
+import {
+  addEvidence,
+  type BuiltInInvariant,
+  type Findings,
+  type InvariantTexts,
+  newFindings,
+  verdictOf,
+} from './invariant.js';
 
 const texts = {
   explanation: {
@@ -26,7 +33,7 @@ const texts = {
 
 type Code = keyof typeof texts.evidence;
 
-/** A marker exactly where a row of effect is: neither a marker alone (a lost event) nor a row alone (an unprotected one). */
+/** Compares the event ids in the `marker` and `effect` tables of each database, in both directions. */
 export const markerWithRow: BuiltInInvariant<null, Code> = {
   name: 'marker-with-row',
   texts,
@@ -34,25 +41,25 @@ export const markerWithRow: BuiltInInvariant<null, Code> = {
   step: () => {},
   interest: () => 'nothing',
   verdict: (_, world) => {
-    const findings = noFindings<Code>();
-    for (const database of world.databases.keys()) judge(findings, world, database);
+    const findings = newFindings<Code>();
+    for (const database of world.databases.keys()) judgeDatabase(findings, world, database);
     return verdictOf(findings);
   },
 };
 
-function judge(findings: Findings<Code>, world: WorldState, database: string): void {
+function judgeDatabase(findings: Findings<Code>, world: WorldState, database: string): void {
   const markers = world.tablesOf('marker', database).map(({ table }) => table);
   const effects = world.tablesOf('effect', database).map(({ table }) => table);
-  const others = (tables: TableRows[]) => tables.map(({ info }) => `${database}.${info.name}`).join(', ');
+  const listNames = (tables: TableRows[]) => tables.map(({ info }) => `${database}.${info.name}`).join(', ');
   const compare = (from: TableRows[], to: TableRows[], code: 'marker-without-row' | 'row-without-marker') => {
     for (const table of from) {
       for (const event of table.events()) {
         findings.exercised = true;
         if (to.some((other) => other.ofEvent(event).length > 0)) continue;
-        find(findings, {
+        addEvidence(findings, {
           code,
           step: table.ofEvent(event)[0]?.step ?? 0,
-          args: { table: `${database}.${table.info.name}`, event, others: others(to) },
+          args: { table: `${database}.${table.info.name}`, event, others: listNames(to) },
         });
       }
     }

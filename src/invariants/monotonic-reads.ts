@@ -1,20 +1,20 @@
 import {
+  addEvidence,
   type BuiltInInvariant,
-  byName,
   type Findings,
-  find,
   type InvariantTexts,
-  noFindings,
+  newDictionary,
+  newFindings,
   verdictOf,
 } from './invariant.js';
 import { readPhrase, valueNote } from './item-texts.js';
 import {
-  followWrites,
+  findVersionRead,
   type ItemVersions,
   interestInItems,
-  noVersions,
+  newItemVersions,
   readText,
-  versionRead,
+  trackWrites,
 } from './item-versions.js';
 
 const texts = {
@@ -40,36 +40,36 @@ type Code = keyof typeof texts.evidence;
 export interface State {
   readonly findings: Findings<Code>;
   readonly versions: ItemVersions;
-  /** For each client, the latest version of each item that it has seen, and how that looked. */
+  /** The latest version read and its text for evidence, by client and item. */
   readonly seen: Record<string, Record<string, { readonly version: number; readonly text: string }>>;
 }
 
 /**
- * Whoever has seen an item as it was at some time never sees it as it was before (Terry et al., "Session Guarantees for
- * Weakly Consistent Replicated Data", 1994). A client that has died has forgotten what it saw.
+ * Compares the version of each read with the latest version that the client has read. A client that crashes or stops
+ * starts with no history. See Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994.
  */
 export const monotonicReads: BuiltInInvariant<State, Code> = {
   name: 'monotonic-reads',
   texts,
-  initial: () => ({ findings: noFindings(), versions: noVersions(), seen: byName() }),
+  initial: () => ({ findings: newFindings(), versions: newItemVersions(), seen: newDictionary() }),
   step: ({ findings, versions, seen }, event, world) => {
     if (event.kind === 'process' && event.state !== 'started') delete seen[event.name];
-    followWrites(versions, event, world);
+    trackWrites(versions, event, world);
     if (event.kind !== 'operation') return;
     const { actor, reads } = event;
-    const version = reads ? versionRead(versions, reads) : null;
+    const version = reads ? findVersionRead(versions, reads) : null;
     if (!reads || version === null) return;
-    const items = seen[actor] ?? byName();
+    const items = seen[actor] ?? newDictionary();
     seen[actor] = items;
-    const now = { version, text: readText(reads) };
+    const current = { version, text: readText(reads) };
     const before = items[reads.item];
     if (before) findings.exercised = true;
-    if (!before || now.version >= before.version) {
-      items[reads.item] = now;
+    if (!before || current.version >= before.version) {
+      items[reads.item] = current;
       return;
     }
-    const args = { client: actor, item: reads.item, before: before.text, saw: now.text };
-    find(findings, { code: 'read-went-back', step: world.step, args });
+    const args = { client: actor, item: reads.item, before: before.text, saw: current.text };
+    addEvidence(findings, { code: 'read-went-back', step: world.step, args });
   },
   verdict: ({ findings }) => verdictOf(findings),
   interest: interestInItems,

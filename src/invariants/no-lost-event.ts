@@ -5,98 +5,102 @@ import { fetchedRecords } from '../trace/fetched-records.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
 import {
+  addEvidence,
   type BuiltInInvariant,
-  byName,
   type Evidence,
   type Findings,
-  find,
-  noFindings,
+  newDictionary,
+  newFindings,
   verdictOf,
 } from './invariant.js';
 import { texts } from './no-lost-event-texts.js';
 
 type Code = keyof typeof texts.evidence;
 
-/** From a step on, the first offset that is there, or that a group would still read; a step that moves it twice counts once. */
-type Course = { readonly step: number; readonly from: number }[];
+/** How an offset changed during the run. Each entry has its value at the end of a step. */
+type OffsetHistory = { readonly step: number; readonly from: number }[];
 
 export interface State {
-  /** What a group would read of each of its partitions, through the run. */
-  readonly courses: Record<string, Course>;
-  /** Where a group stands in a partition when the scenario begins: it has read everything below before. */
-  readonly readBefore: Record<string, number>;
-  /** Where the log of each partition starts, from the first deletion on. */
-  readonly starts: Record<string, Course>;
-  /** The record that carried an event last, whether or not the log still has it. */
-  readonly carried: Record<string, Omit<RecordRef, 'event'>>;
-  /** The step at which a new leader turned out not to have an event's last record. */
-  readonly cut: Record<string, number>;
-  /** The step at which a reader of a partition last died or stopped, and took its position with it. */
-  readonly gone: Record<string, number>;
-  /** Every event that was ever a row of a source. */
-  readonly written: Record<string, Written>;
+  /** The first offset that the group would still read, by group and partition. */
+  readonly readOffsets: Record<string, OffsetHistory>;
+  /** The committed offsets that the scenario starts with. Records below them count as handled before the run. */
+  readonly initialOffsets: Record<string, number>;
+  /** The log start offset of each partition, from the first deletion on. */
+  readonly logStarts: Record<string, OffsetHistory>;
+  /** The latest record of each event, even if the log no longer has it. */
+  readonly lastRecords: Record<string, Omit<RecordRef, 'event'>>;
+  /** By event: the step at which a leader change truncated its latest record. */
+  readonly truncatedAt: Record<string, number>;
+  /** By group and partition: the latest step at which a consumer crashed or stopped, and so lost its position. */
+  readonly consumerStoppedAt: Record<string, number>;
+  /** Every event that has ever had a row in a `source` table. */
+  readonly sourceRows: Record<string, SourceRow>;
 }
 
-interface Written {
+interface SourceRow {
   readonly table: string;
-  /** When the row was written or deleted last. */
+  /** The step that last wrote or deleted the row. */
   readonly step: number;
-  readonly there: boolean;
-  /** Whether it can have left the relay's sight. */
-  readonly left: boolean;
+  readonly exists: boolean;
+  /** The row is deleted or its table has `pendingColumns`. Unless it is pending, it then counts as published. */
+  readonly canCountAsPublished: boolean;
 }
 
 /**
- * Every event is applied, or can still be reached: as a row that a relay's next poll selects, or as a record that the
- * group would still read. Judged for each event by itself; totals can agree while one is lost and another counted twice.
+ * Judges each event in two stages. An event from a `source` table must be pending or have reached Kafka. An event that
+ * reached Kafka must, for each group, have an `effect` row, be pending, or have a record that the group would still
+ * read. Most of the state serves only to name the step and the cause of a loss.
  */
 export const noLostEvent: BuiltInInvariant<State, Code> = {
   name: 'no-lost-event',
   texts,
   initial: () => ({
-    courses: byName(),
-    readBefore: byName(),
-    starts: byName(),
-    carried: byName(),
-    cut: byName(),
-    gone: byName(),
-    written: byName(),
+    readOffsets: newDictionary(),
+    initialOffsets: newDictionary(),
+    logStarts: newDictionary(),
+    lastRecords: newDictionary(),
+    truncatedAt: newDictionary(),
+    consumerStoppedAt: newDictionary(),
+    sourceRows: newDictionary(),
   }),
   step: (state, event, world) => {
     if (event.kind === 'offset-committed' && event.process === null)
-      state.readBefore[partitionKey(event.group, event.topic, event.partition)] = event.offset;
+      state.initialOffsets[partitionKey(event.group, event.topic, event.partition)] = event.offset;
     switch (event.kind) {
       case 'offset-committed':
       case 'offset-expired':
       case 'position-moved':
-        noteCourse(state, world, event.group, event.partition);
+        trackReadOffset(state, world, event.group, event.partition);
         break;
       case 'log-start-moved':
-        note(state.starts, partitionKey('', event.topic, event.partition), { step: world.step, from: event.offset });
-        noteCourses(state, world, event.topic, event.partition);
+        appendOffset(state.logStarts, partitionKey('', event.topic, event.partition), {
+          step: world.step,
+          from: event.offset,
+        });
+        trackReadOffsets(state, world, event.topic, event.partition);
         break;
       case 'log-truncated':
-        for (const [id, { topic, partition, offset }] of Object.entries(state.carried)) {
+        for (const [id, { topic, partition, offset }] of Object.entries(state.lastRecords)) {
           if (topic === event.topic && partition === event.partition && offset >= event.offset)
-            state.cut[id] = world.step;
+            state.truncatedAt[id] = world.step;
         }
-        noteCourses(state, world, event.topic, event.partition);
+        trackReadOffsets(state, world, event.topic, event.partition);
         break;
       case 'clock-advanced':
         for (const { name, topic, reset } of world.groups.values()) {
           if (!reset.startsWith('by_duration')) continue;
-          for (const { partition } of world.partitions.get(topic) ?? []) noteCourse(state, world, name, partition);
+          for (const { partition } of world.partitions.get(topic) ?? []) trackReadOffset(state, world, name, partition);
         }
         break;
       case 'operation':
         for (const { partition } of fetchedRecords(event)) {
-          noteCourse(state, world, world.processes.get(event.actor)?.group ?? undefined, partition);
+          trackReadOffset(state, world, world.processes.get(event.actor)?.group ?? undefined, partition);
         }
         break;
       case 'record-appended': {
         const { topic, partition, offset } = event.record;
-        if (event.event !== null) state.carried[event.event] = { topic, partition, offset };
-        noteCourses(state, world, topic, partition);
+        if (event.event !== null) state.lastRecords[event.event] = { topic, partition, offset };
+        trackReadOffsets(state, world, topic, partition);
         break;
       }
       case 'process': {
@@ -105,82 +109,83 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
         if (event.state === 'started' || !group) break;
         for (const { partition } of world.partitions.get(group.topic) ?? []) {
           if (world.everHadPosition(event.name, group.topic, partition)) {
-            state.gone[partitionKey(group.name, group.topic, partition)] = world.step;
+            state.consumerStoppedAt[partitionKey(group.name, group.topic, partition)] = world.step;
           }
         }
         break;
       }
       case 'rows-committed':
-        noteWritten(state, event, world);
+        trackSourceRows(state, event, world);
         break;
     }
   },
   verdict: (state, world) => {
-    const findings = noFindings<Code>();
+    const findings = newFindings<Code>();
     const pending = judgeSources(findings, state, world);
     for (const group of world.groups.values()) judgeGroup(findings, state, world, group, pending);
     return verdictOf(findings);
   },
-  // Everything else says how an event was lost.
-  fingerprint: ({ written, carried }) => ({ written, carried }),
+  // The rest of the state is constant or affects only the evidence.
+  fingerprint: ({ sourceRows, lastRecords }) => ({ sourceRows, lastRecords }),
   interest: ({ kind }) => (kind === 'rows-committed' || kind === 'record-appended' ? 'event' : 'nothing'),
 };
 
 /**
- * The first offset of a partition that a group would still read. While nothing is committed that hangs on the life and
- * the position of its readers, which a restart would lose.
+ * The first offset of a partition that a group would still read. If no offset is committed, the positions of its
+ * running consumers count too, although a restart would lose them.
  */
-function readsFrom(world: WorldState, group: GroupInfo, partition: number): number {
+function nextReadOffsetOf(world: WorldState, group: GroupInfo, partition: number): number {
   const afterRestart = restartPosition(world, group, partition) ?? Number.POSITIVE_INFINITY;
   if (world.committed(group.name, group.topic, partition) !== null) return afterRestart;
   const live = world
     .consumersOf(group.name)
-    .flatMap((reader) => world.position(reader.name, group.topic, partition) ?? []);
+    .flatMap((consumer) => world.position(consumer.name, group.topic, partition) ?? []);
   return Math.min(afterRestart, ...live);
 }
 
-function noteCourse(state: State, world: WorldState, name: string | undefined, partition: number): void {
+function trackReadOffset(state: State, world: WorldState, name: string | undefined, partition: number): void {
   const group = world.groups.get(name ?? '');
   if (!group) return;
-  const now = { step: world.step, from: readsFrom(world, group, partition) };
-  note(state.courses, partitionKey(group.name, group.topic, partition), now);
+  const entry = { step: world.step, from: nextReadOffsetOf(world, group, partition) };
+  appendOffset(state.readOffsets, partitionKey(group.name, group.topic, partition), entry);
 }
 
-/** What happens to a partition may move every group that reads it. */
-function noteCourses(state: State, world: WorldState, topic: string, partition: number): void {
+/** A change to a partition can move the read offset of every group on its topic. */
+function trackReadOffsets(state: State, world: WorldState, topic: string, partition: number): void {
   for (const group of world.groups.values()) {
-    if (group.topic === topic) noteCourse(state, world, group.name, partition);
+    if (group.topic === topic) trackReadOffset(state, world, group.name, partition);
   }
 }
 
-function note(courses: Record<string, Course>, key: string, now: Course[number]): void {
-  const course = courses[key] ?? [];
-  courses[key] = course;
-  if (course.at(-1)?.step === now.step) course[course.length - 1] = now;
-  else course.push(now);
+function appendOffset(histories: Record<string, OffsetHistory>, key: string, entry: OffsetHistory[number]): void {
+  const history = histories[key] ?? [];
+  histories[key] = history;
+  if (history.at(-1)?.step === entry.step) history[history.length - 1] = entry;
+  else history.push(entry);
 }
 
-function noteWritten(state: State, event: TraceEvent & { kind: 'rows-committed' }, world: WorldState): void {
+function trackSourceRows(state: State, event: TraceEvent & { kind: 'rows-committed' }, world: WorldState): void {
   for (const { table, kind, before, after } of event.changes) {
     const { info } = world.table(event.database, table);
-    const place = `${event.database}.${table}`;
-    if (kind === 'truncate') noteTruncated(state, place, world.step);
+    const qualifiedTable = `${event.database}.${table}`;
+    if (kind === 'truncate') trackTableTruncation(state, qualifiedTable, world.step);
     const id = sourceEventOf(info, after ?? before);
     if (id === null) continue;
-    const there = after !== null;
-    const left = !there || info.binding?.pendingColumns !== undefined;
-    state.written[id] = { table: place, step: world.step, there, left };
+    const exists = after !== null;
+    const canCountAsPublished = !exists || info.binding?.pendingColumns !== undefined;
+    state.sourceRows[id] = { table: qualifiedTable, step: world.step, exists, canCountAsPublished };
   }
 }
 
-/** TRUNCATE names no row: every one that was in the table is gone. */
-function noteTruncated(state: State, place: string, step: number): void {
-  for (const [id, { table, there }] of Object.entries(state.written)) {
-    if (there && table === place) state.written[id] = { table, step, there: false, left: true };
+/** TRUNCATE lists no rows, so mark all rows of the table as deleted. */
+function trackTableTruncation(state: State, qualifiedTable: string, step: number): void {
+  for (const [id, { table, exists }] of Object.entries(state.sourceRows)) {
+    if (exists && table === qualifiedTable)
+      state.sourceRows[id] = { table, step, exists: false, canCountAsPublished: true };
   }
 }
 
-/** Judges events that were rows of a source; returns those that a relay will still publish. */
+/** Reports source events that are missing from Kafka. Returns the events that a relay will still publish. */
 function judgeSources(findings: Findings<Code>, state: State, world: WorldState): Set<string> {
   const pending = new Set<string>();
   for (const { table } of world.tablesOf('source')) {
@@ -188,17 +193,21 @@ function judgeSources(findings: Findings<Code>, state: State, world: WorldState)
       if (table.ofEvent(event).some((row) => table.isPending(row))) pending.add(event);
     }
   }
-  for (const [event, { table, step, left }] of Object.entries(state.written)) {
+  for (const [event, { table, step, canCountAsPublished }] of Object.entries(state.sourceRows)) {
     findings.exercised = true;
-    if (pending.has(event) || world.recordsOf(event).length > 0 || isLeftToGroups(state, world, event)) continue;
-    find(findings, { code: left ? 'lost-before-publish' : 'never-published', step, args: { event, table } });
+    if (pending.has(event) || world.recordsOf(event).length > 0 || isJudgedPerGroup(state, world, event)) continue;
+    addEvidence(findings, {
+      code: canCountAsPublished ? 'lost-before-publish' : 'never-published',
+      step,
+      args: { event, table },
+    });
   }
   return pending;
 }
 
-/** Whether a record carried the event to somebody whose work can be judged, even if the log has lost it since. */
-function isLeftToGroups({ carried }: State, world: WorldState, event: string): boolean {
-  const topic = carried[event]?.topic;
+/** Whether the event reached the topic of a group with `effect` tables, even if the log has lost the record since. */
+function isJudgedPerGroup({ lastRecords }: State, world: WorldState, event: string): boolean {
+  const topic = lastRecords[event]?.topic;
   return [...world.groups.values()].some(
     (group) => group.topic === topic && world.effectTablesOf(group.name).length > 0,
   );
@@ -214,31 +223,31 @@ function judgeGroup(
   const effects = world.effectTablesOf(group.name);
   if (effects.length === 0) return;
   for (const event of world.eventsInLog()) {
-    const known = world.recordsOf(event);
-    const records = known.filter(({ topic }) => topic === group.topic);
-    const record = known.length > 0 ? records.at(-1) : state.carried[event];
+    const allRecords = world.recordsOf(event);
+    const records = allRecords.filter(({ topic }) => topic === group.topic);
+    const record = allRecords.length > 0 ? records.at(-1) : state.lastRecords[event];
     if (record?.topic !== group.topic) continue;
     findings.exercised = true;
     if (effects.some(({ table }) => table.ofEvent(event).length > 0) || pending.has(event)) continue;
-    if (records.some((each) => reachable(world, group, each))) continue;
-    if ([...records, record].some((each) => wasReadBefore(state, group, each))) continue;
-    find(findings, lost(state, world, group, event, record));
+    if (records.some((each) => isReachable(world, group, each))) continue;
+    if ([...records, record].some((each) => wasReadBeforeRun(state, group, each))) continue;
+    addEvidence(findings, explainLoss(state, world, group, event, record));
   }
 }
 
-function wasReadBefore({ readBefore }: State, { name }: GroupInfo, record: Omit<RecordRef, 'event'>): boolean {
-  return record.offset < (readBefore[partitionKey(name, record.topic, record.partition)] ?? 0);
+function wasReadBeforeRun({ initialOffsets }: State, { name }: GroupInfo, record: Omit<RecordRef, 'event'>): boolean {
+  return record.offset < (initialOffsets[partitionKey(name, record.topic, record.partition)] ?? 0);
 }
 
-function reachable(
+function isReachable(
   world: WorldState,
   group: GroupInfo,
   { topic, partition, offset }: Omit<RecordRef, 'event'>,
 ): boolean {
-  return offset >= world.partition(topic, partition).start && offset >= readsFrom(world, group, partition);
+  return offset >= world.partition(topic, partition).start && offset >= nextReadOffsetOf(world, group, partition);
 }
 
-function lost(
+function explainLoss(
   state: State,
   world: WorldState,
   group: GroupInfo,
@@ -247,12 +256,12 @@ function lost(
 ): Evidence<Code> {
   const committed = world.committed(group.name, topic, partition);
   const key = partitionKey(group.name, topic, partition);
-  const course = state.courses[key] ?? [];
-  // The loss came about where the group last went from before the record to behind it, or where the record went first.
-  const before = course.findLastIndex(({ from }) => from <= offset);
-  const passed = course[before + 1]?.step;
-  const start = state.starts[partitionKey('', topic, partition)]?.find(({ from }) => from > offset)?.step;
-  const removed = world.recordsOf(event).length === 0 ? state.cut[event] : start;
+  const history = state.readOffsets[key] ?? [];
+  // The event was lost when the group last moved past the record or when the record was removed, whichever came first.
+  const before = history.findLastIndex(({ from }) => from <= offset);
+  const passedAt = history[before + 1]?.step;
+  const start = state.logStarts[partitionKey('', topic, partition)]?.find(({ from }) => from > offset)?.step;
+  const removedAt = world.recordsOf(event).length === 0 ? state.truncatedAt[event] : start;
   const args = {
     event,
     record: recordName({ topic, partition, offset }),
@@ -260,13 +269,14 @@ function lost(
     committed: committed === null ? '-' : String(committed),
     reset: group.reset,
   };
-  if (removed !== undefined && removed <= (passed ?? removed)) return { code: 'lost-with-record', step: removed, args };
+  if (removedAt !== undefined && removedAt <= (passedAt ?? removedAt))
+    return { code: 'lost-with-record', step: removedAt, args };
   const position = restartPosition(world, group, partition);
   return {
     code:
       position === null ? 'lost-without-position' : position === committed ? 'lost-behind-offset' : 'lost-behind-reset',
-    // A reader that has not come back has made no move of its own.
-    step: passed ?? state.gone[key] ?? world.step,
+    // If the consumer never restarted, the group never moved past the record: use the step at which it stopped.
+    step: passedAt ?? state.consumerStoppedAt[key] ?? world.step,
     args,
   };
 }

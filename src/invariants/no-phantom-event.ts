@@ -1,6 +1,13 @@
 import { recordName } from '../model/record.js';
 import { sourceEventOf } from '../model/sql.js';
-import { type BuiltInInvariant, byName, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
+import {
+  addEvidence,
+  type BuiltInInvariant,
+  type InvariantTexts,
+  newDictionary,
+  newFindings,
+  verdictOf,
+} from './invariant.js';
 
 const texts = {
   explanation: {
@@ -23,25 +30,25 @@ const texts = {
 type Code = keyof typeof texts.evidence;
 
 export interface State {
-  /** Every event of which some source has ever had a committed row. */
-  readonly facts: Record<string, true>;
+  /** Every event that has ever had a committed row in a `source` table. */
+  readonly sourceEvents: Record<string, true>;
 }
 
-/** Every event in the log tells of a fact: a row of it was committed in a source, or will be before the end. */
+/** Compares the log with the source rows only at the verdict, so a row may be committed after its record is sent. */
 export const noPhantomEvent: BuiltInInvariant<State, Code> = {
   name: 'no-phantom-event',
   texts,
-  initial: () => ({ facts: byName() }),
+  initial: () => ({ sourceEvents: newDictionary() }),
   step: (state, event, world) => {
     if (event.kind !== 'rows-committed') return;
     for (const { table, after } of event.changes) {
       const id = sourceEventOf(world.table(event.database, table).info, after);
-      if (id !== null) state.facts[id] = true;
+      if (id !== null) state.sourceEvents[id] = true;
     }
   },
   interest: ({ kind }) => (kind === 'rows-committed' ? 'event' : 'nothing'),
-  verdict: ({ facts }, world) => {
-    const findings = noFindings<Code>();
+  verdict: ({ sourceEvents }, world) => {
+    const findings = newFindings<Code>();
     const sources = world.tablesOf('source');
     if (sources.length === 0) return verdictOf(findings);
     const tables = sources.map(({ database, table }) => `${database}.${table.info.name}`).join(', ');
@@ -49,8 +56,8 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
       for (const { record, event, step } of partitions.flatMap(({ records }) => records)) {
         if (event === null) continue;
         findings.exercised = true;
-        if (facts[event]) continue;
-        find(findings, {
+        if (sourceEvents[event]) continue;
+        addEvidence(findings, {
           code: 'event-without-fact',
           step,
           args: { event, record: recordName(record), table: tables },

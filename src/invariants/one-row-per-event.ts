@@ -1,4 +1,4 @@
-import { type BuiltInInvariant, find, type InvariantTexts, noFindings, verdictOf } from './invariant.js';
+import { addEvidence, type BuiltInInvariant, type InvariantTexts, newFindings, verdictOf } from './invariant.js';
 
 const texts = {
   explanation: {
@@ -20,7 +20,7 @@ const texts = {
 
 type Code = keyof typeof texts.evidence;
 
-/** For each event there is at most one row of effect. */
+/** Counts the committed rows of each event, separately in each `effect` table. */
 export const oneRowPerEvent: BuiltInInvariant<null, Code> = {
   name: 'one-row-per-event',
   texts,
@@ -28,13 +28,13 @@ export const oneRowPerEvent: BuiltInInvariant<null, Code> = {
   step: () => {},
   interest: () => 'nothing',
   verdict: (_, world) => {
-    const findings = noFindings<Code>();
+    const findings = newFindings<Code>();
     for (const { database, table } of world.tablesOf('effect')) {
       for (const event of table.events()) {
         findings.exercised = true;
         const rows = table.ofEvent(event);
         if (rows.length <= 1) continue;
-        find(findings, {
+        addEvidence(findings, {
           code: 'rows-of-one-event',
           step: rows.at(-1)?.step ?? 0,
           args: { table: `${database}.${table.info.name}`, event, count: String(rows.length) },

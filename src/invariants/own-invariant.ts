@@ -1,7 +1,7 @@
 import type { LocalText } from '../model/text.js';
 import { inOneLine } from '../model/text.js';
 import type { QueryAnswered } from '../trace/store-event.js';
-import { type EvidenceTexts, find, type Invariant, noFindings, verdictOf } from './invariant.js';
+import { addEvidence, type EvidenceTexts, type Invariant, newFindings, verdictOf } from './invariant.js';
 
 export const ownEvidence = {
   'query-found-rows': ({ en = '', ru = '', row }) => ({
@@ -12,36 +12,36 @@ export const ownEvidence = {
 
 type Code = keyof typeof ownEvidence;
 
-/** An invariant of a scenario's own: a query, asked by the engine, that must answer no row. */
-export interface QueriedInvariant {
+/** An invariant that a scenario defines as a query. The engine runs the query, and each returned row is a violation. */
+export interface CustomInvariantSpec {
   readonly name: string;
   readonly message: LocalText;
 }
 
 interface State {
-  /** What it answered last. */
+  /** The query's latest result. */
   last: QueryAnswered | null;
 }
 
-export function ownInvariant({ name, message }: QueriedInvariant): Invariant<State, Code> {
+export function createCustomInvariant({ name, message }: CustomInvariantSpec): Invariant<State, Code> {
   return {
     name,
     initial: () => ({ last: null }),
     step: (state, event) => {
       if (event.kind === 'query-answered' && event.invariant === name) state.last = event;
-      // What it answered before says nothing of a moment at which it could not be asked.
+      // The query could not run, so its previous result is out of date.
       if (event.kind === 'step-skipped' && event.why === 'transaction-open') state.last = null;
     },
     interest: ({ kind }) => (kind === 'query-answered' || kind === 'step-skipped' ? 'event' : 'nothing'),
     verdict: ({ last }) => {
-      const findings = noFindings<Code>();
+      const findings = newFindings<Code>();
       if (!last) return verdictOf(findings);
       findings.exercised = true;
       const { columns, rows } = last;
       for (const row of rows) {
-        const shown = columns.map((column, index) => `${column}=${row[index] ?? 'NULL'}`).join(', ');
-        // A query says what is so, and not since which step.
-        find(findings, { code: 'query-found-rows', step: 0, args: { ...message, row: shown } });
+        const rowText = columns.map((column, index) => `${column}=${row[index] ?? 'NULL'}`).join(', ');
+        // A query result does not show which step caused the violation.
+        addEvidence(findings, { code: 'query-found-rows', step: 0, args: { ...message, row: rowText } });
       }
       return verdictOf(findings);
     },

@@ -1,20 +1,20 @@
 import {
+  addEvidence,
   type BuiltInInvariant,
-  byName,
   type Findings,
-  find,
   type InvariantTexts,
-  noFindings,
+  newDictionary,
+  newFindings,
   verdictOf,
 } from './invariant.js';
 import { readPhrase, valueNote } from './item-texts.js';
 import {
-  followWrites,
+  findVersionRead,
   type ItemVersions,
   interestInItems,
-  noVersions,
+  newItemVersions,
   readText,
-  versionRead,
+  trackWrites,
   versionText,
 } from './item-versions.js';
 
@@ -41,35 +41,34 @@ type Code = keyof typeof texts.evidence;
 export interface State {
   readonly findings: Findings<Code>;
   readonly versions: ItemVersions;
-  /** For each client, the latest version of each item that it knows to have written. */
-  readonly own: Record<string, Record<string, number>>;
+  /** The version of the latest acknowledged write, by client and item. */
+  readonly acknowledged: Record<string, Record<string, number>>;
 }
 
 /**
- * Whoever has been told that it has written an item finds that, or something later, whenever it asks for the item
- * (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994). A client that has died has forgotten
- * what it wrote; one that was told nothing cannot count on it.
+ * Compares the version of each read with the client's latest acknowledged write. A client that crashes or stops starts
+ * with no history. See Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994.
  */
 export const readYourWrites: BuiltInInvariant<State, Code> = {
   name: 'read-your-writes',
   texts,
-  initial: () => ({ findings: noFindings(), versions: noVersions(), own: byName() }),
-  step: ({ findings, versions, own }, event, world) => {
-    if (event.kind === 'process' && event.state !== 'started') delete own[event.name];
-    const version = followWrites(versions, event, world);
+  initial: () => ({ findings: newFindings(), versions: newItemVersions(), acknowledged: newDictionary() }),
+  step: ({ findings, versions, acknowledged }, event, world) => {
+    if (event.kind === 'process' && event.state !== 'started') delete acknowledged[event.name];
+    const version = trackWrites(versions, event, world);
     if (event.kind !== 'operation') return;
     const { actor, client, reads } = event;
-    const items = own[actor] ?? byName<number>();
-    own[actor] = items;
+    const items = acknowledged[actor] ?? newDictionary<number>();
+    acknowledged[actor] = items;
     if (version !== null && client === 'ok' && event.writes) items[event.writes.item] = version;
     const wrote = reads && items[reads.item];
-    const read = reads ? versionRead(versions, reads) : null;
+    const read = reads ? findVersionRead(versions, reads) : null;
     if (!reads || wrote === undefined || read === null) return;
     findings.exercised = true;
     if (read >= wrote) return;
     const { item } = reads;
     const args = { client: actor, item, wrote: versionText(versions, item, wrote), saw: readText(reads) };
-    find(findings, { code: 'own-write-unseen', step: world.step, args });
+    addEvidence(findings, { code: 'own-write-unseen', step: world.step, args });
   },
   verdict: ({ findings }) => verdictOf(findings),
   interest: interestInItems,

@@ -14,7 +14,7 @@ import { monotonicReads } from './monotonic-reads.js';
 import { noLostEvent } from './no-lost-event.js';
 import { noPhantomEvent } from './no-phantom-event.js';
 import { oneRowPerEvent } from './one-row-per-event.js';
-import { ownEvidence, ownInvariant, type QueriedInvariant } from './own-invariant.js';
+import { type CustomInvariantSpec, createCustomInvariant, ownEvidence } from './own-invariant.js';
 import { readYourWrites } from './read-your-writes.js';
 import { repositoryContract } from './repository-contract.js';
 
@@ -58,55 +58,58 @@ export function notExercisedSentences(language: Language): Readonly<Record<Invar
 }
 
 export function isViolationFinal(name: string): boolean {
-  return Object.values(builtIn).some((check) => check.name === name && check.isViolationFinal);
+  return Object.values(builtIn).some((invariant) => invariant.name === name && invariant.isViolationFinal);
 }
 
 export interface NamedVerdict extends Verdict<EvidenceCode> {
   readonly name: string;
-  /** False where the invariant is one that a program claims, and none in this world does. */
+  /** False if the invariant requires a claim and no process in the scenario claims it. */
   readonly applies: boolean;
 }
 
-/** Watches a trace event by event and judges it by some invariants; it never drives. */
+/** Feeds trace events to the invariants and collects their verdicts. It never affects the run. */
 export class InvariantMonitor {
   readonly world = new WorldState();
-  readonly #folds: readonly { readonly check: Invariant<unknown, EvidenceCode>; readonly state: unknown }[];
+  readonly #folds: readonly { readonly invariant: Invariant<unknown, EvidenceCode>; readonly state: unknown }[];
 
-  constructor(invariants: readonly InvariantName[], own: readonly QueriedInvariant[] = []) {
-    // Each state is handed only to the check that made it.
-    const listed = Object.entries(builtIn).flatMap(([name, check]) =>
-      (invariants as readonly string[]).includes(name) ? [check as Invariant<unknown, EvidenceCode>] : [],
+  constructor(invariants: readonly InvariantName[], custom: readonly CustomInvariantSpec[] = []) {
+    // The casts are safe: each state is passed only to the invariant that created it.
+    const listed = Object.entries(builtIn).flatMap(([name, invariant]) =>
+      (invariants as readonly string[]).includes(name) ? [invariant as Invariant<unknown, EvidenceCode>] : [],
     );
-    const all = [...listed, ...own.map((invariant) => ownInvariant(invariant) as Invariant<unknown, EvidenceCode>)];
-    this.#folds = all.map((check) => ({ check, state: check.initial() }));
+    const all = [
+      ...listed,
+      ...custom.map((invariant) => createCustomInvariant(invariant) as Invariant<unknown, EvidenceCode>),
+    ];
+    this.#folds = all.map((invariant) => ({ invariant, state: invariant.initial() }));
   }
 
   see(event: TraceEvent): void {
     this.world.apply(event);
-    for (const { check, state } of this.#folds) check.step(state, event, this.world);
+    for (const { invariant, state } of this.#folds) invariant.step(state, event, this.world);
   }
 
-  /** What each check has seen, as far as it can still make a difference to its verdict; in the registry's order. */
+  /** Each invariant's {@link Invariant.fingerprint}, in registry order. */
   fingerprints(): unknown[] {
-    return this.#folds.map(({ check, state }) => (check.fingerprint ? check.fingerprint(state) : state));
+    return this.#folds.map(({ invariant, state }) => (invariant.fingerprint ? invariant.fingerprint(state) : state));
   }
 
-  /** What each check remembers of some events. */
+  /** Each invariant's combined {@link Interest} in the events, in registry order. */
   interests(events: readonly TraceEvent[]): Interest[] {
-    return this.#folds.map(({ check }) => {
-      const all = new Set(events.map((event) => check.interest?.(event) ?? 'everything'));
+    return this.#folds.map(({ invariant }) => {
+      const all = new Set(events.map((event) => invariant.interest?.(event) ?? 'everything'));
       if (all.has('everything') || (all.has('rows') && all.has('logs'))) return 'everything';
       return (['rows', 'logs', 'event'] as const).find((interest) => all.has(interest)) ?? 'nothing';
     });
   }
 
-  /** What the invariants come to so far, in the registry's order. */
+  /** The verdicts on the trace so far, in registry order. */
   verdicts(): readonly NamedVerdict[] {
     const claims: readonly string[] = [...this.world.processes.values()].flatMap((process) => process.claims);
-    return this.#folds.map(({ check, state }) => ({
-      name: check.name,
-      applies: !check.claimed || claims.includes(check.name),
-      ...check.verdict(state, this.world),
+    return this.#folds.map(({ invariant, state }) => ({
+      name: invariant.name,
+      applies: !invariant.requiresClaim || claims.includes(invariant.name),
+      ...invariant.verdict(state, this.world),
     }));
   }
 }

@@ -2,12 +2,12 @@ import { isSqlOperation } from '../model/names.js';
 import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
 import {
+  addEvidence,
   type BuiltInInvariant,
-  byName,
   type Findings,
-  find,
   type InvariantTexts,
-  noFindings,
+  newDictionary,
+  newFindings,
   verdictOf,
 } from './invariant.js';
 
@@ -45,8 +45,8 @@ const texts = {
 type Code = keyof typeof texts.evidence;
 
 /**
- * Where a unit of work stands: what it may call next and conclude. `failed` needs no clean-up, `dirty` and `known`
- * need exactly one; `clean-*` have had it.
+ * The phase of a unit of work decides which call or outcome is allowed next. `duplicate` and `failed` need exactly one
+ * rollback; `begin-failed` needs none. After `violated`, the rest of the unit is ignored.
  */
 type Phase =
   | 'new'
@@ -54,50 +54,50 @@ type Phase =
   | 'marked'
   | 'saved'
   | 'committed'
-  | 'known'
-  | 'clean-known'
+  | 'duplicate'
+  | 'duplicate-rolled-back'
+  | 'begin-failed'
   | 'failed'
-  | 'dirty'
-  | 'clean-dirty'
-  | 'broken';
+  | 'failed-rolled-back'
+  | 'violated';
 
-interface Unit {
+interface UnitProgress {
   phase: Phase;
   /** The operation whose error decides the outcome. */
-  failedBy: number | null;
+  failedOperation: number | null;
 }
 
 export interface State {
   readonly findings: Findings<Code>;
-  /** The unit of work that each process is in. */
-  readonly units: Record<string, { readonly unit: number; readonly call: Unit }>;
+  /** The current unit of work of each process. */
+  readonly units: Record<string, { readonly unit: number; readonly progress: UnitProgress }>;
 }
 
 /**
- * The contract of `processHistoryOnce`, call by call, for programs that claim it. A unit that a crash cuts short needs
- * only to be the beginning of an allowed sequence.
+ * Runs each unit of work through a state machine of the calls that `processHistoryOnce` may make. A unit that a crash
+ * interrupts only has to be a prefix of an allowed sequence.
  */
 export const repositoryContract: BuiltInInvariant<State, Code> = {
   name: 'repository-contract',
   texts,
   isViolationFinal: true,
-  claimed: true,
-  initial: () => ({ findings: noFindings(), units: byName() }),
+  requiresClaim: true,
+  initial: () => ({ findings: newFindings(), units: newDictionary() }),
   step: (state, event, world) => {
     if (event.kind !== 'operation' && event.kind !== 'concluded') return;
     const process = event.kind === 'operation' ? event.actor : event.process;
     if (!world.processes.get(process)?.claims.includes('repository-contract')) return;
     const entry = state.units[process];
-    // What a dead life had sent may arrive while the next one is at work.
+    // A request sent before a crash may arrive after the restart.
     if (entry && event.unit < entry.unit) return;
-    const current = entry?.unit === event.unit ? entry.call : { phase: 'new' as const, failedBy: null };
-    state.units[process] = { unit: event.unit, call: current };
-    const broken =
-      event.kind === 'operation' ? judgeCall(state, current, event) : judgeConclusion(state, current, event);
-    if (broken === null) return;
-    current.phase = 'broken';
-    find(state.findings, {
-      code: broken,
+    const current = entry?.unit === event.unit ? entry.progress : { phase: 'new' as const, failedOperation: null };
+    state.units[process] = { unit: event.unit, progress: current };
+    const violation =
+      event.kind === 'operation' ? judgeCall(state, current, event) : judgeOutcome(state, current, event);
+    if (violation === null) return;
+    current.phase = 'violated';
+    addEvidence(state.findings, {
+      code: violation,
       step: world.step,
       args: {
         process,
@@ -108,55 +108,55 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
     });
   },
   verdict: ({ findings }) => verdictOf(findings),
-  // Where a unit of work stands follows from what its process has heard in it.
+  // A unit's phase follows from the replies that its process has received, which `explore` already compares.
   fingerprint: ({ findings }) => findings,
   interest: ({ kind }) => (kind === 'operation' || kind === 'concluded' ? 'event' : 'nothing'),
 };
 
-/** Follows one call; returns what is wrong with it, or null. */
-function judgeCall(state: State, unit: Unit, event: TraceEvent & { kind: 'operation' }): Code | null {
-  if (!isSqlOperation(event.name) || event.client === 'waiting' || unit.phase === 'broken') return null;
+/** Advances the unit's phase. Returns the evidence code if the call violates the contract, or null. */
+function judgeCall(state: State, unit: UnitProgress, event: TraceEvent & { kind: 'operation' }): Code | null {
+  if (!isSqlOperation(event.name) || event.client === 'waiting' || unit.phase === 'violated') return null;
   state.findings.exercised = true;
   const failed = event.client !== 'ok';
-  const next = following(unit.phase, event, failed);
+  const next = nextPhaseOf(unit.phase, event, failed);
   if (next === null) {
     return event.name === 'rollback' && unit.phase === 'committed'
       ? 'contract-rollback-after-commit'
       : 'contract-unexpected-call';
   }
-  if (failed && event.name !== 'rollback') unit.failedBy = event.id;
+  if (failed && event.name !== 'rollback') unit.failedOperation = event.id;
   unit.phase = next;
   return null;
 }
 
-/** The phase after a call that is allowed in `phase`; null where it is not. */
-function following(phase: Phase, event: TraceEvent & { kind: 'operation' }, failed: boolean): Phase | null {
+/** Returns null if the call is not allowed in `phase`. */
+function nextPhaseOf(phase: Phase, event: TraceEvent & { kind: 'operation' }, failed: boolean): Phase | null {
   const { name, result } = event;
-  if (phase === 'new' && name === 'begin') return failed ? 'failed' : 'begun';
+  if (phase === 'new' && name === 'begin') return failed ? 'begin-failed' : 'begun';
   if (phase === 'begun' && name === 'tryInbox') {
-    if (failed) return 'dirty';
-    return result?.kind === 'sql' && result.rows.length > 0 ? 'marked' : 'known';
+    if (failed) return 'failed';
+    return result?.kind === 'sql' && result.rows.length > 0 ? 'marked' : 'duplicate';
   }
-  if (phase === 'marked' && name === 'saveHistory') return failed ? 'dirty' : 'saved';
-  if (phase === 'saved' && name === 'commit') return failed ? 'dirty' : 'committed';
-  if (phase === 'known' && name === 'rollback') return 'clean-known';
-  if (phase === 'dirty' && name === 'rollback') return 'clean-dirty';
+  if (phase === 'marked' && name === 'saveHistory') return failed ? 'failed' : 'saved';
+  if (phase === 'saved' && name === 'commit') return failed ? 'failed' : 'committed';
+  if (phase === 'duplicate' && name === 'rollback') return 'duplicate-rolled-back';
+  if (phase === 'failed' && name === 'rollback') return 'failed-rolled-back';
   return null;
 }
 
-function judgeConclusion(state: State, unit: Unit, event: TraceEvent & { kind: 'concluded' }): Code | null {
-  if (unit.phase === 'broken') return null;
-  // A record that could not even be decoded never came to the repository.
+function judgeOutcome(state: State, unit: UnitProgress, event: TraceEvent & { kind: 'concluded' }): Code | null {
+  if (unit.phase === 'violated') return null;
+  // A record that cannot be decoded never reaches the repository.
   if (unit.phase === 'new') return event.outcome === 'unknown' ? null : 'contract-wrong-outcome';
   state.findings.exercised = true;
-  if (unit.phase === 'known' || unit.phase === 'dirty') return 'contract-no-clean-up';
+  if (unit.phase === 'duplicate' || unit.phase === 'failed') return 'contract-no-clean-up';
   const expected = {
     committed: 'applied',
-    'clean-known': 'already-applied',
-    'clean-dirty': 'unknown',
-    failed: 'unknown',
+    'duplicate-rolled-back': 'already-applied',
+    'failed-rolled-back': 'unknown',
+    'begin-failed': 'unknown',
   };
   if (expected[unit.phase as keyof typeof expected] !== event.outcome) return 'contract-wrong-outcome';
-  if (event.outcome === 'unknown' && event.errorFrom !== unit.failedBy) return 'contract-other-error';
+  if (event.outcome === 'unknown' && event.errorFrom !== unit.failedOperation) return 'contract-other-error';
   return null;
 }
