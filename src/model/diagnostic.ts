@@ -11,13 +11,13 @@ export interface Span {
   readonly end: number;
 }
 
-/** Names that somebody may have meant, nearest first, and all that are known at that place. */
-export interface Choice {
+/** For an unknown name: similar names, closest first, and all names that are valid there. */
+export interface NameSuggestions {
   readonly nearest: readonly string[];
   readonly known: readonly string[];
 }
 
-/** A letter of another alphabet in a name that otherwise is a known one. */
+/** A name that differs from the known name `meant` only by look-alike letters of another alphabet. */
 export interface LookAlike {
   readonly meant: string;
   readonly letter: string;
@@ -25,12 +25,12 @@ export interface LookAlike {
   readonly alphabet: 'cyrillic' | 'latin';
 }
 
-/** What a text that was pasted has in the place of an ordinary sign. */
+/** Kinds of stray characters that come with pasted text. */
 export type OddCharacter = 'blank' | 'unseen' | 'colon' | 'dash' | 'fence';
 
-type Nothing = Readonly<Record<never, never>>;
+type NoArgs = Readonly<Record<never, never>>;
 
-/** What keeps a text from being YAML. */
+/** Why a text is not accepted as YAML. */
 export type YamlProblem =
   | 'key-does-not-fit'
   | 'key-over-lines'
@@ -54,7 +54,7 @@ export type YamlProblem =
   | 'out-of-place'
   | 'other';
 
-/** Why a pair of operation and fault cannot exist. */
+/** Why a fault cannot apply to an operation. */
 export type ImpossibleFault =
   | 'broker-error'
   | 'sqlstate'
@@ -64,36 +64,37 @@ export type ImpossibleFault =
   | 'member-delay'
   | 'noticed';
 
-/** Why a file beside a scenario cannot be used. */
+/** Why a file that a scenario refers to cannot be used. */
 export const FILE_PROBLEMS = ['outside', 'missing', 'unreadable', 'too-large', 'not-text', 'not-available'] as const;
 export type FileProblem = (typeof FILE_PROBLEMS)[number];
 
-/** What an actor lacks for what a step wants of it. */
-export type ActorLack = 'database' | 'group' | 'subscribe' | 'record';
+/** A prerequisite of a step that the actor does not have. */
+export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record';
 
-/** What makes a text no scenario: each code with what its wording needs. */
+/** The message arguments for each error code. An error makes the scenario invalid. */
 export interface ErrorArgs {
-  readonly 'yaml-syntax': { readonly problem: YamlProblem /** The parser's own words. */; readonly message: string };
+  /** `message` comes from the YAML parser. */
+  readonly 'yaml-syntax': { readonly problem: YamlProblem; readonly message: string };
   readonly 'too-deep': { readonly limit: number };
-  readonly empty: Nothing;
-  /** `step`: the key is that of a step, so that it may be meant for an actor. */
-  readonly 'unknown-key': Choice & { readonly key: string; readonly step: boolean };
-  /** A text with a comma in braces is cut at the comma, and what follows is a key without a value. */
+  readonly empty: NoArgs;
+  /** `step`: the key is in a step, so it may be a misspelled or undeclared actor. */
+  readonly 'unknown-key': NameSuggestions & { readonly key: string; readonly step: boolean };
+  /** Inside braces, YAML splits unquoted text at a comma and reads the `rest` as a key without a value. */
   readonly 'unquoted-text': { readonly rest: string };
   readonly 'look-alike-letter': LookAlike & { readonly name: string };
   readonly 'actor-runs': { readonly actor: string; readonly example: string };
   readonly 'operation-as-sql': { readonly actor: string; readonly found: string; readonly right: string };
-  readonly 'comment-cuts-text': Nothing;
+  readonly 'comment-cuts-text': NoArgs;
   readonly 'odd-character': { readonly kind: OddCharacter; readonly character: string };
-  readonly 'each-missing': Nothing;
+  readonly 'each-missing': NoArgs;
   readonly 'duplicate-name': { readonly what: Named; readonly name: string };
   /** One of `keys` is needed. */
   readonly 'missing-key': { readonly keys: readonly string[] };
-  readonly 'actor-lacks': { readonly actor: string; readonly lack: ActorLack; readonly action: string };
+  readonly 'actor-lacks': { readonly actor: string; readonly lack: ActorPrerequisite; readonly action: string };
   readonly 'process-acts': { readonly process: string; readonly action: string };
   readonly 'wrong-type': { readonly expected: Expected; readonly found: Found };
   readonly 'wrong-value': { readonly expected: Expected; readonly found: Found };
-  readonly 'unknown-name': Choice & { readonly what: Named; readonly name: string; readonly of?: string };
+  readonly 'unknown-name': NameSuggestions & { readonly what: Named; readonly name: string; readonly of?: string };
   readonly 'not-one-action': { readonly actions: readonly string[] };
   readonly 'impossible-fault': {
     readonly operation: Operation;
@@ -105,29 +106,29 @@ export interface ErrorArgs {
   readonly 'reserved-name': { readonly name: string };
   readonly 'wrong-expression': { readonly found: string; readonly why: 'syntax' | 'event' | 'invariant' };
   readonly 'quoted-expression': { readonly found: string };
-  /** `$2` where fewer values are given; null where nothing can be given. */
+  /** A parameter such as `$2` has no value. `given` counts the values; it is null if the statement cannot take any. */
   readonly 'missing-parameter': { readonly parameter: string; readonly given: number | null };
-  readonly 'not-remembered': Choice & { readonly actor: string; readonly name: string };
+  readonly 'not-remembered': NameSuggestions & { readonly actor: string; readonly name: string };
   readonly 'modifier-not-here': { readonly modifier: StepModifier; readonly action: string };
-  /** What an expectation says of a step, and can never come of it. */
+  /** The step can never produce the result that `key` expects. */
   readonly 'expectation-not-here': { readonly key: string; readonly action: string };
   readonly 'refused-statement': {
     readonly why: RefusalCode;
     readonly words: string;
     readonly place: 'step' | 'definition';
-    /** Where it stands in a file beside the scenario: `./shop.sql:12`. */
+    /** The statement's location if it is in a separate file: `./shop.sql:12`. */
     readonly file?: string;
   };
-  readonly 'several-statements': Nothing;
+  readonly 'several-statements': NoArgs;
   readonly 'schema-file': { readonly file: string; readonly problem: FileProblem };
   readonly 'not-simulated': {
     readonly setting: string;
-    /** Where the setting is simulated, and this value of it is not. */
+    /** The unsupported value; null if the whole setting is not simulated. */
     readonly value: string | null;
     readonly reason: NotSimulated;
   };
   readonly 'conflicting-settings': { readonly conflict: SettingConflict };
-  /** Knobs of a program that make no sense together, each as `name: value`. */
+  /** `knob` and `other` have the form `name: value`. */
   readonly 'knobs-conflict': {
     readonly program: string;
     readonly knob: string;
@@ -136,41 +137,41 @@ export interface ErrorArgs {
   };
 }
 
-/** What is legal and surely not meant. */
+/** The message arguments for each warning code. A warning marks something valid that is probably a mistake. */
 export interface WarningArgs {
   readonly 'fault-never-fires': {
     readonly operation: Operation;
     readonly fault: FaultKind;
     readonly why: 'once' | 'unit' | 'variant' | 'pause' | 'dead';
     readonly occurrence: number;
-    /** The actor or process whose operation it is. */
+    /** The participant that sends the operation. */
     readonly who: string;
-    /** How often the operation can be sent at most. */
+    /** The maximum number of times that the operation can be sent. */
     readonly most: number;
   };
   readonly 'never-produced': { readonly event: string };
   readonly 'postgres-spelling': { readonly found: string; readonly right: string };
   readonly 'unused-actor': { readonly name: string; readonly process: boolean };
   readonly 'unused-label': { readonly label: string };
-  /** Words of a text that YAML takes for a comment or an anchor. */
+  /** YAML reads part of a text as a comment or an anchor. */
   readonly 'lost-words': { readonly sign: '#' | '&'; readonly lost: string };
   readonly 'missing-translation': { readonly what: string };
-  readonly 'numeric-event-id': Nothing;
+  readonly 'numeric-event-id': NoArgs;
   readonly 'no-event-id': { readonly found: NonNullable<Found> };
   readonly 'wall-clock': { readonly word: string };
   readonly 'plain-transaction-id': { readonly column: string };
   readonly 'server-only': { readonly why: RefusalCode; readonly words: string };
-  /** As PostgreSQL reads it, and with day and month the other way round. */
+  /** `read` is the date as PostgreSQL parses it; `other` has day and month swapped. */
   readonly 'ambiguous-date': { readonly found: string; readonly read: string; readonly other: string };
   readonly 'dead-actor': { readonly name: string; readonly line: number };
-  readonly 'no-steps': Nothing;
-  readonly 'nothing-judged': Nothing;
+  readonly 'no-steps': NoArgs;
+  readonly 'nothing-judged': NoArgs;
 }
 
 export type DiagnosticArgs = ErrorArgs & WarningArgs;
 export type DiagnosticCode = keyof DiagnosticArgs;
 
-/** Something to say about a scenario. The wording of each code stands in one table for each language, in the report. */
+/** An error or a warning about a scenario. The messages are in `src/report/wording`. */
 export type Diagnostic<C extends DiagnosticCode = DiagnosticCode> = {
   readonly [K in C]: { readonly code: K; readonly args: DiagnosticArgs[K]; readonly span: Span };
 }[C];

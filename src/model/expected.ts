@@ -1,4 +1,4 @@
-/** What a place of a scenario is to hold, where nothing more is needed to say it. */
+/** The kinds of {@link Expected} whose message takes no arguments. */
 export const PLAIN_EXPECTATIONS = [
   'text',
   'list',
@@ -58,7 +58,7 @@ export const PLAIN_EXPECTATIONS = [
 ] as const;
 export type PlainExpectation = (typeof PLAIN_EXPECTATIONS)[number];
 
-/** What a place of a scenario is to hold. The report words it, in each language. */
+/** The "expected ..." part of a diagnostic about a wrong value. The messages are in `src/report/wording`. */
 export type Expected =
   | PlainExpectation
   | { readonly is: 'whole' | 'whole-or-duration'; readonly least: number; readonly most: number }
@@ -79,10 +79,10 @@ export type Expected =
   | { readonly is: 'actor-action' | 'one-operation'; readonly actor: string }
   | { readonly is: 'process-action' | 'service'; readonly process: string };
 
-/** What stands there instead; null where the expectation alone says enough. */
+/** The "found ..." part of that diagnostic; null if the message omits it. */
 export type Found = null | 'mapping' | 'list' | 'alias' | 'nothing' | 'other' | { readonly text: string };
 
-/** Kinds of things that a scenario calls by a name. */
+/** The kinds of things that a scenario refers to by name. */
 export const NAMED = [
   'topic',
   'database',

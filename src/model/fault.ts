@@ -1,21 +1,22 @@
 import type { LocalText } from './text.js';
 
-/** When something that is under way arrives: just before the step with a label, or a while after it was sent. */
+/** When a message in flight arrives: just before a labelled step, after a delay, or at the end of the run. */
 export type Arrival =
   | { readonly at: 'step'; readonly label: string }
   | { readonly at: 'after'; readonly milliseconds: number }
   | { readonly at: 'end' };
 
 /**
- * What happens to one operation on its way *sent -> effect at the server -> reply seen*.
- * A lost connection also ends the session; `noticed` says when the server finds out (at once when absent). With
- * `connection: kept` the client has only stopped waiting for the reply to its COMMIT, and the session lives on.
+ * A failure of one operation, somewhere between sending the request and receiving the reply.
+ *
+ * A lost request or reply also ends the session. `noticed` says when the server detects that (default: at once). With
+ * `connection: kept`, the client only stops waiting for the reply to its COMMIT, and the session stays open.
  */
 export type Fault =
   | { readonly kind: 'crash-before' | 'crash-after' }
   | { readonly kind: 'lost-request' | 'lost-reply'; readonly noticed?: Arrival; readonly connection?: 'kept' }
   | { readonly kind: 'error'; readonly code: string }
-  /** The request takes effect late, or at once and only its reply comes late; later ones may come first. */
+  /** `delay` holds back the request, `late-reply` only the reply. Later operations may overtake either. */
   | { readonly kind: 'delay' | 'late-reply'; readonly until: Arrival };
 
 export type FaultKind = Fault['kind'];

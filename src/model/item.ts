@@ -1,20 +1,20 @@
 import type { SqlValue } from './sql.js';
 
 /**
- * Something that clients write and read, by the name that a scenario gives it, whatever table of whatever database it
- * stands in: what session guarantees speak of.
+ * A write of an item. An item is a piece of data that a scenario names in `writes` and `reads`, regardless of the table
+ * or database that stores it. `read-your-writes` and `monotonic-reads` are defined over items.
  */
 export interface ItemWritten {
   readonly item: string;
-  /** What it is from then on; null where it is no more, absent where that is not said. */
+  /** The new value; null if the item is deleted, absent if the scenario gives no value. */
   readonly value?: SqlValue;
 }
 
-/** What the answer to a question about an item showed. */
+/** The result of a query for an item. */
 export interface ItemRead {
   readonly item: string;
-  /** Whether any row of the answer was about it. */
+  /** Whether any returned row matched the item. */
   readonly found: boolean;
-  /** What those rows have in the column that a value stands in; null where none was named. */
+  /** The value column of the matching rows; null if the scenario names no such column. */
   readonly values: readonly SqlValue[] | null;
 }

@@ -1,4 +1,4 @@
-/** Why a setting, or a value of one, that Kafka knows is not simulated. Each is a sentence elsewhere, in two languages. */
+/** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/report/wording`. */
 export const NOT_SIMULATED = [
   'batch-of-one',
   'classic-protocol',

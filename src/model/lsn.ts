@@ -1,6 +1,6 @@
 /**
- * A position in the log of a database, as PostgreSQL writes one (`pg_lsn`). Here it counts commits and not bytes; the
- * definition of the database is the first.
+ * Formats a WAL position like PostgreSQL's `pg_lsn`. Positions here count commits, not bytes; creating the database is
+ * the first commit.
  */
 export function lsnText(position: number): string {
   return `0/${position.toString(16).toUpperCase()}`;

@@ -1,7 +1,7 @@
-/** Requests to PostgreSQL. `sql` is any statement without a name of its own. */
+/** Requests to PostgreSQL. `sql` is any unnamed statement. */
 export const SQL_OPERATIONS = ['begin', 'commit', 'rollback', 'sql'] as const;
 
-/** The name that a program gives one of its statements, in `Program.statements`. `& {}` keeps completion of the other names. */
+/** A key of `Program.statements`. `& {}` keeps editor completion for the literal names in a union with this type. */
 export type StatementName = string & {};
 export type SqlOperation = (typeof SQL_OPERATIONS)[number] | StatementName;
 
@@ -25,7 +25,7 @@ export function isSqlOperation(operation: Operation): boolean {
   return !(NON_SQL_OPERATIONS as readonly string[]).includes(operation);
 }
 
-/** Steps that concern the world as a whole; no actor may bear one of these names. */
+/** Step words that are written without an actor: `crash: history`. */
 export const WORLD_STEPS = [
   'run',
   'crash',
@@ -45,7 +45,7 @@ export const WORLD_STEPS = [
 ] as const;
 export type WorldStep = (typeof WORLD_STEPS)[number];
 
-/** What may stand beside the action of a step. `say` alone is a step too. */
+/** Keys that a step may have in addition to its action. `say` alone is also a step. */
 export const STEP_MODIFIERS = [
   'as',
   'params',
@@ -78,7 +78,7 @@ export const ACTOR_STEPS = [
 ] as const;
 export type ActorStep = (typeof ACTOR_STEPS)[number];
 
-/** Words of the scenario language, which nobody in a scenario may bear as a name. */
+/** A scenario cannot use these as participant names. */
 export const RESERVED_WORDS = [...WORLD_STEPS, ...STEP_MODIFIERS] as const;
 
 export const RESET_POLICIES = ['earliest', 'latest', 'none'] as const;
@@ -86,7 +86,7 @@ export const RESET_POLICIES = ['earliest', 'latest', 'none'] as const;
 export type ResetPolicy = (typeof RESET_POLICIES)[number] | `by_duration:${string}`;
 
 export const OUTCOMES = ['applied', 'already-applied', 'unknown'] as const;
-/** What a consumer concludes about one record. */
+/** The consumer's verdict on handling one record. */
 export type Outcome = (typeof OUTCOMES)[number];
 
 export const INVARIANTS = [
@@ -103,7 +103,7 @@ export const INVARIANTS = [
   'repository-contract',
   'drained',
 ] as const;
-/** An invariant of the program's own registry. A scenario may add others of its own, each with a name and a query. */
+/** A built-in invariant. A scenario can also define custom invariants, each with a name and a query. */
 export type InvariantName = (typeof INVARIANTS)[number];
 
 export const VERDICTS = ['holds', 'violated', 'not-exercised'] as const;

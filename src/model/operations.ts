@@ -1,7 +1,7 @@
 import type { BuiltInOperation } from './names.js';
 import type { LocalText } from './text.js';
 
-/** What reports say about an operation whose reply the client never saw. */
+/** The report texts for an operation whose reply the client never saw. */
 export interface OperationDescription {
   /** Completes "PostgreSQL ..." or "the broker ...". */
   readonly done: LocalText;
@@ -65,7 +65,7 @@ export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescr
   },
 };
 
-/** What a named statement of a program can be. Reports describe all statements of one kind alike. */
+/** The kinds of a program's named statements. Reports use the same texts for all statements of one kind. */
 export const statementKinds = {
   /** Inserts an event id, and returns a row only if the id is new. */
   marker: {

@@ -3,7 +3,7 @@ import type { Instant } from '../base/time.js';
 /** An ordered list; a name may occur more than once (Kafka, `common/header/Headers`). */
 export type Headers = readonly (readonly [name: string, value: string | null])[];
 
-/** What a producer sends. Keys and values are bytes in Kafka; here they are the UTF-8 text of those bytes, or null. */
+/** A record to send. Kafka's keys and values are bytes; here they are UTF-8 text, or null. */
 export interface NewRecord {
   readonly topic: string;
   /** An explicit partition; null leaves the choice to the partitioner. */
@@ -13,7 +13,7 @@ export interface NewRecord {
   readonly headers: Headers;
 }
 
-/** An entry of a partition. Topic, partition and offset are its identity. */
+/** A stored record, identified by topic, partition and offset. */
 export interface LogRecord {
   readonly topic: string;
   readonly partition: number;
@@ -25,7 +25,7 @@ export interface LogRecord {
   readonly timestamp: Instant;
 }
 
-/** Where a record stands, as people write it: `tickets.status.v1-1@0`. */
+/** For example `tickets.status.v1-1@0`. */
 export function recordName(record: {
   readonly topic: string;
   readonly partition: number;
@@ -47,12 +47,12 @@ export function eventIdOf(value: string | null): string | null {
   }
 }
 
-/** Whether a string is text that UTF-8 can carry: JSON may also write half of a character, which no database stores. */
+/** Whether UTF-8 can encode the string. JSON allows lone surrogates, which a database cannot store. */
 export function isText(value: string): boolean {
   return !/\p{Surrogate}/u.test(value);
 }
 
-/** One name for a partition as `owner` (a group, a process) sees it. */
+/** A map key for the state that `owner`, a group or a process, has for a partition. */
 export function partitionKey(owner: string, topic: string, partition: number): string {
   return JSON.stringify([owner, topic, partition]);
 }

@@ -1,24 +1,24 @@
-/** Why a statement is not taken. Each code is worded in the report, in each language. */
+/** Why inbox-sim refuses a statement. The messages are in `src/report/wording`. */
 export const REFUSAL_CODES = [
-  /** It wants data that nobody sends, or a file or program of the machine. */
+  /** COPY needs a data stream from the client, or a file or program on the host. */
   'copy',
-  /** The schema belongs to the definition of the database. */
+  /** DDL belongs in the database's definition, not in a step. */
   'schema-change',
   'temporary-table',
   'select-into',
   /** A setting that outlives the transaction: one backend serves all sessions. */
   'session-setting',
-  /** The search path is what a session knows its database by. */
+  /** The search path selects a session's database. */
   'search-path',
   'notification',
   'prepared-statement',
   'cursor-with-hold',
   'session-lock',
-  /** `currval` and `lastval`: what a session remembers of a sequence. */
+  /** `currval` and `lastval` read session state. */
   'sequence-memory',
-  /** A transaction id as a plain number or text, which looks like anybody's and depends on what ran before. */
+  /** A transaction id depends on earlier runs. As a plain number or text, it cannot be recognised and renumbered. */
   'transaction-id',
-  /** A session has one role for good; roles and their rights are no part of a scenario. */
+  /** A session's role is fixed. Scenarios do not cover roles and privileges. */
   'role',
   'two-phase-commit',
   'library',
@@ -35,18 +35,21 @@ export const REFUSAL_CODES = [
 ] as const;
 export type RefusalCode = (typeof REFUSAL_CODES)[number];
 
-/** What belongs to a session. A step may have it, and only a real server can give it: the embedded one has one session for all. */
+/**
+ * Features that need session state. A step may use them, but only on a real server: in the embedded PostgreSQL, all
+ * sessions share one backend.
+ */
 export const SERVER_ONLY: readonly RefusalCode[] = [
   ...(['prepared-statement', 'cursor-with-hold', 'session-lock', 'sequence-memory'] as const),
 ];
 
-/** What in a statement keeps it from waiting in the embedded PostgreSQL. */
+/** Why a statement cannot wait for a lock in the embedded PostgreSQL. */
 export interface WaitObstacle {
   readonly kind:
     | 'statement'
     /** A clause that brings in another table. */
     | 'clause'
-    /** A subquery that cannot stand alone. */
+    /** A subquery that cannot run by itself. */
     | 'query'
     | 'function'
     /** Triggers, rules or partitions. */
@@ -54,7 +57,7 @@ export interface WaitObstacle {
     | 'view'
     /** OFFSET or WITH TIES. */
     | 'range'
-    /** An INSERT of several rows whose numbers would come out differently. */
+    /** A multi-row INSERT that would get different sequence values than on a server. */
     | 'sequence'
     /** The row that a foreign key refers to was replaced during the wait. */
     | 'parent'
@@ -62,8 +65,8 @@ export interface WaitObstacle {
     | 'key-share'
     | 'no-key'
     | 'key-column'
-    /** It comes to several rows, and the one that it waits for is not the first. */
+    /** The statement affects several rows, and the locked row is not the first. */
     | 'rows';
-  /** The words of the statement, or the name of the table or column. */
+  /** The relevant SQL keywords, or the name of the table or column. */
   readonly words: string;
 }

@@ -2,30 +2,29 @@
 export type SqlValue = string | null;
 export type Row = readonly SqlValue[];
 
-/** A statement's answer. */
 export interface SqlResult {
   /** The command tag, such as `INSERT 0 1` or `COMMIT`. */
   readonly tag: string;
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
   /**
-   * The same rows as PostgreSQL gave them, where `rows` has its transaction ids and OIDs numbered anew. They are never
-   * shown; a later statement may hand them back.
+   * The rows as PostgreSQL returned them, if `rows` is normalised (transaction ids and OIDs are renumbered). They are
+   * never printed, but a later statement may take them as parameters.
    */
   readonly own?: readonly Row[];
 }
 
-/** What the server said instead. The message is for people; traces keep code and constraint only. */
+/** An error reply from PostgreSQL. The message is for people; traces keep only the code and the constraint. */
 export interface SqlFailure {
   /** SQLSTATE, five characters. */
   readonly code: string;
   readonly constraint: string | null;
   readonly message: string;
-  /** Where in the statement, counted in characters from 1, as PostgreSQL says it; null where it names no place. */
+  /** The position of the error in the statement, in characters from 1; null if PostgreSQL reports none. */
   readonly position: number | null;
 }
 
-/** Where {@link SqlFailure.position} lies in `text`, in UTF-16 units from 0: PostgreSQL counts characters from 1. */
+/** Converts {@link SqlFailure.position} (characters from 1) to an offset in `text` (UTF-16 units from 0). */
 export function textOffset(text: string, position: number): number {
   let offset = 0;
   for (let character = 1; character < position && offset < text.length; character++) {
@@ -34,24 +33,26 @@ export function textOffset(text: string, position: number): number {
   return offset;
 }
 
-/** How many rows a command tag counts, such as 2 in `INSERT 0 2`; null for a tag that counts none, such as `COMMIT`. */
+/** The row count in a command tag, such as 2 in `INSERT 0 2`; null if it has none, as in `COMMIT`. */
 export function rowCountOf(tag: string): number | null {
   const match = /^(?:INSERT 0|SELECT|UPDATE|DELETE|MERGE|FETCH|MOVE|COPY) (\d+)$/.exec(tag);
   return match ? Number(match[1]) : null;
 }
 
-/** What a table is to the checks: who remembers that an event was handled, what handling it did, where events come from. */
+/**
+ * How the invariants interpret a table. A `marker` row records that an event was handled (an inbox). An `effect` row is
+ * the data that the handler wrote. A `source` row is the origin of an event (an outbox).
+ */
 export const TABLE_ROLES = ['marker', 'effect', 'source'] as const;
 export type TableRole = (typeof TABLE_ROLES)[number];
 
-/** Binds a table to a role. */
 export interface RoleBinding {
   readonly table: string;
   readonly role: TableRole;
   readonly eventColumn: string;
-  /** All null in rows that a relay has still to publish: one for "published", perhaps one for "parked". */
+  /** A row waits for a relay while all these columns are NULL: one for "published", perhaps another for "parked". */
   readonly pendingColumns?: readonly string[];
-  /** The group whose work the table shows, where several share a database. */
+  /** The consumer group that writes the table, if several groups share the database. */
   readonly group?: string;
 }
 
@@ -61,12 +62,12 @@ export interface TableInfo {
   readonly binding: RoleBinding | null;
 }
 
-/** The event that a row of a source tells of; null where the table is no source, or the row has none. */
+/** The event id in a row of a `source` table; null for other tables and for a row without one. */
 export function sourceEventOf({ binding, columns }: TableInfo, row: Row | null): string | null {
   return binding?.role === 'source' ? (row?.[columns.indexOf(binding.eventColumn)] ?? null) : null;
 }
 
-/** One committed (or still open) change of one row; `truncate` empties the table. */
+/** A change of one row, committed or not. `truncate` empties the table. */
 export interface RowChange {
   readonly table: string;
   readonly kind: 'insert' | 'update' | 'delete' | 'truncate';
@@ -74,7 +75,7 @@ export interface RowChange {
   readonly after: Row | null;
 }
 
-/** SQLSTATEs after which the connection is gone: class 08, and a server that shuts the session down. */
+/** Whether a SQLSTATE means a closed connection: class 08, or the server terminated the session. */
 export function closesSession(code: string): boolean {
   return code.startsWith('08') || code === '57P01' || code === '57P02' || code === '57P03';
 }

@@ -1,10 +1,10 @@
 export const LANGUAGES = ['en', 'ru'] as const;
 export type Language = (typeof LANGUAGES)[number];
 
-/** A text for users in both languages. A scenario that gives one plain string gives it for both. */
+/** A text for users in both languages. A plain string in a scenario is used for both. */
 export type LocalText = Readonly<Record<Language, string>>;
 
-/** The answers that an author has written to a question. */
+/** The multiple-choice answers to a scenario's `ask` question. */
 export interface Quiz {
   readonly answers: readonly LocalText[];
   /** The number of the right answer, from 1. */
