@@ -1,15 +1,15 @@
 import type { SqlValue } from '../model/sql.js';
 
-/** Something that must be so, and the line that says so. */
+/** An expected value and its line in the scenario. */
 export interface Expected<T> {
   readonly line: number;
   readonly value: T;
 }
 
-/** A row by its values in order, or by some of its columns. */
+/** All values in column order, or some values by column name. */
 export type ExpectedRow = readonly SqlValue[] | Readonly<Record<string, SqlValue>>;
 
-/** A record by what the scenario says of it; what is not said is not compared. */
+/** Only the fields that are present are compared. */
 export interface ExpectedRecord {
   readonly event?: string | null;
   readonly topic?: string;
@@ -20,7 +20,7 @@ export interface ExpectedRecord {
   readonly timestamp?: string;
 }
 
-/** One offset, lag or whatever else a group has of a partition; null is printed as `-`. */
+/** A group's committed offset or lag in one partition. Null means none, written as `-`. */
 export interface ExpectedOfPartition {
   readonly line: number;
   readonly group: string;
@@ -29,7 +29,7 @@ export interface ExpectedOfPartition {
   readonly value: number | null;
 }
 
-/** What must be so at some point: exact rows, offsets, records, effects; exactly these invariants violated. */
+/** The expected state at one point of a run. Each list of rows, records, effects or violations must match exactly. */
 export interface StateExpectation {
   readonly tables: readonly {
     readonly line: number;
@@ -45,34 +45,31 @@ export interface StateExpectation {
     readonly partition: number;
     readonly records: readonly ExpectedRecord[];
   }[];
-  /** Members of groups and the partitions each has, all of them. */
+  /** All members of a group, each with all its partitions. */
   readonly assignment: readonly {
     readonly line: number;
     readonly group: string;
     readonly members: Readonly<Record<string, readonly number[]>>;
   }[];
-  /** How far databases have come that are replicas or have some. */
+  /** The WAL positions of replicas and their primaries. */
   readonly lsn: readonly { readonly line: number; readonly database: string; readonly lsn: string }[];
-  /** Effects outside the databases, in order. */
+  /** The calls to outside systems, in order. */
   readonly ledger: Expected<readonly { readonly effect: string; readonly event: string | null }[]> | null;
   readonly violates: Announcement | null;
 }
 
-/** What must come of one step. */
+/** The `expect` of a step. A null field is not compared. */
 export interface StepExpectation {
   readonly outcome: Expected<string> | null;
   readonly rows: Expected<readonly ExpectedRow[]> | null;
   readonly count: Expected<number> | null;
   readonly tag: Expected<string> | null;
-  /**
-   * An SQLSTATE, or Kafka's name of an error: one that all operations of the step end in, or one for each of them (`-` for
-   * none).
-   */
+  /** SQLSTATEs or Kafka error names: one for all operations of the step, or one per operation (`-` for no error). */
   readonly error: Expected<readonly string[]> | null;
   readonly constraint: Expected<string> | null;
-  /** By whom; an empty list: by whomever. */
+  /** The sessions that block the statement. Empty means any session; `['false']` means not blocked. */
   readonly blocked: Expected<readonly string[]> | null;
-  /** Sessions whose statements go on because of this step, each with the rows it touched where that is said. */
+  /** The sessions that this step unblocks, each with the row count of its statement if given. */
   readonly resumed: Expected<readonly { readonly session: string; readonly rows: number | null }[]> | null;
   readonly records: Expected<readonly ExpectedRecord[]> | null;
   readonly client: Expected<string> | null;
@@ -80,21 +77,20 @@ export interface StepExpectation {
   readonly state: StateExpectation;
 }
 
-/** Which invariants are meant to be violated; `byVariant` where the scenario names variants. */
+/** The invariants that a run is expected to violate. `own` applies to each variant that `byVariant` does not list. */
 export interface Announcement {
   readonly line: number;
   readonly own: readonly string[];
   readonly byVariant: Readonly<Record<string, readonly string[]>>;
 }
 
-/** What is announced for a run with `variant`; a variant that is not named is held to the scenario's own announcement. */
-export function announcedFor(announcement: Announcement | null, variant: string | undefined): readonly string[] {
-  if (!announcement) return [];
-  const { own, byVariant } = announcement;
+export function announcedFor(violations: Announcement | null, variant: string | undefined): readonly string[] {
+  if (!violations) return [];
+  const { own, byVariant } = violations;
   return (variant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined) ?? own;
 }
 
-export const noState: StateExpectation = {
+export const emptyStateExpectation: StateExpectation = {
   tables: [],
   offsets: [],
   lag: [],

@@ -1,4 +1,4 @@
-/** The text that spans of diagnostics refer to: without a BOM, and with line ends that are one character each. */
+/** Removes the BOM and converts line ends to LF. The spans of diagnostics refer to the result. */
 export function readableText(source: string): string {
   return source.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
 }

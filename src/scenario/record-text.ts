@@ -4,7 +4,7 @@ import type { RecordTemplate } from './link/record.js';
 import type { EventSpec } from './setup.js';
 import { templateText, type ValueTemplate } from './template.js';
 
-/** A record as a step writes it: an event by its name, with what differs from it; else all of its parts. */
+/** Prints a record as the name of its event plus the fields that differ. Without an event, prints its fields. */
 export function recordText(record: RecordTemplate, events: readonly EventSpec[]): string {
   const { event: name, topic, partition, key, value, headers, timestamp } = record;
   const event = events.find((each) => each.name === name);
@@ -16,16 +16,16 @@ export function recordText(record: RecordTemplate, events: readonly EventSpec[])
     value: payloadText(value),
     timestamp: timestamp === null ? null : isoInstant(timestamp),
   };
-  const usual = event ? eventParts(event) : { partition: null, key: null, headers: null, timestamp: null };
+  const defaults = event ? eventParts(event) : { partition: null, key: null, headers: null, timestamp: null };
   const parts = Object.entries(written).filter(
-    ([part, text]) => text !== (usual as Readonly<Record<string, string | null>>)[part],
+    ([part, text]) => text !== (defaults as Readonly<Record<string, string | null>>)[part],
   );
   const texts = parts.map(([part, text]) => `${part}: ${text ?? 'NULL'}`);
   if (name === null) return `{${texts.join(', ')}}`;
   return texts.length === 0 ? name : `${name} {${texts.join(', ')}}`;
 }
 
-/** The parts of an event as texts; null where it has none of its own. */
+/** The fields of an event as text; null if a field is not set. */
 export function eventParts({ topic, partition, key, value, headers, timestamp }: EventSpec) {
   return {
     topic,

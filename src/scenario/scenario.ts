@@ -15,7 +15,7 @@ import type {
 import type { StepAction } from './steps/registry.js';
 import type { Template, ValueTemplate } from './template.js';
 
-/** A scenario that has been read and holds together: every name in it is known. Lines count from 1. */
+/** A loaded, valid scenario: every name in it is resolved. Line numbers start at 1. */
 export interface Scenario {
   readonly id: string;
   /** SHA-256 of the text with line ends as LF, and of the SQL files that it names. */
@@ -27,9 +27,9 @@ export interface Scenario {
   readonly events: readonly EventSpec[];
   readonly processes: readonly ProcessSpec[];
   readonly actors: readonly ActorSpec[];
-  /** Settings of the broker by Kafka's names; what is not there has Kafka's default. */
+  /** Broker settings. Missing ones have Kafka's defaults. */
   readonly broker: ConfigValues;
-  /** At least one; a scenario without `branches` has a single nameless one. Each is played in a world of its own. */
+  /** A scenario without `branches` has one unnamed branch. Each branch is played in a fresh world. */
   readonly branches: readonly BranchSpec[];
 }
 
@@ -37,7 +37,7 @@ export interface BranchSpec {
   readonly name: string | null;
   readonly title: LocalText | null;
   readonly groups: readonly GroupSpec[];
-  /** Those of the scenario, and those that only this branch puts to the test. */
+  /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];
   readonly ownInvariants: readonly OwnInvariant[];
   readonly steps: readonly Step[];
@@ -48,51 +48,48 @@ export interface PlannedFault {
   readonly line: number;
   readonly operation: Operation;
   readonly fault: Fault;
-  /** Which operation of that name within the step, from 1. */
+  /** The fault hits the nth operation of this name in the step, counting from 1. */
   readonly occurrence: number;
 }
 
-/**
- * What an operations-level actor takes from a record, or from all that `record` stands for: the one that it fetched last
- * where that is null.
- */
+/** The outcome that an actor declares for the records in `record`, or for the last fetched record if that is null. */
 export interface Conclusion {
   readonly outcome: Outcome;
   readonly record: Template | null;
 }
 
-/** What a statement does to an item, once it has ended well and is committed. */
+/** The item that a step writes. The write counts once it has succeeded and is committed. */
 export interface WritesItem {
   readonly item: Template;
-  /** Undefined where the scenario does not say what it is then; null where it is no more. */
+  /** The new value. Null if the item is deleted; undefined if the scenario gives no value. */
   readonly value: ValueTemplate | undefined;
 }
 
-/** What a query asks about an item. */
+/** The item that a query reads. */
 export interface ReadsItem {
   readonly item: Template;
-  /** The column that names the item; null where every row is about it. */
+  /** The column that identifies the item; null if every row belongs to it. */
   readonly key: string | null;
-  /** The column that its value stands in; null where it is asked only whether it is there. */
+  /** The column with the item's value; null if the query only tests that the item exists. */
   readonly value: string | null;
 }
 
 export type Step = StepAction & {
   readonly line: number;
   readonly label: string | null;
-  /** What readers are to answer for themselves before the step is taken. */
+  /** A question for the user, shown before the step. */
   readonly ask: LocalText | null;
   readonly quiz: Quiz | null;
   readonly say: LocalText | null;
-  /** The name under which the actor remembers what came of it. */
+  /** The name under which the actor remembers the reply. */
   readonly as: string | null;
-  /** The rows or records, by the name the actor remembers them under, for each of which the operation is done once. */
+  /** The name of remembered rows or records. The operation runs once for each. */
   readonly each: string | null;
   readonly concludes: Conclusion | null;
   readonly writes: WritesItem | null;
   readonly reads: ReadsItem | null;
   readonly faults: readonly PlannedFault[];
-  /** The partition that answers its fetches first; null lets the partitions take turns. */
+  /** The partition that the step's fetches try first; null for round robin. */
   readonly firstPartition: number | null;
   readonly expect: StepExpectation | null;
 };

@@ -1,16 +1,13 @@
 import { config } from './grammar/config.js';
 import { record, row, stateExpectation, stepExpectation, violates } from './grammar/expectation.js';
-import { faultSchema, longForm, ofOneOperation } from './grammar/fault.js';
+import { faultSchema, longForm, operationFaultsSchema } from './grammar/fault.js';
 import { binding, branch, scenario } from './grammar/scenario.js';
 import { step, steps } from './grammar/step.js';
 import { stepWord } from './steps/registry.js';
 import { localText } from './yaml/collections.js';
 import { type JsonSchema, sqlValue, text } from './yaml/rules.js';
 
-/**
- * The parts of the grammar that have a name of their own in the schema. They are found by their identity: wherever the
- * grammar uses one of these rules, the schema refers to it.
- */
+/** The named parts of the JSON Schema. Each use of one, matched by object identity, becomes a `$ref`. */
 const definitions: Readonly<Record<string, JsonSchema>> = {
   text: text.schema,
   value: sqlValue.schema,
@@ -20,7 +17,7 @@ const definitions: Readonly<Record<string, JsonSchema>> = {
   record: stepWord('produce').grammar.schema,
   branch: branch.schema,
   fault: faultSchema,
-  faultOfOperation: ofOneOperation,
+  faultOfOperation: operationFaultsSchema,
   longFault: longForm.schema,
   state: stateExpectation.schema,
   expectation: stepExpectation.schema,
@@ -40,40 +37,43 @@ const definitions: Readonly<Record<string, JsonSchema>> = {
 
 const byIdentity = new Map(Object.entries(definitions).map(([name, schema]) => [schema, name]));
 
-/** The JSON Schema (draft-07) of a scenario, for editors. What names refer to is beyond it. */
+/** The JSON Schema (draft-07) of a scenario, for editors. It checks the shape, but cannot resolve names. */
 export function scenarioSchema(): JsonSchema {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A scenario of inbox-sim',
-    ...membersOf(scenario.schema),
-    definitions: Object.fromEntries(Object.entries(definitions).map(([name, schema]) => [name, membersOf(schema)])),
+    ...membersWithRefs(scenario.schema),
+    definitions: Object.fromEntries(
+      Object.entries(definitions).map(([name, schema]) => [name, membersWithRefs(schema)]),
+    ),
   };
 }
 
-function membersOf(schema: JsonSchema): JsonSchema {
-  return Object.fromEntries(Object.entries(schema).map(([name, value]) => [name, referring(value)]));
+function membersWithRefs(schema: JsonSchema): JsonSchema {
+  return Object.fromEntries(Object.entries(schema).map(([name, value]) => [name, withRefs(value)]));
 }
 
-/** `value` with a reference in place of each part that has a name. */
-function referring(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(referring);
+/** Replaces each named part of `value` with a `$ref`. */
+function withRefs(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withRefs);
   if (typeof value !== 'object' || value === null) return value;
   const schema = value as JsonSchema;
   const name = byIdentity.get(schema);
   if (name !== undefined) return { $ref: `#/definitions/${name}` };
   const { description, ...rest } = schema;
-  const described = typeof description === 'string' ? nameOf(rest) : undefined;
-  // Whatever stands beside `$ref` is ignored in draft-07.
+  const described = typeof description === 'string' ? findDefinition(rest) : undefined;
+  // Draft-07 ignores the siblings of `$ref`.
   if (described !== undefined) return { description, allOf: [{ $ref: `#/definitions/${described}` }] };
-  return membersOf(schema);
+  return membersWithRefs(schema);
 }
 
-/** The name of the definition that `schema` was made from by giving it a description. */
-function nameOf(schema: JsonSchema): string | undefined {
+/** Finds the definition with the same members as `schema`. `described()` makes a copy, so identity does not match. */
+function findDefinition(schema: JsonSchema): string | undefined {
   const members = Object.entries(schema);
   const found = Object.entries(definitions).find(
-    ([, { description: _, ...known }]) =>
-      Object.keys(known).length === members.length && members.every(([member, value]) => known[member] === value),
+    ([, { description: _, ...definition }]) =>
+      Object.keys(definition).length === members.length &&
+      members.every(([member, value]) => definition[member] === value),
   );
   return found?.[0];
 }

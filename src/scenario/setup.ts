@@ -5,28 +5,27 @@ import type { RoleBinding, Row } from '../model/sql.js';
 import type { LocalText } from '../model/text.js';
 import type { KnobValues } from '../programs/knob.js';
 
-/** Settings by Kafka's own names; durations in milliseconds. */
+/** Settings under their Kafka names. Durations are in the setting's unit, usually milliseconds. */
 export type ConfigValues = Readonly<Record<string, string | number | boolean>>;
 
 export interface DatabaseSpec {
   readonly name: string;
   readonly line: number;
   readonly schema: SchemaSource;
-  /** Null for a database of its own; a replica has the schema and the rows of its primary. */
+  /** Null for a primary. A replica has the schema and the rows of its primary. */
   readonly replica: ReplicaSpec | null;
-  /** What its tables are to the checks; null leaves that to the schema. */
+  /** The roles of its tables, for invariants. Null uses the roles that the schema implies. */
   readonly bindings: readonly RoleBinding[] | null;
-  /** Rows that are there from the start. */
   readonly rows: readonly SeedRows[];
 }
 
 export interface ReplicaSpec {
   readonly of: string;
-  /** How long after a commit it repeats it; null where the steps say when. */
+  /** The delay before it replays a commit; null if only `replay` steps advance it. */
   readonly lagMilliseconds: number | null;
 }
 
-/** A built-in schema, or statements of the scenario's own. `from` is the file's name as the scenario has it. */
+/** A built-in schema or the author's SQL. `from` is the file name as written; null for inline SQL. */
 export type SchemaSource =
   | { readonly kind: 'built-in'; readonly name: string }
   | { readonly kind: 'own'; readonly sql: string; readonly from: string | null };
@@ -34,12 +33,12 @@ export type SchemaSource =
 export interface SeedRows {
   readonly line: number;
   readonly table: string;
-  /** Null: the columns of the table in its own order. */
+  /** Null means all columns in table order. */
   readonly columns: readonly string[] | null;
   readonly row: Row;
 }
 
-/** A query that must return no row. It is asked of the committed state. */
+/** An invariant that the scenario defines: a query on the committed state that must return no rows. */
 export interface OwnInvariant {
   readonly name: string;
   readonly line: number;
@@ -61,7 +60,7 @@ export interface EventSpec {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: Headers;
-  /** CreateTime where the scenario names it; null for the instant of the step that sends it. */
+  /** The record's CreateTime; null for the time of the step that sends it. */
   readonly timestamp: Instant | null;
 }
 
@@ -69,40 +68,39 @@ export interface GroupSpec {
   readonly name: string;
   readonly topic: string;
   readonly reset: ResetPolicy;
-  /** What the group has committed before the scenario starts. */
+  /** The committed offsets at the start of the scenario. */
   readonly committed: readonly { readonly partition: number; readonly offset: number }[];
 }
 
-/** How somebody reads: with partitions of its own choice, or as a member of the group that is given its partitions. */
 export interface ConsumerSpec {
   readonly group: string;
-  /** Null: as a member of the group. */
+  /** The manually assigned partitions; null if the consumer subscribes and the group assigns them. */
   readonly partitions: readonly number[] | null;
   readonly config: ConfigValues;
 }
 
-/** Somebody who runs a program. What its program does not need is null. */
+/** A participant that runs a program. Fields that the program does not need are null. */
 export interface ProcessSpec {
   readonly name: string;
   readonly program: string;
-  /** What the scenario names, or what its knobs make. */
+  /** Named in the scenario, or implied by the knobs. */
   readonly variant: string;
   readonly database: string | null;
   readonly reader: ConsumerSpec | null;
   /** The topic that it writes to. */
   readonly topic: string | null;
   readonly producer: ConfigValues;
-  /** The knobs that the scenario sets; the others are as the variant or the program has them. */
+  /** Only the knobs that the scenario sets. The variant or the program supplies the rest. */
   readonly knobs: KnobValues;
 }
 
-/** Somebody without a program, whose every operation the scenario writes out. */
+/** A participant without a program: the steps script each of its operations. */
 export interface ActorSpec {
   readonly name: string;
-  /** The sessions it may open, each with its database. The one called '' is used where a step names none. */
+  /** Maps session names to databases. The default session has the name ''. */
   readonly sessions: Readonly<Record<string, string>>;
   readonly reader: ConsumerSpec | null;
   readonly producer: ConfigValues;
-  /** What it remembers from the start, and again after a restart. */
+  /** Its memory at the start and after each restart. */
   readonly memory: Readonly<Record<string, string | null>>;
 }

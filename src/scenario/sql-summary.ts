@@ -1,16 +1,16 @@
 import { type Token, tokensOf } from '../postgres/sql/lexer.js';
 import { isOperator, isWord } from '../postgres/sql/split.js';
 
-/** What a statement does, as far as a heading tells. */
+/** The kinds of statement that step headings distinguish. */
 export type SqlVerb = 'begin' | 'commit' | 'rollback' | 'select' | 'lock' | 'insert' | 'update' | 'delete' | 'other';
 
 export interface SqlSummary {
   readonly verb: SqlVerb;
-  /** Null where the statement names no table of its own. */
+  /** Null if the statement names no table outside parentheses. */
   readonly table: string | null;
 }
 
-/** The word before the table, for each statement about rows. */
+/** The keyword that precedes the table name. */
 const beforeTable = { select: 'from', insert: 'into', update: 'update', delete: 'from' } as const;
 
 export function summarizeSql(statement: string): SqlSummary {

@@ -1,28 +1,28 @@
 /** A value that an actor remembers, named in a scenario as `${name.path}`. */
 export interface Reference {
   readonly name: string;
-  /** Where in the value: `first`, `last`, a number from 0, a column, a member of a JSON value. */
+  /** Each segment is `first`, `last`, an index from 0, a column or a JSON member. */
   readonly path: readonly string[];
 }
 
-/** A text with values in it: `order-${inserted.first.id}`. */
+/** Text with references: `order-${inserted.first.id}`. */
 export type Template = readonly (string | Reference)[];
 
-/** A value that may be null; null stands for SQL's NULL and for a record's missing key or value. */
+/** Null means SQL NULL, or a record's missing key or value. */
 export type ValueTemplate = Template | null;
 
-/** The name of the row or record that an operation with `each` is at. */
+/** The name of the current row or record in a step with `each`. */
 export const eachName = 'each';
 
-/** What stands between `${` and `}`. */
+/** The text between `${` and `}`. */
 const referencePattern = /^[\p{L}\p{N}_][\p{L}\p{N}_-]*(\.[\p{L}\p{N}_-]+)*$/u;
 
 export type ParsedTemplate =
   | { readonly kind: 'template'; readonly template: Template }
-  /** `text` is what is no reference. */
+  /** `text` is the malformed reference. */
   | { readonly kind: 'wrong'; readonly text: string };
 
-/** Reads the expressions in `text`. `$${` stands for `${` itself. */
+/** Splits `text` into literals and references. `$${` is the escape for a literal `${`. */
 export function parseTemplate(text: string): ParsedTemplate {
   const parts: (string | Reference)[] = [];
   let rest = text;
@@ -56,7 +56,6 @@ export function referencesOf(template: ValueTemplate): readonly Reference[] {
   return (template ?? []).filter((part) => typeof part !== 'string');
 }
 
-/** As the scenario writes it. */
 export function referenceText({ name, path }: Reference): string {
   return `\${${[name, ...path].join('.')}}`;
 }

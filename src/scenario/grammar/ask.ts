@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
 import type { Quiz } from '../../model/text.js';
-import { list, localText, located, mapping, plainText, type ReadText, required } from '../yaml/collections.js';
+import { list, localText, located, mapping, type ReadText, required, toLocalText } from '../yaml/collections.js';
 import { pairsOf } from '../yaml/reader.js';
-import { described, type Rule, whole } from '../yaml/rules.js';
+import { described, integer, type Rule } from '../yaml/rules.js';
 
 export interface ReadAsk {
   readonly question: ReadText;
@@ -13,13 +13,13 @@ export interface ReadAsk {
 
 const fields = {
   question: required(localText),
-  answers: required(described('What the reader chooses from with --predict.', located(list(localText)))),
-  right: required(described('The number of the right answer, from 1.', whole(1, limits.answers))),
+  answers: required(described('The choices that --predict offers.', located(list(localText)))),
+  right: required(described('The number of the right answer, counting from 1.', integer(1, limits.answers))),
   because: required(described('Why that answer is right.', localText)),
 };
 const withAnswers = mapping(fields);
 
-/** A question to the reader: a text, or a text with its answers. */
+/** A question for the user: plain text, or multiple choice. */
 export const ask: Rule<ReadAsk> = {
   expects: localText.expects,
   schema: { oneOf: [localText.schema, withAnswers.schema] },
@@ -36,7 +36,7 @@ export const ask: Rule<ReadAsk> = {
       return reader.wrongValue(answers.span, { is: 'answers', most: limits.answers }, String(count));
     if (right.value > count)
       return reader.wrongValue(right.span, { is: 'whole', least: 1, most: count }, String(right.value));
-    const quiz = { answers: answers.value.map(plainText), right: right.value, because: plainText(because) };
+    const quiz = { answers: answers.value.map(toLocalText), right: right.value, because: toLocalText(because) };
     return { question, quiz, texts: [question, ...answers.value, because] };
   },
 };

@@ -4,7 +4,7 @@ import type { Located } from '../yaml/reader.js';
 import { sourceOf, spanOf } from '../yaml/reader.js';
 import { matching, type Rule } from '../yaml/rules.js';
 
-/** One setting as it is written; what it means hangs on whose it is. */
+/** A setting's value as text. `linkConfig` parses it, because its type depends on the setting. */
 const setting: Rule<Located<string>> = {
   expects: 'setting',
   schema: { type: ['string', 'number', 'boolean'] },
@@ -12,5 +12,5 @@ const setting: Rule<Located<string>> = {
     isScalar(node) ? { value: sourceOf(node), span: spanOf(node) } : reader.wrongType(node, setting.expects),
 };
 
-/** Settings by Kafka's own names. */
+/** Settings under their Kafka names. */
 export const config = entries(matching(/^[a-z][a-z0-9._]*$/, 'setting-name'), setting);

@@ -4,11 +4,10 @@ import type { Span } from '../../model/diagnostic.js';
 import { OUTCOMES } from '../../model/names.js';
 import { entries, list, listOr, located, mapping, oneOrMore, optional, scalarOr } from '../yaml/collections.js';
 import { spanOf } from '../yaml/reader.js';
-import { matching, oneOf, type Rule, sqlValue, text, whole } from '../yaml/rules.js';
+import { integer, matching, oneOf, type Rule, sqlValue, text } from '../yaml/rules.js';
 import { databaseName, name, numberOrNone, partition, partitionKey, topicName } from './names.js';
 
-/** A value and where it stands. */
-const storedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
+const seedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
   ...sqlValue,
   read: (node, reader) => {
     const read = sqlValue.read(node, reader);
@@ -16,23 +15,23 @@ const storedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = 
   },
 };
 
-/** A row by its values, or by some of its columns. */
-export const row = listOr(list(storedValue), entries(text, storedValue));
+/** A seed row: a list of values, or a mapping from columns to values. */
+export const row = listOr(list(seedValue), entries(text, seedValue));
 
-/** A value that a row is expected to hold, as PostgreSQL prints it. */
+/** An expected column value, which must be written as PostgreSQL prints it. */
 const printedValue: typeof sqlValue = {
   ...sqlValue,
   read: (node, reader) => {
     const read = sqlValue.read(node, reader);
-    const right = read?.sql != null && isScalar(node) && node.type === 'PLAIN' ? spelling(read.sql) : null;
+    const right = read?.sql != null && isScalar(node) && node.type === 'PLAIN' ? postgresSpellingOf(read.sql) : null;
     if (read?.sql != null && right !== null)
       reader.report('postgres-spelling', spanOf(node), { found: read.sql, right });
     return read;
   },
 };
 
-/** How PostgreSQL writes what YAML writes otherwise; null where it is the same, or may be. */
-function spelling(value: string): string | null {
+/** PostgreSQL's spelling of a YAML boolean or timestamp; null for any other value. */
+function postgresSpellingOf(value: string): string | null {
   if (/^true$/i.test(value)) return 't';
   if (/^false$/i.test(value)) return 'f';
   const [, day, time] = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d(?:\.\d{1,6})?)Z$/.exec(value) ?? [];
@@ -41,7 +40,7 @@ function spelling(value: string): string | null {
 
 const expectedRow = listOr(list(printedValue), entries(text, printedValue));
 
-/** A record by its event alone, or by some of its parts. */
+/** An expected record: its event id, or some of its fields. */
 export const record = scalarOr(
   sqlValue,
   mapping({
@@ -55,8 +54,8 @@ export const record = scalarOr(
   }),
 );
 
-/** Whoever leaves a level out is told the whole form, on whichever level it shows. */
-const ofPartitions = entries(
+/** `group: {topic: {partition: number}}`. An error at any level shows the whole form, as a level may be missing. */
+const numbersByPartition = entries(
   name,
   entries(topicName, entries(partitionKey, numberOrNone, 'numbers-of-partitions'), 'numbers-of-partitions'),
   'numbers-of-partitions',
@@ -65,7 +64,7 @@ const ofPartitions = entries(
 const violated = list(text);
 const violatedByVariant = entries(name, violated);
 
-/** A list of invariants, or one for each variant. */
+/** A list of invariants, or one list per variant. */
 export const violates: Rule<{
   readonly span: { readonly start: number; readonly end: number };
   readonly own: NonNullable<ReturnType<typeof violated.read>> | undefined;
@@ -86,8 +85,8 @@ export const violates: Rule<{
 
 const stateFields = {
   tables: optional(entries(matching(/^[^.]+\.[^.]+$/, 'database-table'), list(expectedRow))),
-  offsets: optional(ofPartitions),
-  lag: optional(ofPartitions),
+  offsets: optional(numbersByPartition),
+  lag: optional(numbersByPartition),
   log: optional(
     entries(topicName, entries(partitionKey, list(record), 'records-of-partitions'), 'records-of-partitions'),
   ),
@@ -97,19 +96,19 @@ const stateFields = {
   violates: optional(violates),
 };
 
-/** What must be so at some point. */
+/** The value of `check` and `end`. */
 export const stateExpectation = mapping(stateFields);
 
-/** What must come of one step. */
+/** The value of `expect`. */
 export const stepExpectation = mapping({
   outcome: optional(oneOf('outcome', OUTCOMES)),
   rows: optional(located(list(expectedRow))),
-  count: optional(whole(0, limits.engine.rowsPerAnswer)),
+  count: optional(integer(0, limits.engine.rowsPerAnswer)),
   tag: optional(text),
   error: optional(located(oneOrMore(text))),
   constraint: optional(text),
   blocked: optional(located(oneOrMore(text))),
-  resumed: optional(located(listOr(list(text), entries(name, whole(0, limits.engine.rowsPerAnswer))))),
+  resumed: optional(located(listOr(list(text), entries(name, integer(0, limits.engine.rowsPerAnswer))))),
   records: optional(located(list(record))),
   client: optional(oneOf('client-view', ['ok', 'error', 'no-reply', 'crashed', 'not-sent', 'waiting'])),
   server: optional(oneOf('server-view', ['done', 'nothing', 'refused', 'pending', 'blocked'])),

@@ -10,13 +10,13 @@ import { allOperations } from '../../programs/operations.js';
 import type { PlannedFault } from '../scenario.js';
 import { mapping, optional } from '../yaml/collections.js';
 import { type Located, pairsOf, type Reader, spanOf, valueNode } from '../yaml/reader.js';
-import { type JsonSchema, oneOf, text, whole } from '../yaml/rules.js';
+import { integer, type JsonSchema, oneOf, text } from '../yaml/rules.js';
 
 /** These kinds are keys of the long form, such as `{delay: 5s}`. Every other kind is a plain word. */
 const takesValue = (kind: FaultKind) => kind === 'error' || kind === 'delay' || kind === 'late-reply';
 const plainKinds = FAULT_KINDS.filter((kind) => !takesValue(kind));
 
-/** The long form of a fault: `{error: 53300, occurrence: 2}`, `{kind: lost-reply, noticed: later}`, `{delay: 5s}`, `{late-reply: 5s}`. */
+/** For example `{error: 53300, occurrence: 2}`, `{kind: lost-reply, noticed: later}` or `{delay: 5s}`. */
 export const longForm = mapping({
   kind: optional(oneOf('fault', plainKinds)),
   error: optional(text),
@@ -24,47 +24,48 @@ export const longForm = mapping({
   'late-reply': optional(text),
   noticed: optional(text),
   connection: optional({ ...text, schema: { enum: ['kept'] } }),
-  occurrence: optional(whole(1, limits.faultOccurrence)),
+  occurrence: optional(integer(1, limits.faultOccurrence)),
 });
 
 const oneFault: JsonSchema = { oneOf: [{ enum: plainKinds }, longForm.schema] };
-/** A fault of one operation, or several for its occurrences. */
-export const ofOneOperation: JsonSchema = {
+/** One fault, or a list of faults for different occurrences of the operation. */
+export const operationFaultsSchema: JsonSchema = {
   oneOf: [...(oneFault.oneOf as JsonSchema[]), { type: 'array', items: longForm.schema }],
 };
 
-/** What {@link readFaults} reads, for editors. */
+/** The JSON Schema of the input of {@link readFaults}. */
 export const faultSchema: JsonSchema = {
   oneOf: [
     { enum: plainKinds },
     longForm.schema,
     {
       type: 'object',
-      properties: Object.fromEntries(allOperations.map((operation) => [operation, ofOneOperation])),
+      properties: Object.fromEntries(allOperations.map((operation) => [operation, operationFaultsSchema])),
       minProperties: 1,
       additionalProperties: false,
     },
   ],
 };
 
-/** Which operations a step performs, and whether a label belongs to a step that is still to come. */
-export interface FaultPlace {
+/** The facts about a step that are needed to read its faults. */
+export interface FaultContext {
   readonly operations: readonly Operation[];
-  /** The one operation that a fault is for where it names none; null where there may be several. */
-  readonly only: Operation | null;
+  /** The target of a fault that names no operation; null unless the step has exactly one. */
+  readonly defaultOperation: Operation | null;
   isLaterLabel(name: string): boolean;
-  /** Some of the labels to come, for a message. */
+  /** A few labels of later steps, for error messages. */
   laterLabels(): readonly string[];
 }
 
 /**
- * Reads `fault: {operation: fault}`, where the fault is a word, a mapping, or a list of mappings for several occurrences.
- * A step with a single operation may leave its name out: `fault: lost-reply`.
+ * Reads `fault: {operation: fault}`. The fault is a word, a mapping, or a list of mappings for several occurrences. A
+ * step with a single operation may omit its name: `fault: lost-reply`.
  */
-export function readFaults(node: Node, place: FaultPlace, reader: Reader): PlannedFault[] {
+export function readFaults(node: Node, context: FaultContext, reader: Reader): PlannedFault[] {
   const [first] = pairsOf(node);
   const short = isScalar(node) || (isScalar(first?.key) && Object.hasOwn(longForm.fields, String(first.key.value)));
-  if (short && place.only !== null) return readFault(node, place.only, place, reader) ?? [];
+  if (short && context.defaultOperation !== null)
+    return readFault(node, context.defaultOperation, context, reader) ?? [];
   if (!isMap(node)) {
     reader.wrongType(node, 'faults-by-operation');
     return [];
@@ -73,17 +74,17 @@ export function readFaults(node: Node, place: FaultPlace, reader: Reader): Plann
   return pairsOf(node).flatMap((pair) => {
     const name = text.read(pair.key, reader);
     if (!name) return [];
-    const operation = place.operations.find((candidate) => candidate === name.value);
-    if (operation) return readOccurrences(valueNode(pair), operation, place, reader);
-    reader.report('fault-not-in-step', name.span, { operation: name.value, known: place.operations });
+    const operation = context.operations.find((candidate) => candidate === name.value);
+    if (operation) return readOccurrences(valueNode(pair), operation, context, reader);
+    reader.report('fault-not-in-step', name.span, { operation: name.value, known: context.operations });
     return [];
   });
 }
 
-function readOccurrences(value: Node, operation: Operation, place: FaultPlace, reader: Reader): PlannedFault[] {
+function readOccurrences(value: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault[] {
   const nodes = isSeq(value) ? (value.items as Node[]) : [value];
   const before = reader.diagnostics.length;
-  const faults = nodes.flatMap((each) => readFault(each, operation, place, reader) ?? []);
+  const faults = nodes.flatMap((each) => readFault(each, operation, context, reader) ?? []);
   const seen = new Set<number>();
   for (const { occurrence } of faults) {
     if (seen.has(occurrence)) {
@@ -97,7 +98,12 @@ function readOccurrences(value: Node, operation: Operation, place: FaultPlace, r
   return faults;
 }
 
-function readFault(node: Node, operation: Operation, place: FaultPlace, reader: Reader): PlannedFault[] | undefined {
+function readFault(
+  node: Node,
+  operation: Operation,
+  context: FaultContext,
+  reader: Reader,
+): PlannedFault[] | undefined {
   const line = reader.lineAt(spanOf(node).start);
   if (isScalar(node)) {
     const kind = oneOf('fault', FAULT_KINDS).read(node, reader);
@@ -105,7 +111,7 @@ function readFault(node: Node, operation: Operation, place: FaultPlace, reader: 
     if (takesValue(kind.value)) {
       return reader.wrongValue(kind.span, { is: 'with-detail', kind: kind.value }, kind.value);
     }
-    return possible({ line, operation, fault: { kind: kind.value }, occurrence: 1 }, kind.span, reader);
+    return checkPossible({ line, operation, fault: { kind: kind.value }, occurrence: 1 }, kind.span, reader);
   }
   const form = longForm.read(node, reader);
   if (!form) return undefined;
@@ -116,18 +122,18 @@ function readFault(node: Node, operation: Operation, place: FaultPlace, reader: 
   ) {
     return reader.wrongValue(connection.span, 'connection-kept');
   }
-  const fault = longFault(form, place, reader);
-  return fault && possible({ line, operation, fault, occurrence: form.occurrence?.value ?? 1 }, form.span, reader);
+  const fault = readLongForm(form, context, reader);
+  return fault && checkPossible({ line, operation, fault, occurrence: form.occurrence?.value ?? 1 }, form.span, reader);
 }
 
 type LongForm = NonNullable<ReturnType<typeof longForm.read>>;
 
-function longFault(form: LongForm, place: FaultPlace, reader: Reader): Fault | undefined {
+function readLongForm(form: LongForm, context: FaultContext, reader: Reader): Fault | undefined {
   const given = [form.kind, form.error, form.delay, form['late-reply']].filter((part) => part !== undefined);
   if (given.length !== 1) {
     return reader.wrongValue(form.span, 'one-kind-of-fault');
   }
-  const noticed = form.noticed && readArrival(form.noticed, place, reader);
+  const noticed = form.noticed && readArrival(form.noticed, context, reader);
   if (form.noticed && !noticed) return undefined;
   if (form.noticed && form.kind?.value !== 'lost-request' && form.kind?.value !== 'lost-reply') {
     return reader.wrongValue(form.noticed.span, 'noticed-beside-lost');
@@ -135,7 +141,7 @@ function longFault(form: LongForm, place: FaultPlace, reader: Reader): Fault | u
   if (form.error) return { kind: 'error', code: form.error.value };
   const late = form.delay ?? form['late-reply'];
   if (late) {
-    const until = readArrival(late, place, reader);
+    const until = readArrival(late, context, reader);
     return until && { kind: form.delay ? 'delay' : 'late-reply', until };
   }
   const kind = form.kind?.value ?? 'crash-before';
@@ -144,17 +150,21 @@ function longFault(form: LongForm, place: FaultPlace, reader: Reader): Fault | u
   return noticed ? { kind, noticed } : { kind };
 }
 
-/** `later` is the end of the steps; everything else is a duration or the label of a step that is still to come. */
-function readArrival(name: Located<string>, place: FaultPlace, reader: Reader): Arrival | undefined {
+/** Reads `later` (after the last step), a duration, or the label of a later step. */
+function readArrival(name: Located<string>, context: FaultContext, reader: Reader): Arrival | undefined {
   if (name.value === 'later') return { at: 'end' };
   const milliseconds = parseDuration(name.value);
   if (milliseconds !== null) return { at: 'after', milliseconds };
-  if (place.isLaterLabel(name.value)) return { at: 'step', label: name.value };
-  return reader.wrongValue(name.span, { is: 'arrival', labels: place.laterLabels() }, name.value);
+  if (context.isLaterLabel(name.value)) return { at: 'step', label: name.value };
+  return reader.wrongValue(name.span, { is: 'arrival', labels: context.laterLabels() }, name.value);
 }
 
-/** Refuses pairs of operation and fault that cannot exist, each with the reason. */
-function possible(planned: PlannedFault, span: Located<unknown>['span'], reader: Reader): PlannedFault[] | undefined {
+/** Reports a fault that cannot hit its operation. */
+function checkPossible(
+  planned: PlannedFault,
+  span: Located<unknown>['span'],
+  reader: Reader,
+): PlannedFault[] | undefined {
   const reason = impossible(planned.operation, planned.fault);
   if (reason === null) return [planned];
   return reader.report('impossible-fault', span, {
@@ -164,7 +174,7 @@ function possible(planned: PlannedFault, span: Located<unknown>['span'], reader:
   });
 }
 
-/** Why a fault cannot happen to an operation; null where it can. */
+/** Null if the fault can hit the operation. */
 export function impossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
   const kafka = (KAFKA_OPERATIONS as readonly string[]).includes(operation);
   if (operation === 'effect') {

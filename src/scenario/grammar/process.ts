@@ -6,29 +6,29 @@ import { programs } from '../../programs/registry.js';
 import { type Entry, type Field, list, mapping, optional, required } from '../yaml/collections.js';
 import { type Located, pairsOf, sourceOf } from '../yaml/reader.js';
 import type { Read } from '../yaml/rules.js';
-import { described, duration, oneOf, type Rule, whole, yesOrNo } from '../yaml/rules.js';
+import { described, duration, integer, oneOf, type Rule, trueOrFalse } from '../yaml/rules.js';
 import { config } from './config.js';
 import { databaseName, name, partition, topicName } from './names.js';
 
-/** How somebody reads a topic for a group. */
-export const reading = {
+/** The keys that make a process or an actor a Kafka consumer. */
+export const consumerFields = {
   group: optional(name),
   partitions: optional(list(partition)),
-  subscribe: optional(yesOrNo),
+  subscribe: optional(trueOrFalse),
   consumer: optional(config),
 };
 
-/** The keys of a process that belong to a port of its program. */
-const keysOf: Readonly<Record<PortName, Readonly<Record<string, Field<unknown, boolean>>>>> = {
+/** The keys that each port of a program adds to its process. */
+const fieldsByPort: Readonly<Record<PortName, Readonly<Record<string, Field<unknown, boolean>>>>> = {
   database: { database: required(databaseName) },
-  consumer: { ...reading, group: required(name) },
+  consumer: { ...consumerFields, group: required(name) },
   producer: { topic: required(topicName), producer: optional(config) },
   requests: {},
   changes: {},
   effects: {},
 };
 
-/** A process, as its program wants it to be. */
+/** A process as written. Its program decides which keys are allowed. */
 export interface ReadProcess {
   readonly program: Located<string>;
   readonly variant?: Located<string> | undefined;
@@ -39,18 +39,17 @@ export interface ReadProcess {
   readonly consumer?: Read<typeof config> | undefined;
   readonly topic?: Located<string> | undefined;
   readonly producer?: Read<typeof config> | undefined;
-  /** The knobs that are set, by the names of their keys. */
   readonly knobs: readonly Entry<Located<string>>[];
   readonly span: Span;
 }
 
-/** What a knob is set to, as the program gets it: durations in milliseconds. */
+/** Reads a knob's value as the string that the program gets. Durations become milliseconds. */
 function knobRule({ range, summary }: Knob): Rule<Located<string>> {
   const rule: Rule<Located<string> | Located<number>> =
     range.kind === 'words'
       ? oneOf('knob-value', Object.keys(range.words))
       : range.kind === 'whole'
-        ? whole(range.least, range.most)
+        ? integer(range.least, range.most)
         : duration;
   return {
     ...described(`${summary.en[0]?.toUpperCase()}${summary.en.slice(1)}.`, rule),
@@ -61,9 +60,11 @@ function knobRule({ range, summary }: Knob): Rule<Located<string>> {
   };
 }
 
-function fieldsOf(known: readonly Program[]) {
-  const ports = known.flatMap((program) => program.ports.map((port) => keysOf[port]));
-  const knobs = known.flatMap((program) => program.knobs.map((knob) => [knob.name, optional(knobRule(knob))] as const));
+function fieldsOf(candidates: readonly Program[]) {
+  const ports = candidates.flatMap((program) => program.ports.map((port) => fieldsByPort[port]));
+  const knobs = candidates.flatMap((program) =>
+    program.knobs.map((knob) => [knob.name, optional(knobRule(knob))] as const),
+  );
   return {
     program: required(name),
     variant: optional(name),
@@ -72,22 +73,22 @@ function fieldsOf(known: readonly Program[]) {
   } as Readonly<Record<string, Field<unknown, boolean>>>;
 }
 
-const ofProgram = new Map(programs.map((program) => [program.name, mapping(fieldsOf([program]))]));
+const ruleByProgram = new Map(programs.map((program) => [program.name, mapping(fieldsOf([program]))]));
 
-/** Any process: which keys it must have hangs on its program, and an editor need not know. */
-const ofAny = mapping({
+/** Allows the keys of all programs and requires only `program`. Editors get this schema. */
+const anyProgramRule = mapping({
   ...Object.fromEntries(Object.entries(fieldsOf(programs)).map(([key, { rule }]) => [key, optional(rule)])),
   program: required(name),
 } as Readonly<Record<string, Field<unknown, boolean>>>);
 
 const knobNames = new Set(programs.flatMap(({ knobs }) => knobs.map((knob) => knob.name)));
 
-/** A process. Its keys are those of its program; where that is not known, those of all programs. */
+/** Reads a process with the keys of its program, or of all programs if the program is unknown. */
 export const process: Rule<ReadProcess> = {
-  expects: ofAny.expects,
-  schema: ofAny.schema,
+  expects: anyProgramRule.expects,
+  schema: anyProgramRule.schema,
   read: (node, reader) => {
-    const rule = ofProgram.get(programName(node)) ?? ofAny;
+    const rule = ruleByProgram.get(programName(node)) ?? anyProgramRule;
     const read = rule.read(node, reader) as (Record<string, unknown> & { readonly span: Span }) | undefined;
     if (!read) return undefined;
     const knobs = pairsOf(node).flatMap(({ key }): Entry<Located<string>>[] => {

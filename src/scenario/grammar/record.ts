@@ -1,9 +1,9 @@
 import { limits } from '../../base/limits.js';
 import { entries, list, mapping, optional, shorthand } from '../yaml/collections.js';
-import { instant, text, whole } from '../yaml/rules.js';
+import { instant, integer, text } from '../yaml/rules.js';
 import { payload, value } from './values.js';
 
-/** What a record is made of, where a step or an event writes it out. */
+/** The fields of a record, in a step or in an event. */
 export const recordFields = {
   topic: optional(text),
   partition: optional(value),
@@ -15,5 +15,5 @@ export const recordFields = {
 
 export const sentRecord = shorthand(
   'event',
-  mapping({ event: optional(text), count: optional(whole(1, limits.eventsPerProduce)), ...recordFields }),
+  mapping({ event: optional(text), count: optional(integer(1, limits.eventsPerProduce)), ...recordFields }),
 );

@@ -16,24 +16,24 @@ import {
   shorthand,
 } from '../yaml/collections.js';
 import type { Located } from '../yaml/reader.js';
-import { described, duration, matching, type Read, type Rule, sqlValue, text, whole } from '../yaml/rules.js';
+import { described, duration, integer, matching, type Read, type Rule, sqlValue, text } from '../yaml/rules.js';
 import { config } from './config.js';
 import { row, stateExpectation } from './expectation.js';
 import { actorName, databaseName, name, offset, partitionKey, rememberedName, topicName } from './names.js';
-import { process, reading } from './process.js';
+import { consumerFields, process } from './process.js';
 import { recordFields } from './record.js';
 import { steps } from './step.js';
 
-/** The shape of each part of a scenario. What the names in it refer to is checked afterwards, in `link.ts`. */
+// The grammar checks only the shape of a scenario. `src/scenario/link` resolves the names afterwards.
 
 const reset = matching(new RegExp(`^(${RESET_POLICIES.join('|')}|by_duration:P[0-9DTHMS.]+)$`), 'reset-policy');
 
 const group = {
-  reset: optional(described('auto.offset.reset', reset)),
+  reset: optional(described('Where the group starts if it has no valid offset (auto.offset.reset).', reset)),
   committed: optional(entries(partitionKey, offset)),
 };
 
-/** A table that has a role. */
+/** Binds a table to a role. */
 export const binding = shorthand(
   'table',
   mapping({ table: required(text), event: optional(text), pending: optional(oneOrMore(text)), group: optional(text) }),
@@ -41,7 +41,7 @@ export const binding = shorthand(
 
 const [marker, effect, source] = TABLE_ROLES;
 
-/** How far a replica is behind: a duration, or as far as the steps say. */
+/** A replica's lag: a duration, or `manual` if only `replay` steps advance it. */
 const lag: Rule<Located<number | 'manual'>> = {
   expects: { is: 'either', of: [duration.expects, { is: 'words', words: ['manual'] }] },
   schema: { oneOf: [duration.schema, { const: 'manual' }] },
@@ -58,17 +58,14 @@ const lag: Rule<Located<number | 'manual'>> = {
 
 const database = mapping({
   schema: optional(
-    described('The name of a built-in schema, SQL statements, or ./file.sql beside the scenario.', text),
+    described('The name of a built-in schema, SQL statements, or ./file.sql relative to the scenario.', text),
   ),
   'replica-of': optional(
-    described(
-      'The database whose commits this one repeats, in their order: a hot standby, which takes no writes.',
-      databaseName,
-    ),
+    described('Makes this database a read-only replica (hot standby) of the named database.', databaseName),
   ),
   lag: optional(
     described(
-      'How long after a commit a replica repeats it (recovery_min_apply_delay), or manual: when a step says "replay".',
+      'The delay before the replica replays a commit (recovery_min_apply_delay). "manual" waits for a "replay" step.',
       lag,
     ),
   ),
@@ -85,24 +82,24 @@ const database = mapping({
 const actor = mapping({
   database: optional(databaseName),
   sessions: optional(entries(rememberedName, databaseName)),
-  ...reading,
+  ...consumerFields,
   producer: optional(config),
   memory: optional(entries(rememberedName, sqlValue)),
 });
 
-const ownInvariant = mapping({
+const customInvariant = mapping({
   name: required(matching(/^[a-z][a-z0-9-]{0,63}$/, 'invariant-name')),
   sql: required(text),
   database: optional(databaseName),
   message: required(localText),
 });
 
-const invariants = list(scalarOr({ ...text, schema: { enum: INVARIANTS } }, ownInvariant));
+const invariants = list(scalarOr({ ...text, schema: { enum: INVARIANTS } }, customInvariant));
 
 export const branch = mapping({
   title: optional(localText),
   groups: optional(entries(name, mapping(group))),
-  invariants: optional(described('Invariants of this branch, beside those of the scenario.', invariants)),
+  invariants: optional(described('Invariants of this branch, in addition to those of the scenario.', invariants)),
   steps: optional(steps),
   end: optional(stateExpectation),
 });
@@ -113,7 +110,7 @@ export const scenario = mapping({
   teaches: optional(localText),
   databases: optional(entries(databaseName, database)),
   topics: optional(
-    entries(topicName, mapping({ partitions: required(whole(1, limits.partitions)), config: optional(config) })),
+    entries(topicName, mapping({ partitions: required(integer(1, limits.partitions)), config: optional(config) })),
   ),
   broker: optional(config),
   events: optional(

@@ -21,28 +21,25 @@ import { readsItem, writesItem } from './item.js';
 import { partition, rememberedName } from './names.js';
 import { template, value } from './values.js';
 
-/** A part that is read later, when it is known what the step does. */
-const anything: Rule<Node> = { expects: 'fault', schema: faultSchema, read: (node) => node };
+/** Keeps the YAML node. The linker reads it with `readFaults` once it knows the step's operations. */
+const rawFault: Rule<Node> = { expects: 'fault', schema: faultSchema, read: (node) => node };
 
 const modifierRules = {
-  as: described('The name under which the actor remembers what came of it.', rememberedName),
+  as: described('The name under which the actor remembers the rows or records of this step.', rememberedName),
   params: described('The values of $1, $2, ...', list(value)),
-  each: described('Does the operation once for every row or record remembered under this name.', rememberedName),
-  fault: described('What happens to an operation of this step.', anything),
-  'first-partition': described(
-    'The partition that answers first when this step fetches, if it has a record.',
-    partition,
-  ),
-  expect: described('What must come of this step.', stepExpectation),
+  each: described('Runs the operation once for each row or record remembered under this name.', rememberedName),
+  fault: described('Injects a fault into an operation of this step.', rawFault),
+  'first-partition': described('The partition that this step fetches from first, if it has a record.', partition),
+  expect: described('The expected result of this step, and the expected state after it.', stepExpectation),
   concludes: described(
-    'What the actor takes from the record that it fetched last, or from others.',
+    'The outcome that the actor declares for the last fetched record, or for those in "record".',
     shorthand('outcome', mapping({ outcome: required(oneOf('outcome', OUTCOMES)), record: optional(template) })),
   ),
   writes: writesItem,
   reads: readsItem,
-  label: described('A name of this step for faults that end when it begins.', text),
-  ask: described('A question to the reader, asked before this step: a text, or one with its answers.', ask),
-  say: described('Tells something about this step.', localText),
+  label: described('Names this step, so that an earlier fault can last until it begins.', text),
+  ask: described('A question shown before this step: plain text, or multiple choice.', ask),
+  say: described('A remark to print in the report.', localText),
 };
 
 type Modifiers = {
@@ -52,39 +49,36 @@ type Modifiers = {
   };
 };
 
-/** The action of a step as written. `written` is what the grammar of its word has read. */
+/** The action of a step before linking. `written` is the value that the word's grammar returned. */
 export type ReadAction = (
   | { readonly kind: 'world'; readonly word: WorldStep; readonly written: unknown }
   | { readonly kind: 'actor'; readonly word: ActorStep; readonly written: unknown }
-  /** The key or the operation is wrong. Only the linker knows the names, and so which of the two. */
+  /** Either the key or the operation is wrong. Only the linker knows the participants, so it decides which. */
   | { readonly kind: 'unknown'; readonly value: Node; readonly operation: Located<string> | undefined }
 ) & { readonly key: Located<string>; readonly span: Span };
 
 export interface ReadStep {
   readonly span: Span;
-  /** Undefined where the action has been found wrong. */
+  /** Undefined if the action is missing, invalid or not the only one. */
   readonly action: ReadAction | undefined;
-  /** All keys that are no modifiers; more than one is a mistake that is told when the names are known. */
+  /** All keys that are not modifiers. The linker reports an error if there are several. */
   readonly actions: readonly Located<string>[];
   readonly modifiers: Modifiers;
 }
 
-/** The words that an actor's step names. SQL is written as plain text instead. */
+/** The words that can follow an actor's name. SQL is written as plain text instead. */
 export const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
 
 /** Operations that may be written as a bare word: `C1: fetch`. None of these words alone is SQL. */
 const bareWords = ACTOR_STEPS.filter((word) => actorWord(word).canStandAlone);
 
 /** SQL statements of a single word. */
-const loneStatements = ['BEGIN', 'COMMIT', 'END', 'ROLLBACK', 'ABORT', 'ANALYZE', 'CHECKPOINT', 'VACUUM'] as const;
+const oneWordStatements = ['BEGIN', 'COMMIT', 'END', 'ROLLBACK', 'ABORT', 'ANALYZE', 'CHECKPOINT', 'VACUUM'] as const;
 
-/**
- * For editors: what may be SQL, or a bare word. A single word that is neither is a slip in the key before it, such as
- * `rum: history`.
- */
+/** For editors: SQL or a bare operation. Any other single word suggests a misspelt key, as in `rum: history`. */
 const sqlSchema: JsonSchema = {
   type: 'string',
-  pattern: `[\\s;(/*'"]|^(${[...bareWords, ...loneStatements.flatMap((word) => [word, word.toLowerCase()])].join('|')})$`,
+  pattern: `[\\s;(/*'"]|^(${[...bareWords, ...oneWordStatements.flatMap((word) => [word, word.toLowerCase()])].join('|')})$`,
   patternErrorMessage: `Expected one SQL statement, or ${bareWords.join(', ')}. Is the key before it misspelt?`,
 };
 
@@ -141,7 +135,7 @@ function readAction(key: Located<string>, node: Node, reader: Reader): ReadActio
   return readActorWord(named, valueNode(pair));
 }
 
-/** For editors: the words and what may stand beside them, and any other key as the name of an actor. */
+/** For editors: the step words and modifiers. Any other key is taken as the name of an actor. */
 function stepSchema(): JsonSchema {
   const schemas = (words: readonly (WorldStep | ActorStep)[]) =>
     Object.fromEntries(words.map((word) => [word, stepWord(word).grammar.schema]));

@@ -2,17 +2,16 @@ import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
 import type { Span } from '../../model/diagnostic.js';
 import { eventIdOf } from '../../model/record.js';
 import { parseTemplate, type Template, type ValueTemplate } from '../template.js';
-import { found, isRestOfText, pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../yaml/reader.js';
+import { describeNode, isRestOfText, pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../yaml/reader.js';
 import { type Rule, sqlValue, text } from '../yaml/rules.js';
 
-/** Reads the expressions in a text. */
-function templateOf(source: string, span: Span, reader: Reader): Template | undefined {
+function readTemplate(source: string, span: Span, reader: Reader): Template | undefined {
   const parsed = parseTemplate(source);
   if (parsed.kind === 'template') return parsed.template;
   return reader.report('wrong-expression', span, { found: parsed.text, why: 'syntax' });
 }
 
-/** A value with expressions in it, or null. */
+/** A scalar that may contain `${...}` expressions, or null. */
 export const value: Rule<{ readonly template: ValueTemplate; readonly span: Span }> = {
   expects: 'template-or-null',
   schema: sqlValue.schema,
@@ -20,28 +19,28 @@ export const value: Rule<{ readonly template: ValueTemplate; readonly span: Span
     if (!isScalar(node)) return reader.wrongType(node, value.expects);
     const span = spanOf(node);
     if (node.value === null) return { template: null, span };
-    const template = templateOf(sourceOf(node), span, reader);
+    const template = readTemplate(sourceOf(node), span, reader);
     return template && { template, span };
   },
 };
 
-/** A text with expressions in it; not empty, not null. */
+/** Non-empty text that may contain `${...}` expressions. */
 export const template: Rule<{ readonly template: Template; readonly span: Span }> = {
   expects: 'template',
   schema: text.schema,
   read: (node, reader) => {
     const read = text.read(node, reader);
-    const parsed = read && templateOf(read.value, read.span, reader);
+    const parsed = read && readTemplate(read.value, read.span, reader);
     return parsed && { template: parsed, span: read.span };
   },
 };
 
-/** A JSON text with values in it: each value becomes a JSON string, or null. */
+/** Pieces of JSON text and templates. Each template becomes a JSON string or null. */
 export interface JsonTemplate {
   readonly json: readonly (string | { readonly template: ValueTemplate })[];
 }
 
-/** What a record carries: a text, nothing, or JSON made of a mapping. */
+/** A record's value: text, null or JSON. */
 export type Payload = ValueTemplate | JsonTemplate;
 
 export function isJson(payload: Payload): payload is JsonTemplate {
@@ -54,8 +53,8 @@ export interface ReadPayload {
 }
 
 /**
- * A record's value: a mapping becomes JSON, a text stays as it is, null is a tombstone. A scalar inside becomes the JSON
- * of itself only where that is what the author wrote: 900 stays a number, 0900 becomes the text "0900".
+ * A record's value: a mapping or list becomes JSON, text stays as it is, and null is a tombstone. A nested number or
+ * boolean keeps its type only if JSON spells it the same way: 900 stays a number, 0900 becomes the string "0900".
  */
 export const payload: Rule<ReadPayload> = {
   expects: 'payload',
@@ -69,17 +68,17 @@ export const payload: Rule<ReadPayload> = {
     const json = jsonParts(node, reader);
     if (reader.diagnostics.length > before) return undefined;
     warnOfEventId(node, reader);
-    return { payload: { json: joined(json) }, span: spanOf(node) };
+    return { payload: { json: mergeLiterals(json) }, span: spanOf(node) };
   },
 };
 
-/** An `event_id` that is no text is none to the checks; a number may be seen otherwise by a table of texts, too. */
+/** Warns of a non-string `event_id`: invariants treat such a record as having no event. */
 function warnOfEventId(node: Node, reader: Reader): void {
   const pair = pairsOf(node).find(({ key }) => isScalar(key) && sourceOf(key) === 'event_id');
   const id = pair && valueNode(pair);
-  if (!id || (isScalar(id) && id.value !== null && !isJsonOfItself(id))) return;
+  if (!id || (isScalar(id) && id.value !== null && !isJsonLiteral(id))) return;
   if (isScalar(id) && typeof id.value === 'number') reader.report('numeric-event-id', spanOf(id), {});
-  else reader.report('no-event-id', spanOf(id), { found: found(id) });
+  else reader.report('no-event-id', spanOf(id), { found: describeNode(id) });
 }
 
 function jsonParts(node: Node, reader: Reader): JsonTemplate['json'] {
@@ -98,15 +97,15 @@ function jsonParts(node: Node, reader: Reader): JsonTemplate['json'] {
   }
   if (node.value === null) return ['null'];
   const source = sourceOf(node);
-  if (isJsonOfItself(node)) return [source];
-  const read = templateOf(source, spanOf(node), reader);
+  if (isJsonLiteral(node)) return [source];
+  const read = readTemplate(source, spanOf(node), reader);
   if (!read) return [];
   const [only] = read;
   return read.length === 1 && typeof only === 'string' ? [JSON.stringify(only)] : [{ template: read }];
 }
 
-/** Whether a scalar is a number or a truth value that JSON writes as its author did. */
-function isJsonOfItself(node: Scalar): boolean {
+/** Whether the scalar is an unquoted number or boolean that JSON spells the same way. */
+function isJsonLiteral(node: Scalar): boolean {
   return node.type === 'PLAIN' && typeof node.value !== 'string' && JSON.stringify(node.value) === sourceOf(node);
 }
 
@@ -114,8 +113,7 @@ function withCommas(items: readonly JsonTemplate['json'][]): JsonTemplate['json'
   return items.flatMap((item, index) => (index === 0 ? item : [',', ...item]));
 }
 
-/** Puts plain texts that follow each other together. */
-function joined(parts: JsonTemplate['json']): JsonTemplate['json'] {
+function mergeLiterals(parts: JsonTemplate['json']): JsonTemplate['json'] {
   const result: JsonTemplate['json'][number][] = [];
   let plain: string[] = [];
   for (const part of parts) {
@@ -131,14 +129,14 @@ function joined(parts: JsonTemplate['json']): JsonTemplate['json'] {
   return result;
 }
 
-/** A payload without expressions as the text that the record carries; undefined where there are any. */
+/** The text of a payload; undefined if it contains expressions. */
 export function constantPayload(read: Payload): string | null | undefined {
   if (read === null) return null;
   const parts = isJson(read) ? read.json : read;
   return parts.every((part) => typeof part === 'string') ? parts.join('') : undefined;
 }
 
-/** The event that a payload carries, as far as it is written out. */
+/** The event id in a payload; null if it has none or contains expressions. */
 export function eventOf(read: Payload): string | null {
   const constant = constantPayload(read);
   return constant == null ? null : eventIdOf(constant);

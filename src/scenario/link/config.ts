@@ -12,27 +12,26 @@ import type { ConfigValues } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import type { Located, Reader } from '../yaml/reader.js';
 
-const settingsOf = {
+const settingsByOwner = {
   topic: topicSettings,
   broker: brokerSettings,
   consumer: consumerSettings,
   producer: producerSettings,
 } as const satisfies Record<string, Settings>;
 
-/** Whose settings they are. */
-export type ConfigOwner = keyof typeof settingsOf;
+export type ConfigOwner = keyof typeof settingsByOwner;
 
-/** Settings by Kafka's names. A duration may be written as one, such as 10s; a number counts Kafka's own unit. */
+/** Parses and validates Kafka settings. A duration may have a unit, as in `10s`; a bare number is in Kafka's unit. */
 export function linkConfig(
   owner: ConfigOwner,
   given: readonly Entry<Located<string>>[] | undefined,
   reader: Reader,
 ): ConfigValues {
-  const settings: Settings = settingsOf[owner];
+  const settings: Settings = settingsByOwner[owner];
   const values: Record<string, string | number | boolean> = {};
   for (const { name, value } of given ?? []) {
     const setting = Object.hasOwn(settings.known, name.value) ? settings.known[name.value] : undefined;
-    const read = setting ? settingOf(name.value, setting, value.value) : value.value;
+    const read = setting ? parseSetting(name.value, setting, value.value) : value.value;
     const problem = validateSetting(settings, name.value, read);
     if (!problem) values[name.value] = read;
     else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.known));
@@ -44,17 +43,17 @@ export function linkConfig(
         value: setting ? value.value : null,
         reason,
       });
-    } else reportWrong(value, problem.expected, reader);
+    } else reportInvalidValue(value, problem.expected, reader);
   }
   const [first] = given ?? [];
   if (first && Object.keys(values).length === given?.length) {
-    const conflict = conflictIn(owner, values);
+    const conflict = findConflict(owner, values);
     if (conflict) reader.report('conflicting-settings', first.name.span, { conflict });
   }
   return values;
 }
 
-function reportWrong({ value, span }: Located<string>, setting: Setting, reader: Reader): void {
+function reportInvalidValue({ value, span }: Located<string>, setting: Setting, reader: Reader): void {
   switch (setting.type) {
     case 'bool':
       reader.wrongValue(span, 'boolean', value);
@@ -73,21 +72,21 @@ function reportWrong({ value, span }: Located<string>, setting: Setting, reader:
   }
 }
 
-/** Some settings fit only together. The producer itself refuses what contradicts idempotence that is on by default. */
-function conflictIn(owner: ConfigOwner, values: ConfigValues): SettingConflict | null {
+/** Finds contradictory settings. If idempotence is on only by default, the producer handles conflicts at run time. */
+function findConflict(owner: ConfigOwner, values: ConfigValues): SettingConflict | null {
   if (owner === 'consumer') return findConsumerConflict(configure(consumerSettings, values));
   return owner === 'producer' && values['enable.idempotence'] === true ? findIdempotenceConflict(values) : null;
 }
 
-/** Whether the broker takes a member with the session timeout of `consumer`, both with Kafka's defaults where they are silent. */
-export function allowsSession(consumer: ConfigValues, broker: ConfigValues): boolean {
+/** Whether the consumer's session timeout is within the broker's bounds. Missing settings have Kafka's defaults. */
+export function allowsSessionTimeout(consumer: ConfigValues, broker: ConfigValues): boolean {
   const timeout = configure(consumerSettings, consumer)['session.timeout.ms'];
   const bounds = configure(brokerSettings, broker);
   return timeout >= bounds['group.min.session.timeout.ms'] && timeout <= bounds['group.max.session.timeout.ms'];
 }
 
-/** A scalar as the setting wants it; what does not fit stays a text, and is told to be wrong. */
-function settingOf(name: string, setting: Setting, text: string): string | number | boolean {
+/** Converts text to the setting's type. Invalid text is returned unchanged, and fails validation later. */
+function parseSetting(name: string, setting: Setting, text: string): string | number | boolean {
   switch (setting.type) {
     case 'bool':
       return text === 'true' ? true : text === 'false' ? false : text;

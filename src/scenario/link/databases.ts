@@ -8,43 +8,43 @@ import type { DatabaseSpec, SchemaSource } from '../setup.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import { linkRows } from './rows.js';
 import { schemaTables } from './statement.js';
-import type { KnownDatabase, SymbolTable } from './symbol-table.js';
+import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
-/** The text of a file beside the scenario, by the name that the scenario gives it, or why there is none. */
+/** Reads a file by its path relative to the scenario. */
 export type ReadFile = (name: string) => { readonly text: string } | { readonly problem: FileProblem };
 
 type ReadDatabase = NonNullable<ReadScenario['databases']>[number];
 
 const reservedDatabases = ['public', 'postgres', 'information_schema', 'inbox_sim'];
 
-/** The databases of a scenario, and the texts of the files they are made from. Tells `known` of their tables. */
+/** Returns the databases and the contents of their schema files. Also sets `symbols.databases`. */
 export function linkDatabases(
   read: ReadScenario,
-  known: SymbolTable,
+  symbols: SymbolTable,
   readFile: ReadFile,
 ): { readonly databases: readonly DatabaseSpec[]; readonly files: readonly string[] } {
-  const { reader } = known;
-  const beyond = read.databases?.[limits.databases];
-  if (beyond) reader.wrongValue(beyond.name.span, { is: 'at-most-databases', count: limits.databases });
+  const { reader } = symbols;
+  const firstOverLimit = read.databases?.[limits.databases];
+  if (firstOverLimit) reader.wrongValue(firstOverLimit.name.span, { is: 'at-most-databases', count: limits.databases });
   const files: string[] = [];
   const entries = read.databases ?? [];
-  const own = entries
+  const primaries = entries
     .filter(({ value }) => !value['replica-of'])
-    .map((entry) => ownDatabase(entry, read, files, readFile, reader));
-  const replicas = entries.flatMap((entry) => replicaOf(entry, entries, own, reader) ?? []);
+    .map((entry) => linkPrimary(entry, read, files, readFile, reader));
+  const replicas = entries.flatMap((entry) => linkReplica(entry, entries, primaries, reader) ?? []);
   for (const { name } of entries) {
     if (reservedDatabases.includes(name.value) || name.value.startsWith('pg_')) {
       reader.report('reserved-name', name.span, { name: name.value });
     }
   }
-  // A replica is made when its primary is there.
-  const all = [...own, ...replicas];
-  known.databases = all.map(({ spec, tables }): KnownDatabase => {
+  // Primaries must be created before their replicas.
+  const all = [...primaries, ...replicas];
+  symbols.databases = all.map(({ spec, tables }): DatabaseSymbol => {
     const { name, replica } = spec;
     const hasReplica = replicas.some((each) => each.spec.replica?.of === name);
     return {
-      ...{ name, tables, isReplica: replica !== null, hasPosition: replica !== null || hasReplica },
-      isPublic: spec.schema.kind === 'own' && mentionsPublic(spec.schema.sql),
+      ...{ name, tables, isReplica: replica !== null, hasWalPosition: replica !== null || hasReplica },
+      usesPublicSchema: spec.schema.kind === 'own' && mentionsPublic(spec.schema.sql),
     };
   });
   return { databases: all.map(({ spec }) => spec), files };
@@ -55,8 +55,8 @@ interface LinkedDatabase {
   readonly tables: readonly string[] | null;
 }
 
-/** Takes the text of the file that it is made from, if it is made from one, into `files`. */
-function ownDatabase(
+/** If the schema comes from a file, appends its contents to `files`. */
+function linkPrimary(
   { name, value }: ReadDatabase,
   read: ReadScenario,
   files: string[],
@@ -64,13 +64,13 @@ function ownDatabase(
   reader: Reader,
 ): LinkedDatabase {
   if (value.lag) reader.wrongValue(value.lag.span, 'lag-of-replica');
-  // A key with a slip of the pen has been told of.
+  // A misspelt key has already been reported.
   if (!value.schema && !reader.isBroken(name.value)) {
     reader.report('missing-key', name.span, { keys: ['schema', 'replica-of'] });
   }
-  const schema = value.schema && schemaOf(value.schema, readFile, reader);
+  const schema = value.schema && linkSchema(value.schema, readFile, reader);
   if (schema?.kind === 'own' && schema.from !== null) files.push(schema.sql);
-  const tables = value.schema ? tablesOf(schema, value.schema, reader) : null;
+  const tables = value.schema ? linkTables(schema, value.schema, reader) : null;
   return {
     tables,
     spec: {
@@ -78,17 +78,17 @@ function ownDatabase(
       line: reader.lineOf(name),
       schema: schema ?? { kind: 'own', sql: '', from: null },
       replica: null,
-      bindings: value.roles ? bindingsOf(value.roles, tables, read, reader) : null,
+      bindings: value.roles ? linkRoles(value.roles, tables, read, reader) : null,
       rows: linkRows(value.rows ?? [], tables, schema?.kind === 'own' ? adaptDefinition(schema.sql) : null, reader),
     },
   };
 }
 
-/** Undefined for a database of its own, and for a replica of nothing that there is. */
-function replicaOf(
+/** Undefined if the entry is not a replica, or if its primary is invalid. */
+function linkReplica(
   { name, value }: ReadDatabase,
   entries: readonly ReadDatabase[],
-  own: readonly LinkedDatabase[],
+  primaries: readonly LinkedDatabase[],
   reader: Reader,
 ): LinkedDatabase | undefined {
   const { 'replica-of': of, lag, schema, roles, rows } = value;
@@ -98,14 +98,14 @@ function replicaOf(
   if (!lag && !reader.isBroken(name.value)) reader.report('missing-key', of.span, { keys: ['lag'] });
   if (lag?.value === 0) reader.wrongValue(lag.span, 'some-lag');
   if (of.value === name.value) return reader.wrongValue(of.span, 'other-primary', of.value);
-  const primary = own.find(({ spec }) => spec.name === of.value);
+  const primary = primaries.find(({ spec }) => spec.name === of.value);
   if (!primary) {
     if (entries.some((entry) => entry.name.value === of.value))
       return reader.wrongValue(of.span, 'no-cascade', of.value);
     return reader.unknownName(
       'database',
       of,
-      own.map(({ spec }) => spec.name),
+      primaries.map(({ spec }) => spec.name),
     );
   }
   const lagMilliseconds = lag && lag.value !== 'manual' ? lag.value : null;
@@ -120,13 +120,13 @@ function replicaOf(
 }
 
 /** A single word is the name of a built-in schema, a path names a file, everything else is SQL. */
-function schemaOf(schema: Located<string>, readFile: ReadFile, reader: Reader): SchemaSource | undefined {
+function linkSchema(schema: Located<string>, readFile: ReadFile, reader: Reader): SchemaSource | undefined {
   const { value, span } = schema;
   if (/^[\w-]+$/.test(value)) {
     if (Object.hasOwn(builtInSchemas, value)) return { kind: 'built-in', name: value };
     return reader.unknownName('schema', schema, Object.keys(builtInSchemas));
   }
-  // No statement begins with a dot and a slash, so that such a name may have blanks in it.
+  // No SQL statement starts with `./` or `../`, so such a path may contain spaces.
   const isPath = /^\.{1,2}[/\\][^\n]*$/.test(value) || (/\.sql$/i.test(value) && !/\s|;/.test(value));
   if (!isPath) return { kind: 'own', sql: value, from: null };
   const file = readFile(value);
@@ -134,14 +134,14 @@ function schemaOf(schema: Located<string>, readFile: ReadFile, reader: Reader): 
   return reader.report('schema-file', span, { file: value, problem: file.problem });
 }
 
-/** Null where only PostgreSQL can tell, and where the schema itself has been found wrong. */
-function tablesOf(schema: SchemaSource | undefined, at: Located<string>, reader: Reader): readonly string[] | null {
+/** Null if the schema is invalid, or if only running it would reveal its tables. */
+function linkTables(schema: SchemaSource | undefined, at: Located<string>, reader: Reader): readonly string[] | null {
   if (!schema) return null;
   if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];
   return schemaTables({ value: adaptDefinition(schema.sql), span: at.span }, schema.from, reader);
 }
 
-function bindingsOf(
+function linkRoles(
   roles: NonNullable<ReadDatabase['value']['roles']>,
   tables: readonly string[] | null,
   read: ReadScenario,

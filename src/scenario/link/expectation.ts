@@ -16,23 +16,22 @@ type ReadState = Read<typeof stateExpectation>;
 export type ReadStepExpectation = Read<typeof stepExpectation>;
 type ReadRow = NonNullable<ReadStepExpectation['rows']>['value'][number];
 type ReadRecord = NonNullable<ReadStepExpectation['records']>['value'][number];
-type OfPartitions = NonNullable<ReadState['offsets']>;
+type ReadPartitionValues = NonNullable<ReadState['offsets']>;
 
-/** What must be so at some point, with every name in it checked. */
-export function linkState(read: Omit<ReadState, 'span'>, known: SymbolTable): StateExpectation {
-  const { reader } = known;
+export function linkState(read: Omit<ReadState, 'span'>, symbols: SymbolTable): StateExpectation {
+  const { reader } = symbols;
   return {
     tables: (read.tables ?? []).map(({ name, value }) => {
       const [database = '', table = ''] = name.value.split('.');
-      known.checkTable(name, database, table);
+      symbols.checkTable(name, database, table);
       return { line: reader.lineOf(name), database, table, rows: value.map(rowOf) };
     }),
-    offsets: ofPartitions(read.offsets ?? [], known),
-    lag: ofPartitions(read.lag ?? [], known),
+    offsets: linkPartitionValues(read.offsets ?? [], symbols),
+    lag: linkPartitionValues(read.lag ?? [], symbols),
     log: (read.log ?? []).flatMap(({ name: topic, value }) => {
-      if (!known.topic(topic)) return [];
+      if (!symbols.topic(topic)) return [];
       return value.map(({ name, value: records }) => {
-        known.checkPartitionName(name, topic.value);
+        symbols.checkPartitionName(name, topic.value);
         return {
           line: reader.lineOf(name),
           topic: topic.value,
@@ -42,68 +41,74 @@ export function linkState(read: Omit<ReadState, 'span'>, known: SymbolTable): St
       });
     }),
     assignment: (read.assignment ?? []).flatMap(({ name, value }) => {
-      if (!known.group(name)) return [];
+      if (!symbols.group(name)) return [];
       const members = value.map((member) => {
-        if (!known.isParticipant(member.name.value))
-          reader.unknownName('process-or-actor', member.name, known.participantNames());
+        if (!symbols.isParticipant(member.name.value))
+          reader.unknownName('process-or-actor', member.name, symbols.participantNames());
         return [member.name.value, member.value.map((partition) => partition.value)] as const;
       });
       return [{ line: reader.lineOf(name), group: name.value, members: Object.fromEntries(members) }];
     }),
     lsn: (read.lsn ?? []).map(({ name, value }) => {
-      const database = known.database(name);
-      if (database && !database.hasPosition) reader.wrongValue(name.span, 'lsn-of-replica', name.value);
+      const database = symbols.database(name);
+      if (database && !database.hasWalPosition) reader.wrongValue(name.span, 'lsn-of-replica', name.value);
       return { line: reader.lineOf(name), database: name.value, lsn: value.value };
     }),
-    ledger: expected(read.ledger, reader, (effects) =>
+    ledger: toExpected(read.ledger, reader, (effects) =>
       effects.map(([effect, event]) => ({ effect: effect?.sql ?? '', event: event?.sql ?? null })),
     ),
-    violates: read.violates ? announcementOf(read.violates, known) : null,
+    violates: read.violates ? linkViolations(read.violates, symbols) : null,
   };
 }
 
-/** What must come of a step. */
-export function linkStepExpectation(read: ReadStepExpectation, known: SymbolTable): StepExpectation {
-  const { reader } = known;
-  for (const by of read.blocked?.value ?? []) if (by.value !== anybody && by.value !== 'false') checkSession(by, known);
-  for (const each of read.resumed?.value ?? []) checkSession('name' in each ? each.name : each, known);
+export function linkStepExpectation(read: ReadStepExpectation, symbols: SymbolTable): StepExpectation {
+  const { reader } = symbols;
+  for (const by of read.blocked?.value ?? [])
+    if (by.value !== anySession && by.value !== 'false') checkSession(by, symbols);
+  for (const each of read.resumed?.value ?? []) checkSession('name' in each ? each.name : each, symbols);
   return {
-    outcome: expected(read.outcome, reader, same<string>),
-    rows: expected(read.rows, reader, (rows) => rows.map(rowOf)),
-    count: expected(read.count, reader, same),
-    tag: expected(read.tag, reader, same),
-    error: expected(read.error, reader, (codes) => codes.map(({ value }) => value)),
-    constraint: expected(read.constraint, reader, same),
-    blocked: expected(read.blocked, reader, (by) => by.map(({ value }) => value).filter((name) => name !== anybody)),
-    resumed: expected(read.resumed, reader, (sessions) =>
+    outcome: toExpected(read.outcome, reader, identity<string>),
+    rows: toExpected(read.rows, reader, (rows) => rows.map(rowOf)),
+    count: toExpected(read.count, reader, identity),
+    tag: toExpected(read.tag, reader, identity),
+    error: toExpected(read.error, reader, (codes) => codes.map(({ value }) => value)),
+    constraint: toExpected(read.constraint, reader, identity),
+    blocked: toExpected(read.blocked, reader, (by) =>
+      by.map(({ value }) => value).filter((name) => name !== anySession),
+    ),
+    resumed: toExpected(read.resumed, reader, (sessions) =>
       sessions.map((each) =>
         'name' in each ? { session: each.name.value, rows: each.value.value } : { session: each.value, rows: null },
       ),
     ),
-    records: expected(read.records, reader, (records) => records.map((record) => recordOf(record))),
-    client: expected(read.client, reader, same<string>),
-    server: expected(read.server, reader, same<string>),
-    state: linkState(read, known),
+    records: toExpected(read.records, reader, (records) => records.map((record) => recordOf(record))),
+    client: toExpected(read.client, reader, identity<string>),
+    server: toExpected(read.server, reader, identity<string>),
+    state: linkState(read, symbols),
   };
 }
 
-/** `blocked: true` names nobody, and `blocked: false` says that nobody was in the way. */
-const anybody = 'true';
+/** `blocked: true` accepts any blocking session. `blocked: false` expects no blocking. */
+const anySession = 'true';
 
-function checkSession(name: Located<string>, known: SymbolTable): void {
-  if (!known.isSession(name.value)) known.reader.unknownName('session', name, known.sessionNames());
+function checkSession(name: Located<string>, symbols: SymbolTable): void {
+  if (!symbols.isSession(name.value)) symbols.reader.unknownName('session', name, symbols.sessionNames());
 }
 
-function same<T>(value: T): T {
+function identity<T>(value: T): T {
   return value;
 }
 
-function expected<T, V>(located: Located<T> | undefined, reader: Reader, change: (value: T) => V): Expected<V> | null {
-  return located ? { line: reader.lineOf(located), value: change(located.value) } : null;
+function toExpected<T, V>(
+  located: Located<T> | undefined,
+  reader: Reader,
+  convert: (value: T) => V,
+): Expected<V> | null {
+  return located ? { line: reader.lineOf(located), value: convert(located.value) } : null;
 }
 
 function rowOf(row: ReadRow): ExpectedRow {
-  // An empty mapping and an empty list are the same row: one without anything to compare.
+  // An empty mapping and an empty list both become an empty row.
   const named = row.flatMap((cell) => ('name' in cell ? [[cell.name.value, cell.value.sql] as const] : []));
   return named.length > 0 ? Object.fromEntries(named) : row.flatMap((cell) => ('sql' in cell ? [cell.sql] : []));
 }
@@ -122,15 +127,15 @@ function recordOf(record: ReadRecord): ExpectedRecord {
   };
 }
 
-function ofPartitions(groups: OfPartitions, known: SymbolTable): ExpectedOfPartition[] {
+function linkPartitionValues(groups: ReadPartitionValues, symbols: SymbolTable): ExpectedOfPartition[] {
   return groups.flatMap(({ name: group, value: topics }) => {
-    known.group(group);
+    symbols.group(group);
     return topics.flatMap(({ name: topic, value: partitions }) => {
-      if (!known.topic(topic)) return [];
+      if (!symbols.topic(topic)) return [];
       return partitions.map(({ name, value }) => {
-        known.checkPartitionName(name, topic.value);
+        symbols.checkPartitionName(name, topic.value);
         return {
-          line: known.reader.lineOf(name),
+          line: symbols.reader.lineOf(name),
           group: group.value,
           topic: topic.value,
           partition: Number(name.value),
@@ -141,18 +146,20 @@ function ofPartitions(groups: OfPartitions, known: SymbolTable): ExpectedOfParti
   });
 }
 
-/** An invariant that the scenario does not list is never judged, so announcing it would wait for ever. */
-function announcementOf(read: NonNullable<ReadState['violates']>, known: SymbolTable): Announcement {
-  const listed = (names: readonly Located<string>[]) => names.flatMap((name) => known.invariant(name) ?? []);
-  const forEach = new Map<string, readonly string[]>();
+/** Accepts only invariants that the scenario lists: others are never evaluated, so they cannot be violated. */
+function linkViolations(read: NonNullable<ReadState['violates']>, symbols: SymbolTable): Announcement {
+  const linkNames = (names: readonly Located<string>[]) => names.flatMap((name) => symbols.invariant(name) ?? []);
+  const byVariant = new Map<string, readonly string[]>();
   for (const { name, value } of read.byVariant) {
-    known.variant(name);
-    forEach.set(name.value, listed(value));
+    symbols.checkVariant(name);
+    byVariant.set(name.value, linkNames(value));
   }
-  const own = known.processes[0]?.variant;
+  const scenarioVariant = symbols.processes[0]?.variant;
   return {
-    line: known.reader.lineAt(read.span.start),
-    own: read.own ? listed(read.own) : ((own === undefined ? undefined : forEach.get(own)) ?? []),
-    byVariant: Object.fromEntries(forEach),
+    line: symbols.reader.lineAt(read.span.start),
+    own: read.own
+      ? linkNames(read.own)
+      : ((scenarioVariant === undefined ? undefined : byVariant.get(scenarioVariant)) ?? []),
+    byVariant: Object.fromEntries(byVariant),
   };
 }

@@ -6,21 +6,20 @@ import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
-import { checkReserved, readerOf } from './actors.js';
+import { checkReserved, linkConsumer } from './actors.js';
 import { linkConfig } from './config.js';
 import { checkSharedDatabases } from './shared-databases.js';
-import type { KnownDatabase, SymbolTable } from './symbol-table.js';
+import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
-/** The processes of a scenario: everybody who runs a program. */
-export function linkProcesses(read: ReadScenario, known: SymbolTable): ProcessSpec[] {
-  const processes = (read.processes ?? []).flatMap((entry) => processOf(entry, known) ?? []);
-  checkSharedDatabases(processes, read.processes ?? [], known.reader);
+export function linkProcesses(read: ReadScenario, symbols: SymbolTable): ProcessSpec[] {
+  const processes = (read.processes ?? []).flatMap((entry) => linkProcess(entry, symbols) ?? []);
+  checkSharedDatabases(processes, read.processes ?? [], symbols.reader);
   return processes;
 }
 
-function processOf({ name, value }: Entry<ReadProcess>, known: SymbolTable): ProcessSpec | undefined {
-  const { reader } = known;
-  checkReserved(name, known);
+function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable): ProcessSpec | undefined {
+  const { reader } = symbols;
+  checkReserved(name, symbols);
   const program = programs.find((candidate) => candidate.name === value.program.value);
   if (!program) {
     reader.unknownName(
@@ -28,22 +27,22 @@ function processOf({ name, value }: Entry<ReadProcess>, known: SymbolTable): Pro
       value.program,
       programs.map((candidate) => candidate.name),
     );
-    return reader.broken(name.value);
+    return reader.markBroken(name.value);
   }
-  if (value.variant) checkVariant(value.variant, program, known);
-  if (value.database) known.database(value.database);
-  const reads = value.group && readerOf({ ...value, group: value.group }, known);
-  const writes = value.topic && known.topic(value.topic);
-  if ((value.group && !reads) || (value.topic && !writes)) return reader.broken(name.value);
+  if (value.variant) checkVariant(value.variant, program, symbols);
+  if (value.database) symbols.database(value.database);
+  const consumer = value.group && linkConsumer({ ...value, group: value.group }, symbols);
+  const topic = value.topic && symbols.topic(value.topic);
+  if ((value.group && !consumer) || (value.topic && !topic)) return reader.markBroken(name.value);
   const knobs: KnobValues = Object.fromEntries(value.knobs.map((knob) => [knob.name.value, knob.value.value]));
-  const set = setVariant(program, value.variant?.value ?? null, knobs);
-  checkKnobs(value, program, set, known);
+  const resolved = setVariant(program, value.variant?.value ?? null, knobs);
+  checkKnobs(value, program, resolved, symbols);
   return {
     name: name.value,
     program: program.name,
-    variant: set.variant.name,
+    variant: resolved.variant.name,
     database: value.database?.value ?? null,
-    reader: reads ?? null,
+    reader: consumer ?? null,
     topic: value.topic?.value ?? null,
     producer: linkConfig('producer', value.producer, reader),
     knobs,
@@ -63,7 +62,7 @@ function checkVariant(
   );
 }
 
-/** Refuses knobs that make no sense together, where the one stands that has to give way. */
+/** Reports conflicting knobs, pointing at the one to change. */
 function checkKnobs(
   value: ReadProcess,
   program: Program,
@@ -82,10 +81,10 @@ function checkKnobs(
     reader.report('knobs-conflict', at.span, { program: program.name, knob, other, why: conflict.why });
     return;
   }
-  // The name of a variant says how its knobs are set.
+  // A named variant fixes some knobs, and the scenario must not contradict them.
   if (!value.variant || value.variant.value === variant.name) return;
-  const making = makingKnobs(program);
-  const stray = value.knobs.find(({ name }) => making.includes(name.value));
+  const fixedKnobs = makingKnobs(program);
+  const stray = value.knobs.find(({ name }) => fixedKnobs.includes(name.value));
   if (!stray) return;
   reader.report('knobs-conflict', stray.value.span, {
     program: program.name,
@@ -95,8 +94,8 @@ function checkKnobs(
   });
 }
 
-/** A database with the tables that programs keep for themselves in it. */
-export function withAddedTables(database: KnownDatabase, processes: readonly ProcessSpec[]): KnownDatabase {
+/** Adds the tables that the processes' variants create in this database. */
+export function withAddedTables(database: DatabaseSymbol, processes: readonly ProcessSpec[]): DatabaseSymbol {
   const { name, tables } = database;
   if (tables === null) return database;
   const users = processes.filter((process) => process.database === name);

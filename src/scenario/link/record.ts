@@ -4,19 +4,19 @@ import type { sentRecord } from '../grammar/record.js';
 import { isJson, type Payload } from '../grammar/values.js';
 import type { ActorContext } from '../steps/word.js';
 import { type Template, templateText, type ValueTemplate } from '../template.js';
-import { type Read, wholeNumber } from '../yaml/rules.js';
+import { type Read, unsignedInteger } from '../yaml/rules.js';
 import type { SymbolTable } from './symbol-table.js';
 
-/** A record as a step writes it, or as an event has it. */
+/** A record that a step sends. Its expressions are evaluated at run time. */
 export interface RecordTemplate {
   readonly topic: string;
   readonly partition: ValueTemplate;
   readonly key: ValueTemplate;
   readonly value: Payload;
   readonly headers: readonly (readonly [name: string, value: ValueTemplate])[];
-  /** CreateTime where the scenario names it; null for the instant of the step. */
+  /** The record's CreateTime; null for the time of the step. */
   readonly timestamp: Instant | null;
-  /** The event that the scenario names; null for a record written out. */
+  /** The name of the scenario's event; null for an inline record. */
   readonly event: string | null;
 }
 
@@ -39,7 +39,7 @@ export function linkRecord(written: Read<typeof sentRecord>, context: ActorConte
   const to = written.partition;
   if (to?.template && !checkPartition(to.template, topic, to.span, symbols)) return undefined;
   if (written.value) checkPayload(written.value.payload, written.value.span, context);
-  const plain = (value: string | null): ValueTemplate => (value === null ? null : [value]);
+  const literal = (value: string | null): ValueTemplate => (value === null ? null : [value]);
   return {
     event: event?.name ?? null,
     topic,
@@ -48,11 +48,11 @@ export function linkRecord(written: Read<typeof sentRecord>, context: ActorConte
       : event?.partition == null
         ? null
         : [String(event.partition)],
-    key: written.key ? written.key.template : plain(event?.key ?? null),
-    value: written.value ? written.value.payload : plain(event?.value ?? null),
+    key: written.key ? written.key.template : literal(event?.key ?? null),
+    value: written.value ? written.value.payload : literal(event?.value ?? null),
     headers: written.headers
       ? written.headers.flatMap((header) => header.map((entry) => [entry.name.value, entry.value.template] as const))
-      : (event?.headers ?? []).map(([header, value]) => [header, plain(value)] as const),
+      : (event?.headers ?? []).map(([header, value]) => [header, literal(value)] as const),
     timestamp: written.timestamp ? Date.parse(written.timestamp.value) : (event?.timestamp ?? null),
   };
 }
@@ -64,7 +64,7 @@ function checkPayload(payload: Payload, span: Span, context: ActorContext): void
 }
 
 /** False for a literal that is not a number of this form. An expression is checked at run time. */
-export function canBeNumber(template: Template, form = wholeNumber): boolean {
+export function canBeNumber(template: Template, form = unsignedInteger): boolean {
   const [only, ...others] = template;
   return others.length > 0 || typeof only !== 'string' || form.test(only);
 }

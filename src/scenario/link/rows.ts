@@ -7,7 +7,7 @@ import { type Located, type Reader, spanFrom } from '../yaml/reader.js';
 
 type ReadRows = NonNullable<NonNullable<ReadScenario['databases']>[number]['value']['rows']>;
 
-/** What a database holds from the start. `definition` is SQL of the scenario's own; null where the schema is built in. */
+/** Links the seed rows of a database. `definition` is the schema's SQL; null for a built-in schema. */
 export function linkRows(
   rows: ReadRows,
   tables: readonly string[] | null,
@@ -15,19 +15,19 @@ export function linkRows(
   reader: Reader,
 ): SeedRows[] {
   if (rows.length === 0) return [];
-  // A value that could not be read is missing for another reason.
-  const isRead = reader.diagnostics.every(({ code }) => code !== 'wrong-type');
-  const columnsOf = definition === null ? new Map<string, Column[]>() : definedColumns(definition);
+  // The grammar drops values of the wrong type. Do not report them again as missing.
+  const allValuesRead = reader.diagnostics.every(({ code }) => code !== 'wrong-type');
+  const columnsByTable = definition === null ? new Map<string, Column[]>() : parseColumns(definition);
   return rows.flatMap(({ name, value }) => {
     if (tables && !tables.includes(name.value)) reader.unknownName('table', name, tables);
     const table = name.value;
-    const columns = columnsOf.get(table) ?? [];
+    const columns = columnsByTable.get(table) ?? [];
     return value.map((row): SeedRows => {
-      // A list of plain values has no names; a list of entries comes from a mapping.
+      // Cells have names only if the row was written as a mapping.
       const named = row.flatMap((cell) => ('name' in cell ? [cell] : []));
       const values = row.map((cell) => ('name' in cell ? cell.value : cell));
       const span = spanFrom(named[0]?.name.span ?? values[0]?.span ?? name.span, values.at(-1)?.span);
-      if (named.length === 0 && isRead) checkMissing(columns.slice(row.length), span, reader);
+      if (named.length === 0 && allValuesRead) checkMissing(columns.slice(row.length), span, reader);
       for (const [at, { sql, span: place }] of values.entries()) {
         const column = named.length === 0 ? columns[at] : columns.find((each) => each.name === named[at]?.name.value);
         if (sql !== null && column?.isDate) checkDate({ value: sql, span: place }, reader);
@@ -42,13 +42,13 @@ export function linkRows(
   });
 }
 
-/** PostgreSQL fills what a row leaves out with NULL, and would say so only of values that are too many. */
-function checkMissing(left: readonly Column[], span: Located<string>['span'], reader: Reader): void {
-  const missing = left.filter(({ hasDefault }) => !hasDefault).map(({ name }) => name);
+/** PostgreSQL rejects extra values, but silently fills missing ones with NULL. */
+function checkMissing(omitted: readonly Column[], span: Located<string>['span'], reader: Reader): void {
+  const missing = omitted.filter(({ hasDefault }) => !hasDefault).map(({ name }) => name);
   if (missing.length > 0) reader.wrongValue(span, { is: 'value-for-columns', columns: missing });
 }
 
-/** `02.01.2026`, where both numbers could be the month. */
+/** Warns of a date such as `02.01.2026`, in which either number could be the month. */
 function checkDate({ value, span }: Located<string>, reader: Reader): void {
   const [, first = '', , second = '', year = ''] = /^(\d\d?)([./-])(\d\d?)\2(\d{4})\b/.exec(value) ?? [];
   if (first === '' || Number(first) === Number(second) || Number(first) > 12 || Number(second) > 12) return;
@@ -62,8 +62,8 @@ interface Column {
   readonly hasDefault: boolean;
 }
 
-/** The columns of the tables of which the text says all: what ALTER TABLE may have changed is left to PostgreSQL. */
-function definedColumns(definition: string): Map<string, Column[]> {
+/** The columns of each table. Skips tables that an ALTER mentions, and all tables if the schema mentions DateStyle. */
+function parseColumns(definition: string): Map<string, Column[]> {
   const found = new Map<string, Column[]>();
   const statements = splitStatements(definition);
   if (statements.some(({ tokens }) => tokens.some(({ value }) => value === 'datestyle'))) return found;
@@ -73,7 +73,7 @@ function definedColumns(definition: string): Map<string, Column[]> {
   for (const { name, start, columns } of tablesOf(definition).tables) {
     const statement = statements.find((each) => each.start <= start && start < each.end);
     if (!columns || !statement || altered.has(name)) continue;
-    const parts = partsOf(statement.tokens);
+    const parts = splitColumnList(statement.tokens);
     found.set(
       name,
       columns.map((column) => columnOf(column, parts.find(([first]) => first?.value === column) ?? [])),
@@ -91,8 +91,8 @@ function columnOf(name: string, part: readonly Token[]): Column {
   };
 }
 
-/** What stands between the commas of the outermost parentheses. */
-function partsOf(tokens: readonly Token[]): Token[][] {
+/** Splits the contents of the outermost parentheses at top-level commas. */
+function splitColumnList(tokens: readonly Token[]): Token[][] {
   const parts: Token[][] = [];
   let depth = 0;
   for (const token of tokens) {

@@ -3,15 +3,15 @@ import { INVARIANTS, type InvariantName, RESERVED_WORDS, type ResetPolicy } from
 import type { Headers } from '../../model/record.js';
 import { withoutPublic } from '../../postgres/sql/adapted-sql.js';
 import { isQuery } from '../../postgres/sql/statement.js';
-import { noState } from '../expectation.js';
+import { emptyStateExpectation } from '../expectation.js';
 import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
 import { constantPayload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import type { ActorSpec, EventSpec, GroupSpec, OwnInvariant } from '../setup.js';
-import { type Entry, plainText } from '../yaml/collections.js';
+import { type Entry, toLocalText } from '../yaml/collections.js';
 import type { Located, Reader } from '../yaml/reader.js';
-import { wholeNumber } from '../yaml/rules.js';
+import { unsignedInteger } from '../yaml/rules.js';
 import { linkActors } from './actors.js';
 import { linkConfig } from './config.js';
 import { linkDatabases, type ReadFile } from './databases.js';
@@ -24,99 +24,102 @@ import { SymbolTable } from './symbol-table.js';
 type ReadInvariant = NonNullable<ReadBranch['invariants']>[number];
 type ReadGroup = NonNullable<ReadBranch['groups']>[number]['value'];
 
-/** Turns what was read into a scenario, and checks that every name in it stands for something. */
+/** Turns the grammar's output into a `Scenario`: resolves names and applies defaults. Errors go to `reader`. */
 export class Linker {
-  readonly known: SymbolTable;
+  readonly symbols: SymbolTable;
 
   constructor(
     readonly read: ReadScenario,
     readonly reader: Reader,
     readonly readFile: ReadFile,
   ) {
-    this.known = new SymbolTable(reader);
+    this.symbols = new SymbolTable(reader);
   }
 
-  /** `hashOf` is given the texts of the SQL files that the scenario names. */
+  /** `hashOf` gets the contents of the scenario's SQL files. */
   link(hashOf: (files: readonly string[]) => string): Scenario {
-    const { read, known, reader } = this;
-    known.topics = (read.topics ?? []).map(({ name, value }) => ({
+    const { read, symbols, reader } = this;
+    symbols.topics = (read.topics ?? []).map(({ name, value }) => ({
       name: name.value,
       partitions: value.partitions.value,
       config: linkConfig('topic', value.config, reader),
     }));
-    known.broker = linkConfig('broker', read.broker, reader);
-    const { databases, files } = linkDatabases(read, known, this.readFile);
-    known.events = (read.events ?? []).flatMap((entry) => this.#event(entry) ?? []);
-    known.groups = (read.groups ?? []).flatMap((entry) => this.#group(entry) ?? []);
-    known.processes = linkProcesses(read, known);
-    known.databases = known.databases.map((database) => withAddedTables(database, known.processes));
-    known.actors = linkActors(read, known);
-    known.actors = [...known.actors, ...this.#producers().map(onlyProducing)];
+    symbols.broker = linkConfig('broker', read.broker, reader);
+    const { databases, files } = linkDatabases(read, symbols, this.readFile);
+    symbols.events = (read.events ?? []).flatMap((entry) => this.#linkEvent(entry) ?? []);
+    symbols.groups = (read.groups ?? []).flatMap((entry) => this.#linkGroup(entry) ?? []);
+    symbols.processes = linkProcesses(read, symbols);
+    symbols.databases = symbols.databases.map((database) => withAddedTables(database, symbols.processes));
+    symbols.actors = linkActors(read, symbols);
+    symbols.actors = [...symbols.actors, ...this.#findImplicitProducers().map(implicitProducer)];
     return {
       id: read.id.value,
       hash: hashOf(files),
-      title: plainText(read.title),
-      teaches: read.teaches ? plainText(read.teaches) : null,
+      title: toLocalText(read.title),
+      teaches: read.teaches ? toLocalText(read.teaches) : null,
       databases,
-      topics: known.topics,
-      events: known.events,
-      processes: known.processes,
-      actors: known.actors,
-      broker: known.broker,
-      branches: this.#branches(),
+      topics: symbols.topics,
+      events: symbols.events,
+      processes: symbols.processes,
+      actors: symbols.actors,
+      broker: symbols.broker,
+      branches: this.#linkBranches(),
     };
   }
 
-  #branches(): BranchSpec[] {
+  #linkBranches(): BranchSpec[] {
     const { read } = this;
     const main = { title: undefined, groups: undefined, invariants: undefined, steps: undefined, end: undefined };
-    if (!read.branches || read.branches.length === 0) return [this.#branch(null, main)];
+    if (!read.branches || read.branches.length === 0) return [this.#linkBranch(null, main)];
     let steps = 0;
     return read.branches.flatMap(({ name, value }) => {
       steps += (read.steps?.length ?? 0) + (value.steps?.length ?? 0) + 1;
-      if (steps <= limits.steps) return [this.#branch(name.value, value)];
+      if (steps <= limits.steps) return [this.#linkBranch(name.value, value)];
       this.reader.wrongValue(name.span, { is: 'at-most-steps', count: limits.steps });
       return [];
     });
   }
 
-  #branch(name: string | null, branch: Omit<ReadBranch, 'span'>): BranchSpec {
-    const { read, known } = this;
+  #linkBranch(name: string | null, branch: Omit<ReadBranch, 'span'>): BranchSpec {
+    const { read, symbols } = this;
     const end = branch.end ?? read.end;
-    const groups = this.#groupsOf(branch.groups ?? []);
-    const { invariants, ownInvariants } = this.#invariants([...(read.invariants ?? []), ...(branch.invariants ?? [])]);
-    // Each branch adds its own partitions, and begins with those of the topic.
-    known.forgetAddedPartitions();
-    const steps = new StepLinker(known).link([...(read.steps ?? []), ...(branch.steps ?? [])]);
+    const groups = this.#overrideGroups(branch.groups ?? []);
+    const { invariants, ownInvariants } = this.#linkInvariants([
+      ...(read.invariants ?? []),
+      ...(branch.invariants ?? []),
+    ]);
+    // Partitions added in one branch must not carry over to the next.
+    symbols.forgetAddedPartitions();
+    const steps = new StepLinker(symbols).link([...(read.steps ?? []), ...(branch.steps ?? [])]);
     return {
       name,
-      title: branch.title ? plainText(branch.title) : null,
+      title: branch.title ? toLocalText(branch.title) : null,
       groups,
       invariants,
       ownInvariants,
       steps,
-      end: end ? linkState(end, known) : noState,
+      end: end ? linkState(end, symbols) : emptyStateExpectation,
     };
   }
 
-  /** The scenario's groups with what a branch says anew of them. */
-  #groupsOf(changes: readonly Entry<ReadGroup>[]): GroupSpec[] {
-    for (const { name } of changes) this.known.group(name);
-    return this.known.groups.map((group) => {
+  /** The scenario's groups with a branch's overrides applied. */
+  #overrideGroups(changes: readonly Entry<ReadGroup>[]): GroupSpec[] {
+    for (const { name } of changes) this.symbols.group(name);
+    return this.symbols.groups.map((group) => {
       const change = changes.find(({ name }) => name.value === group.name)?.value;
       if (!change) return group;
       return {
         ...group,
         reset: (change.reset?.value as ResetPolicy | undefined) ?? group.reset,
-        committed: change.committed ? this.#committed(change.committed, group.topic) : group.committed,
+        committed: change.committed ? this.#linkCommitted(change.committed, group.topic) : group.committed,
       };
     });
   }
 
-  #event({ name, value }: NonNullable<ReadScenario['events']>[number]): EventSpec | undefined {
-    const { known, reader } = this;
-    const topic = known.topic(value.topic);
-    if (!topic) return reader.broken(name.value);
+  #linkEvent({ name, value }: NonNullable<ReadScenario['events']>[number]): EventSpec | undefined {
+    const { symbols, reader } = this;
+    const topic = symbols.topic(value.topic);
+    if (!topic) return reader.markBroken(name.value);
     const constant = (template: ReturnType<typeof constantPayload>, at: Located<unknown>['span']) => {
       if (template === undefined) reader.report('wrong-expression', at, { found: '${...}', why: 'event' });
       return template ?? null;
@@ -126,9 +129,9 @@ export class Linker {
       : null;
     const number = partition === null ? null : Number(partition);
     if (number !== null && value.partition) {
-      if (!wholeNumber.test(partition ?? ''))
+      if (!unsignedInteger.test(partition ?? ''))
         reader.wrongValue(value.partition.span, 'partition-number', partition ?? '');
-      else known.checkPartition({ value: number, span: value.partition.span }, topic.name);
+      else symbols.checkPartition({ value: number, span: value.partition.span }, topic.name);
     }
     const text = constant(constantPayload(value.value.payload), value.value.span);
     return {
@@ -147,72 +150,72 @@ export class Linker {
     };
   }
 
-  #group({ name, value }: NonNullable<ReadScenario['groups']>[number]): GroupSpec | undefined {
-    if (!this.known.topic(value.topic)) return this.reader.broken(name.value);
+  #linkGroup({ name, value }: NonNullable<ReadScenario['groups']>[number]): GroupSpec | undefined {
+    if (!this.symbols.topic(value.topic)) return this.reader.markBroken(name.value);
     return {
       name: name.value,
       topic: value.topic.value,
       reset: (value.reset?.value as ResetPolicy | undefined) ?? 'latest',
-      committed: this.#committed(value.committed ?? [], value.topic.value),
+      committed: this.#linkCommitted(value.committed ?? [], value.topic.value),
     };
   }
 
-  #committed(committed: readonly Entry<Located<number>>[], topic: string): GroupSpec['committed'] {
+  #linkCommitted(committed: readonly Entry<Located<number>>[], topic: string): GroupSpec['committed'] {
     return committed.map(({ name, value }) => {
-      this.known.checkPartitionName(name, topic);
+      this.symbols.checkPartitionName(name, topic);
       return { partition: Number(name.value), offset: value.value };
     });
   }
 
-  /** Whoever produces in some step, and is defined nowhere. */
-  #producers(): string[] {
-    const { read, known } = this;
+  /** The names that produce or enqueue in some step but have no definition. */
+  #findImplicitProducers(): string[] {
+    const { read, symbols } = this;
     const all: ReadStep[] = [...(read.steps ?? []), ...(read.branches ?? []).flatMap(({ value }) => value.steps ?? [])];
     const names = all.flatMap(({ action }) =>
       action?.kind === 'actor' && (action.word === 'produce' || action.word === 'enqueue') ? [action.key.value] : [],
     );
     return [...new Set(names)].filter(
       (name) =>
-        !known.isParticipant(name) &&
+        !symbols.isParticipant(name) &&
         !this.reader.isBroken(name) &&
         !(RESERVED_WORDS as readonly string[]).includes(name),
     );
   }
 
-  /** Also tells `known` which invariants the branch at hand may announce. */
-  #invariants(read: readonly ReadInvariant[]): Pick<BranchSpec, 'invariants' | 'ownInvariants'> {
-    const { known, reader } = this;
+  /** Also sets `symbols.invariants`, the names that `violates` may use in this branch. */
+  #linkInvariants(read: readonly ReadInvariant[]): Pick<BranchSpec, 'invariants' | 'ownInvariants'> {
+    const { symbols, reader } = this;
     const before = reader.diagnostics.length;
     const invariants: InvariantName[] = [];
     const ownInvariants: OwnInvariant[] = [];
     for (const item of read) {
       const name = 'sql' in item ? item.name : item;
-      if ([...invariants, ...ownInvariants.map((own) => own.name)].includes(name.value)) {
+      if ([...invariants, ...ownInvariants.map((custom) => custom.name)].includes(name.value)) {
         reader.report('duplicate-name', name.span, { what: 'invariant', name: name.value });
         continue;
       }
       if ('sql' in item) {
-        const own = this.#ownInvariant(item);
-        if (own) ownInvariants.push(own);
+        const custom = this.#linkCustomInvariant(item);
+        if (custom) ownInvariants.push(custom);
         continue;
       }
-      const built = INVARIANTS.find((name) => name === item.value);
-      if (built) invariants.push(built);
+      const builtIn = INVARIANTS.find((name) => name === item.value);
+      if (builtIn) invariants.push(builtIn);
       else reader.unknownName('invariant', item, INVARIANTS);
     }
-    known.invariants = [...invariants, ...ownInvariants.map(({ name }) => name)];
-    known.invariantsAreRight = reader.diagnostics.length === before;
+    symbols.invariants = [...invariants, ...ownInvariants.map(({ name }) => name)];
+    symbols.invariantsAreValid = reader.diagnostics.length === before;
     return { invariants, ownInvariants };
   }
 
-  #ownInvariant(item: Exclude<ReadInvariant, Located<string>>): OwnInvariant | undefined {
-    const { known, reader } = this;
+  #linkCustomInvariant(item: Exclude<ReadInvariant, Located<string>>): OwnInvariant | undefined {
+    const { symbols, reader } = this;
     const { name, sql, database, message } = item;
     if ((INVARIANTS as readonly string[]).includes(name.value)) {
       return reader.report('reserved-name', name.span, { name: name.value });
     }
-    const [only, ...others] = known.databases;
-    const found = database ? known.database(database) : others.length === 0 ? only : undefined;
+    const [only, ...others] = symbols.databases;
+    const found = database ? symbols.database(database) : others.length === 0 ? only : undefined;
     if (!found) {
       return database
         ? undefined
@@ -228,13 +231,13 @@ export class Linker {
       name: name.value,
       line: reader.lineOf(name),
       database: found.name,
-      sql: found.isPublic ? withoutPublic(sql.value) : sql.value,
-      message: plainText(message),
+      sql: found.usesPublicSchema ? withoutPublic(sql.value) : sql.value,
+      message: toLocalText(message),
     };
   }
 }
 
-/** Whoever only sends needs no definition of its own. */
-function onlyProducing(name: string): ActorSpec {
+/** An actor that only produces needs no definition. */
+function implicitProducer(name: string): ActorSpec {
   return { name, sessions: {}, reader: null, producer: {}, memory: {} };
 }

@@ -4,7 +4,7 @@ import type { ProcessSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
 
-/** Reports processes that share a database although their variants bring different schemas to it. */
+/** Reports processes that share a database although their variants need different schemas. */
 export function checkSharedDatabases(
   processes: readonly ProcessSpec[],
   entries: readonly Entry<unknown>[],

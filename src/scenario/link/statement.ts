@@ -13,14 +13,14 @@ import type { Located, Reader } from '../yaml/reader.js';
 export interface Statement {
   /** As the author wrote it. */
   readonly source: string;
-  /** With `$1`, `$2`, ... where expressions stood. */
+  /** With `$1`, `$2`, ... in place of the expressions. */
   readonly text: string;
   readonly parameters: readonly ValueTemplate[];
 }
 
 /**
- * The tables that a schema definition creates; null where only PostgreSQL can tell. Reports what it may not hold. `file` is
- * the one beside the scenario that it comes from.
+ * Reports unsupported SQL in a schema and returns its table names, or null if only running it would reveal them. `file`
+ * is the schema's file name; null for inline SQL.
  */
 export function schemaTables(
   definition: Located<string>,
@@ -39,8 +39,8 @@ export function schemaTables(
 }
 
 /**
- * A statement of an actor or of an invariant: exactly one, nothing that is refused, its expressions made parameters.
- * `repeatable` are functions that answer the same in every run of this scenario, which elsewhere they do not.
+ * Checks that `source` is exactly one supported statement, and turns its expressions into parameters. `repeatable`
+ * lists functions that are normally nondeterministic, but are deterministic in this scenario.
  */
 export function linkStatement(
   source: Located<string>,
@@ -56,29 +56,29 @@ export function linkStatement(
     return reportRefusal(source, refusal, 'step', reader);
   }
   if (refusal)
-    reader.report('server-only', reader.within(source, refusal), { why: refusal.code, words: refusal.words });
-  if (second) return reader.report('several-statements', reader.within(source, second), {});
+    reader.report('server-only', reader.spanWithin(source, refusal), { why: refusal.code, words: refusal.words });
+  if (second) return reader.report('several-statements', reader.spanWithin(source, second), {});
   for (const span of unrepeatable) {
     if (!repeatable.includes(source.value.slice(span.start, span.end).toLowerCase())) {
       reportUnrepeatable(source, span, reader);
     }
   }
   for (const span of findIdCasts(tokensOf(source.value), reader.idColumns)) {
-    reader.report('plain-transaction-id', reader.within(source, span), {
+    reader.report('plain-transaction-id', reader.spanWithin(source, span), {
       column: source.value.slice(span.start, span.end),
     });
   }
-  if (!bound || !parametersAreGiven(source, params, place, reader)) return undefined;
+  if (!bound || !checkParameters(source, params, place, reader)) return undefined;
   return { statement: bound, operation: kind === 'begin' || kind === 'commit' || kind === 'rollback' ? kind : 'sql' };
 }
 
-/** A statement as the database takes it, which has no schema "public" that its author may name. */
-export function asSent(statement: Statement, isPublic = false): Statement {
-  return isPublic ? { ...statement, text: withoutPublic(statement.text) } : statement;
+/** Removes `public.` qualifiers if the schema uses them: at run time the tables are in another schema. */
+export function adaptStatement(statement: Statement, usesPublicSchema = false): Statement {
+  return usesPublicSchema ? { ...statement, text: withoutPublic(statement.text) } : statement;
 }
 
-/** Expressions become parameters behind the given ones, so that a number too high would silently mean one of them. */
-function parametersAreGiven(
+/** Reports each `$n` without a value. Expressions are numbered after `params`, so it could silently refer to one. */
+function checkParameters(
   source: Located<string>,
   { length }: readonly ValueTemplate[],
   place: 'step' | 'invariant',
@@ -89,12 +89,12 @@ function parametersAreGiven(
     ({ kind, text }) => kind === 'parameter' && !(Number(text.slice(1)) >= 1 && Number(text.slice(1)) <= length),
   );
   for (const token of missing) {
-    reader.report('missing-parameter', reader.within(source, token), { parameter: token.text, given });
+    reader.report('missing-parameter', reader.spanWithin(source, token), { parameter: token.text, given });
   }
   return missing.length === 0;
 }
 
-/** `${...}` outside quotes becomes the next parameter; inside quotes it would be text, which nobody means. */
+/** Replaces each `${...}` with the next parameter. Reports one inside quotes, which would stay literal text. */
 function bindExpressions(
   source: Located<string>,
   params: readonly ValueTemplate[],
@@ -103,31 +103,34 @@ function bindExpressions(
   const parameters: ValueTemplate[] = [...params];
   let text = '';
   let copied = 0;
-  let right = true;
+  let isValid = true;
   for (const { kind, start, end, text: piece } of tokensOf(source.value)) {
     if (kind === 'expression') {
       const parsed = parseTemplate(piece);
       if (parsed.kind === 'template') parameters.push(parsed.template);
       else
-        right =
-          reader.report('wrong-expression', reader.within(source, { start, end }), { found: piece, why: 'syntax' }) ??
-          false;
+        isValid =
+          reader.report('wrong-expression', reader.spanWithin(source, { start, end }), {
+            found: piece,
+            why: 'syntax',
+          }) ?? false;
       text += `${source.value.slice(copied, start)}$${parameters.length}`;
       copied = end;
     } else if (kind === 'other' && source.value.startsWith('${', start)) {
-      // No brace closes it, so that PostgreSQL would be given these signs.
+      // An unclosed `${` would reach PostgreSQL as it is.
       const found = source.value.slice(start).split(/\s/, 1)[0] ?? '';
-      right =
-        reader.report('wrong-expression', reader.within(source, { start, end: start + found.length }), {
+      isValid =
+        reader.report('wrong-expression', reader.spanWithin(source, { start, end: start + found.length }), {
           found,
           why: 'syntax',
         }) ?? false;
     } else if ((kind === 'string' || kind === 'dollar-string' || kind === 'identifier') && /\$\{[^}]*\}/.test(piece)) {
-      right = reader.report('quoted-expression', reader.within(source, { start, end }), { found: piece }) ?? false;
+      isValid =
+        reader.report('quoted-expression', reader.spanWithin(source, { start, end }), { found: piece }) ?? false;
     }
   }
   text += source.value.slice(copied);
-  return right ? { source: source.value, text, parameters } : undefined;
+  return isValid ? { source: source.value, text, parameters } : undefined;
 }
 
 function reportRefusal(
@@ -138,11 +141,11 @@ function reportRefusal(
   file: string | null = null,
 ): undefined {
   const { code, words } = refusal;
-  const span = file === null ? reader.within(source, refusal) : source.span;
+  const span = file === null ? reader.spanWithin(source, refusal) : source.span;
   return reader.report('refused-statement', span, { why: code, words, place, ...(file === null ? {} : { file }) });
 }
 
 function reportUnrepeatable(source: Located<string>, span: Located<string>['span'], reader: Reader): void {
-  if (reader.isFull('wall-clock')) return;
-  reader.report('wall-clock', reader.within(source, span), { word: source.value.slice(span.start, span.end) });
+  if (reader.isAtLimit('wall-clock')) return;
+  reader.report('wall-clock', reader.spanWithin(source, span), { word: source.value.slice(span.start, span.end) });
 }

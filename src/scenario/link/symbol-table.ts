@@ -5,30 +5,33 @@ import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicS
 import type { Entry } from '../yaml/collections.js';
 import type { Located, Reader } from '../yaml/reader.js';
 
-/** A database by what is known of it without PostgreSQL. */
-export interface KnownDatabase {
+/** The facts about a database that are known without running PostgreSQL. */
+export interface DatabaseSymbol {
   readonly name: string;
-  /** The names of its tables; null where only PostgreSQL can tell. */
+  /** Null if only running the schema would reveal its tables. */
   readonly tables: readonly string[] | null;
   readonly isReplica: boolean;
-  /** Whether it is a replica or has one, and so keeps a position. */
-  readonly hasPosition: boolean;
-  /** Whether its definition names its tables with the schema "public"; then its statements may, too. */
-  readonly isPublic: boolean;
+  /** True for a replica and for its primary. Only these track a WAL position. */
+  readonly hasWalPosition: boolean;
+  /** Whether its schema qualifies tables with `public.`. If so, statements may do the same. */
+  readonly usesPublicSchema: boolean;
 }
 
-/** The names of a scenario and what they stand for, in the order in which they were defined. */
+/**
+ * The definitions of a scenario, filled in as the linker proceeds. A look-up that takes a `Located` name reports an
+ * error if the name is unknown; one that takes a string does not.
+ */
 export class SymbolTable {
   topics: readonly TopicSpec[] = [];
   broker: ConfigValues = {};
-  databases: readonly KnownDatabase[] = [];
+  databases: readonly DatabaseSymbol[] = [];
   events: readonly EventSpec[] = [];
   groups: readonly GroupSpec[] = [];
   processes: readonly ProcessSpec[] = [];
   actors: readonly ActorSpec[] = [];
   invariants: readonly string[] = [];
-  /** False after an error among them: what names one is then let pass. */
-  invariantsAreRight = true;
+  /** False if the list of invariants has an error. Any invariant name is then accepted, to avoid follow-up errors. */
+  invariantsAreValid = true;
   readonly #partitionsAdded = new Map<string, number>();
 
   constructor(readonly reader: Reader) {}
@@ -37,7 +40,7 @@ export class SymbolTable {
     return this.#find('topic', name, this.topics);
   }
 
-  database(name: Located<string>): KnownDatabase | undefined {
+  database(name: Located<string>): DatabaseSymbol | undefined {
     return this.#find('database', name, this.databases);
   }
 
@@ -54,35 +57,35 @@ export class SymbolTable {
   }
 
   participant(name: Located<string>): ProcessSpec | ActorSpec | undefined {
-    const found = named(this.processes, name.value) ?? this.actor(name.value);
+    const found = findByName(this.processes, name.value) ?? this.actor(name.value);
     return found ?? this.reader.unknownName('process-or-actor', name, this.participantNames());
   }
 
-  /** Whoever can be crashed and restarted, for a message: processes and actors; nobody where it would not be told. */
+  /** For error messages only: empty once the error limit is reached. */
   participantNames(): string[] {
-    if (this.reader.isFull('unknown-name')) return [];
+    if (this.reader.isAtLimit('unknown-name')) return [];
     return [...this.processes, ...this.actors].map(({ name }) => name);
   }
 
-  /** Whether somebody has a session of this name, as {@link sessionNames} would list it. */
+  /** Whether `name`, written as `participant` or `actor.session`, is a session. */
   isSession(name: string): boolean {
     const { actor, session } = parseSessionName(name);
     const found = this.actor(actor);
     return found
       ? Object.hasOwn(found.sessions, session)
-      : session === '' && named(this.processes, actor) !== undefined;
+      : session === '' && findByName(this.processes, actor) !== undefined;
   }
 
-  /** Sessions by the names that steps and reports have for them; none where it would not be told. */
+  /** For error messages only: empty once the error limit is reached. */
   sessionNames(): string[] {
-    if (this.reader.isFull('unknown-name')) return [];
+    if (this.reader.isAtLimit('unknown-name')) return [];
     const ofActors = this.actors.flatMap(({ name, sessions }) =>
       Object.keys(sessions).map((session) => sessionName(name, session)),
     );
     return [...this.processes.map(({ name }) => name), ...ofActors];
   }
 
-  /** Whoever subscribes to what a group reads; who reads partitions of its own choice takes no part in a rebalance. */
+  /** The subscribers of a group. Consumers with manually assigned partitions take no part in a rebalance. */
   membersOf(group: string): string[] {
     return [...this.processes, ...this.actors].flatMap(({ name, reader }) =>
       reader?.group === group && reader.partitions === null ? [name] : [],
@@ -90,19 +93,19 @@ export class SymbolTable {
   }
 
   isParticipant(name: string): boolean {
-    return named(this.processes, name) !== undefined || named(this.actors, name) !== undefined;
+    return findByName(this.processes, name) !== undefined || findByName(this.actors, name) !== undefined;
   }
 
   actor(name: string): ActorSpec | undefined {
-    return named(this.actors, name);
+    return findByName(this.actors, name);
   }
 
   invariant(name: Located<string>): string | undefined {
-    if (!this.invariantsAreRight || this.invariants.includes(name.value)) return name.value;
+    if (!this.invariantsAreValid || this.invariants.includes(name.value)) return name.value;
     return this.reader.unknownName('listed-invariant', name, this.invariants);
   }
 
-  /** Takes note that a step raises the number of partitions. */
+  /** Raises the topic's partition count to `partitions` for the rest of the branch. */
   addPartitions(topic: string, partitions: number): void {
     this.#partitionsAdded.set(topic, Math.max(partitions, this.partitionCount(topic)));
   }
@@ -112,7 +115,7 @@ export class SymbolTable {
   }
 
   partitionCount(topic: string): number {
-    return this.#partitionsAdded.get(topic) ?? named(this.topics, topic)?.partitions ?? 0;
+    return this.#partitionsAdded.get(topic) ?? findByName(this.topics, topic)?.partitions ?? 0;
   }
 
   checkPartition({ value, span }: Located<number>, topic: string): boolean {
@@ -133,24 +136,24 @@ export class SymbolTable {
   }
 
   checkTable(name: Located<string>, database: string, table: string): void {
-    const found = named(this.databases, database);
+    const found = findByName(this.databases, database);
     if (found && (found.tables === null || found.tables.includes(table))) return;
-    const databases = this.reader.isFull('unknown-name') ? [] : this.databases;
+    const databases = this.reader.isAtLimit('unknown-name') ? [] : this.databases;
     const known = databases.flatMap(({ name: each, tables }) => (tables ?? []).map((one) => `${each}.${one}`));
     this.reader.unknownName('table', name, known);
   }
 
-  variant(name: Located<string>): void {
+  checkVariant(name: Located<string>): void {
     const variants = this.processes.flatMap(
       (process) => programs.find((program) => program.name === process.program)?.variants ?? [],
     );
-    // Without any process there is nothing to compare with, and that has been reported where it is.
+    // The processes may be missing because of an earlier error.
     if (variants.length === 0 && this.reader.diagnostics.length > 0) return;
     this.#find('variant', name, variants);
   }
 
-  /** Reports all but the first of entries that share a name with others, of whatever kind. */
-  checkApart(what: Named, entries: readonly Entry<unknown>[], others: readonly string[]): void {
+  /** Reports each entry whose name is also in `others`. */
+  checkNameClashes(what: Named, entries: readonly Entry<unknown>[], others: readonly string[]): void {
     const taken = new Set(others);
     for (const { name } of entries) {
       if (taken.has(name.value)) this.reader.report('duplicate-name', name.span, { what, name: name.value });
@@ -158,18 +161,18 @@ export class SymbolTable {
   }
 
   #find<T extends { readonly name: string }>(what: Named, name: Located<string>, known: readonly T[]): T | undefined {
-    const found = named(known, name.value);
+    const found = findByName(known, name.value);
     if (found) return found;
-    const names = this.reader.isFull('unknown-name') ? [] : known.map((candidate) => candidate.name);
+    const names = this.reader.isAtLimit('unknown-name') ? [] : known.map((candidate) => candidate.name);
     return this.reader.unknownName(what, name, [...new Set(names)]);
   }
 }
 
-/** The index of each list that has been searched; a list is never changed once it is there. */
+/** Caches an index by name for each searched list. */
 const indexes = new WeakMap<readonly object[], ReadonlyMap<string, object>>();
 
-/** The first of `all` with this name, found without going through them all. */
-export function named<T extends { readonly name: string }>(all: readonly T[], name: string): T | undefined {
+/** Finds the first item with this name. The list must not change afterwards, because its index is cached. */
+export function findByName<T extends { readonly name: string }>(all: readonly T[], name: string): T | undefined {
   let index = indexes.get(all) as ReadonlyMap<string, T> | undefined;
   if (!index) {
     index = new Map(all.toReversed().map((each) => [each.name, each]));

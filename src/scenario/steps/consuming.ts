@@ -1,10 +1,10 @@
 import type { ConsumerSpec } from '../setup.js';
-import { type Located, listed, type Reader } from '../yaml/reader.js';
+import { type Located, type Reader, truncateNames } from '../yaml/reader.js';
 import type { ActorContext } from './word.js';
 
-/** The consumer settings of the step's participant. Reports one that has no group. */
+/** The consumer settings of the step's participant. Reports an error if it has no group. */
 export function findConsumer({ symbols, reader, key, actor, word }: ActorContext): ConsumerSpec | undefined {
-  return symbols.participant(key)?.reader ?? reader.lacking(key.span, { actor, lack: 'group', action: word });
+  return symbols.participant(key)?.reader ?? reader.actorLacks(key.span, { actor, lack: 'group', action: word });
 }
 
 /** Like {@link findConsumer}, and also reports a consumer that assigns its partitions instead of subscribing. */
@@ -12,7 +12,7 @@ export function findSubscriber(context: ActorContext): ConsumerSpec | undefined 
   const consumer = findConsumer(context);
   if (!consumer || consumer.partitions === null) return consumer;
   const { reader, key, actor, word } = context;
-  return reader.lacking(key.span, { actor, lack: 'subscribe', action: word });
+  return reader.actorLacks(key.span, { actor, lack: 'subscribe', action: word });
 }
 
 /** Reports a partition that the consumer does not read. The partitions of a subscriber are known only at run time. */
@@ -26,7 +26,7 @@ export function checkAssigned(
     what: 'assigned-partition',
     name: String(partition.value),
     nearest: [],
-    known: listed(partitions.map(String)),
+    known: truncateNames(partitions.map(String)),
   });
   return false;
 }

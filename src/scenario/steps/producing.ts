@@ -23,7 +23,7 @@ export function linkSend(written: Read<typeof sentRecord>, context: ActorContext
 /** `sent` names all records queued with `as: sent`; `sent.first`, `sent.last` and `sent.0` name one. */
 export function linkQueued(name: Located<string>, { actor, remembered }: ActorContext) {
   const [queue = ''] = name.value.split('.', 1);
-  return remembered.has(actor, queue) ? { actor, name: name.value } : remembered.missing(actor, queue, name.span);
+  return remembered.has(actor, queue) ? { actor, name: name.value } : remembered.reportMissing(actor, queue, name.span);
 }
 
 export function sendText({ record, count }: Send, events: readonly EventSpec[]): string {
@@ -35,7 +35,7 @@ export function sendSubject({ record: { event, topic, key }, count }: Send) {
   return { event: event ?? (key === null ? topic : `${topic} ${templateText(key)}`), ...(count > 1 ? { count } : {}) };
 }
 
-/** The ids of the events that a step really sent or queued: the scenario may have written expressions. */
+/** The event ids that a step sent or queued. They come from the trace, because the step may contain expressions. */
 export function sentEventsText(step: StepEvents): string {
   const { event = '', count } = step.began.subject;
   const queued = eventsOf(step.events, 'record-queued').map((record) => record.event);

@@ -70,7 +70,7 @@ export type StepAction = ActionOf<typeof worldWords> | ActorAction;
 
 const allWords = { ...worldWords, ...actorWords };
 
-// These look-ups forget the types of the single word. Pass a word only values that the same word has returned.
+// These look-ups erase each word's types. Pass a word only values that the same word returned.
 
 export function worldWord(name: WorldStep): WorldWord<unknown, object, StepSubject> {
   return worldWords[name];

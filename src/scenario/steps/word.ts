@@ -3,14 +3,14 @@ import type { ActorStep, Operation, StepModifier } from '../../model/names.js';
 import type { LocalText } from '../../model/text.js';
 import type { StepSubject } from '../../trace/event.js';
 import type { StepEvents } from '../../trace/steps.js';
-import type { Remembered } from '../link/remembered.js';
+import type { RememberedNames } from '../link/remembered-names.js';
 import type { SymbolTable } from '../link/symbol-table.js';
 import type { EventSpec } from '../setup.js';
 import type { ValueTemplate } from '../template.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import type { Rule } from '../yaml/rules.js';
 
-/** The modifiers that only some words take. All other modifiers fit every step. */
+/** The modifiers that a word accepts only if it lists them in `modifiers`. */
 export const RESTRICTED_MODIFIERS = [
   'fault',
   'as',
@@ -22,7 +22,7 @@ export const RESTRICTED_MODIFIERS = [
 ] as const satisfies readonly StepModifier[];
 export type RestrictedModifier = (typeof RESTRICTED_MODIFIERS)[number];
 
-/** The keys of `expect` that are about the step itself. The keys about the state after it fit every step. */
+/** The keys of `expect` that describe the step's result. State keys, such as `tables`, are allowed on every step. */
 export const RESULT_KEYS = [
   'outcome',
   'rows',
@@ -38,7 +38,7 @@ export const RESULT_KEYS = [
 ] as const;
 export type ResultKey = (typeof RESULT_KEYS)[number];
 
-/** The keys of `expect` for any step of a participant. */
+/** The result keys that the steps of participants have in common. */
 export const REQUEST_KEYS: readonly ResultKey[] = ['outcome', 'error', 'client', 'server', 'resumed'];
 
 /**
@@ -52,8 +52,9 @@ export interface StepWord<Written, Action, Subject extends StepSubject, Context>
   readonly grammar: Rule<Written>;
   /** Resolves the names in the value. Returns undefined after reporting an error. */
   link(written: Written, context: Context): Action | undefined;
+  /** The restricted modifiers that this word accepts; none by default. */
   readonly modifiers?: readonly RestrictedModifier[];
-  /** The keys that `expect` may have. Any step can release a lock, so every word takes `resumed`. */
+  /** The result keys allowed in `expect`. Any step can release a lock, so every word lists `resumed`. */
   readonly expects: readonly ResultKey[];
   /** The operations that the step sends, which a fault can hit. */
   operations?(action: Action, symbols: SymbolTable): readonly Operation[];
@@ -79,8 +80,9 @@ export interface ActorContext extends LinkContext {
   readonly key: Located<string>;
   readonly actor: string;
   readonly word: ActorStep;
+  /** The values of the `params` modifier. */
   readonly params: readonly ValueTemplate[];
-  readonly remembered: Remembered;
+  readonly remembered: RememberedNames;
   /** Reports each `${name}` in the template that the actor does not remember at this step. */
   checkReferences(template: ValueTemplate, span: Span): void;
 }

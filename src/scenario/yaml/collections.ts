@@ -27,7 +27,7 @@ export function list<T>(item: Rule<T>): Rule<T[]> {
   };
 }
 
-/** A list, or one item that stands for a list of itself. */
+/** A list, or a single item as shorthand for a list of one. */
 export function oneOrMore<T>(item: Rule<T>): Rule<T[]> {
   const many = list(item);
   return {
@@ -46,7 +46,7 @@ export interface Entry<T> {
   readonly value: T;
 }
 
-/** A mapping from names that the author chooses; `expects` is what a message says of it. */
+/** A mapping whose keys the author chooses. `expects` describes it in error messages. */
 export function entries<T>(
   key: Rule<Located<string>>,
   value: Rule<T>,
@@ -63,12 +63,12 @@ export function entries<T>(
     read: (node, reader) => {
       if (!isMap(node)) return reader.wrongType(node, expects);
       return pairsOf(node).flatMap((pair) => {
-        if (isRestOfText(pair, node)) return restOfText(pair, reader);
+        if (isRestOfText(pair, node)) return reportUnquotedText(pair, reader);
         const name = key.read(pair.key, reader);
-        const before = reader.errors;
+        const errorsBefore = reader.errorCount;
         const read = value.read(valueNode(pair), reader);
-        // What has a slip in one of its parts may lack that part later on, which nobody need be told.
-        if (name && (read === undefined || reader.errors > before)) reader.broken(name.value);
+        // Mark the name as broken, to avoid follow-up errors.
+        if (name && (read === undefined || reader.errorCount > errorsBefore)) reader.markBroken(name.value);
         return name && read !== undefined ? [{ name, value: read }] : [];
       });
     },
@@ -78,13 +78,13 @@ export function entries<T>(
 export interface Field<T, Required extends boolean> {
   readonly rule: Rule<T>;
   readonly required: Required;
-  /** What takes the place of a required value that is missing or wrong. */
-  readonly instead?: T;
+  /** Replaces a required value that is missing or invalid. */
+  readonly fallback?: T;
 }
 
-/** With `instead` the rest of the mapping is looked at even where this is missing or wrong, which is reported all the same. */
-export function required<T>(rule: Rule<T>, instead?: T): Field<T, true> {
-  return instead === undefined ? { rule, required: true } : { rule, required: true, instead };
+/** A missing or invalid value is always reported. With a `fallback`, the rest of the mapping is still linked. */
+export function required<T>(rule: Rule<T>, fallback?: T): Field<T, true> {
+  return fallback === undefined ? { rule, required: true } : { rule, required: true, fallback };
 }
 
 export function optional<T>(rule: Rule<T>): Field<T, false> {
@@ -100,7 +100,7 @@ export type FieldValues<F extends Fields> = {
       : never;
 };
 
-/** A mapping with these keys and no others. A required key that is missing or wrong, with nothing in its place, makes the whole undefined. */
+/** A mapping with only these keys. Reads as undefined if a required field without a fallback is missing or invalid. */
 export function mapping<F extends Fields>(
   fields: F,
 ): Rule<FieldValues<F> & { readonly span: Span }> & { readonly fields: F } {
@@ -113,7 +113,7 @@ export function mapping<F extends Fields>(
     read: (node, reader) => {
       if (!isMap(node)) return reader.wrongType(node, expects);
       const values = new Map<string, unknown>();
-      const meant = new Set<string>();
+      const misspelt = new Set<string>();
       for (const pair of pairsOf(node)) {
         const key = text.read(pair.key, reader);
         if (!key) continue;
@@ -127,18 +127,18 @@ export function mapping<F extends Fields>(
           continue;
         }
         reader.unknownKey(key, names);
-        for (const name of namesIn(valueNode(pair))) reader.broken(name);
-        for (const name of nearest(key.value, names)) meant.add(name);
+        for (const name of namesIn(valueNode(pair))) reader.markBroken(name);
+        for (const name of nearest(key.value, names)) misspelt.add(name);
       }
-      let whole = true;
+      let isComplete = true;
       for (const [name, field] of Object.entries(fields)) {
         if (!field.required || values.get(name) !== undefined) continue;
-        // A key that is there with a slip of the pen has been reported already.
-        if (!values.has(name) && !meant.has(name)) reader.report('missing-key', firstOf(node), { keys: [name] });
-        if (field.instead === undefined) whole = false;
-        else values.set(name, field.instead);
+        // A misspelt key has already been reported as unknown.
+        if (!values.has(name) && !misspelt.has(name)) reader.report('missing-key', startOf(node), { keys: [name] });
+        if (field.fallback === undefined) isComplete = false;
+        else values.set(name, field.fallback);
       }
-      if (!whole) return undefined;
+      if (!isComplete) return undefined;
       return { ...Object.fromEntries(values), span: spanOf(node) } as FieldValues<F> & { readonly span: Span };
     },
   };
@@ -146,21 +146,21 @@ export function mapping<F extends Fields>(
 
 function schemaOf(fields: Fields): JsonSchema {
   const all = Object.entries(fields);
-  const wanted = all.filter(([, field]) => field.required).map(([name]) => name);
+  const requiredKeys = all.filter(([, field]) => field.required).map(([name]) => name);
   return {
     type: 'object',
     properties: Object.fromEntries(all.map(([name, { rule }]) => [name, rule.schema])),
-    ...(wanted.length > 0 ? { required: wanted } : {}),
+    ...(requiredKeys.length > 0 ? { required: requiredKeys } : {}),
     additionalProperties: false,
   };
 }
 
-function restOfText({ key }: NodePair, reader: Reader): [] {
+function reportUnquotedText({ key }: NodePair, reader: Reader): [] {
   reader.report('unquoted-text', spanOf(key), { rest: isScalar(key) ? sourceOf(key) : '' });
   return [];
 }
 
-/** The names that a mapping or a list defines: its keys, or its items and what they call "name". */
+/** The names that a node defines: the keys of a mapping, or the items of a list (or their `name` fields). */
 function namesIn(node: Node): string[] {
   if (isSeq(node)) {
     const names = (node.items as Node[]).map((item) =>
@@ -171,8 +171,8 @@ function namesIn(node: Node): string[] {
   return pairsOf(node).flatMap(({ key }) => (isScalar(key) ? [sourceOf(key)] : []));
 }
 
-/** The beginning of a mapping, where a missing key is pointed out. */
-function firstOf(node: Node): Span {
+/** The first character of a mapping. Errors about missing keys point there. */
+function startOf(node: Node): Span {
   const { start, end } = spanOf(node);
   return { start, end: Math.min(end, start + 1) };
 }
@@ -186,7 +186,7 @@ export function scalarOr<A, B>(first: Rule<A>, second: Rule<B>): Rule<A | B> {
   };
 }
 
-/** A mapping that may be written short: a scalar alone stands for its field `name`. */
+/** A mapping with a short form: a scalar sets only the field `name`. */
 export function shorthand<F extends Fields, Name extends keyof F & string>(
   name: Name,
   long: ReturnType<typeof mapping<F>>,
@@ -199,7 +199,7 @@ export function shorthand<F extends Fields, Name extends keyof F & string>(
       if (!isScalar(node)) return long.read(node, reader);
       const value = rule.read(node, reader);
       if (value === undefined) return undefined;
-      // The other fields are absent, and whoever asks for one gets undefined as in the long form.
+      // The other fields are undefined, as if the long form had omitted them.
       return { [name]: value, span: spanOf(node) } as FieldValues<F> & { readonly span: Span };
     },
   };
@@ -214,14 +214,13 @@ export function listOr<A, B>(first: Rule<A>, second: Rule<B>): Rule<A | B> {
   };
 }
 
-/** A text for users; `plain` where the author gave one text for both languages. */
+/** A text for users. `plain` is true if the author gave one text for both languages. */
 export interface ReadText extends LocalText {
   readonly span: Span;
   readonly plain: boolean;
 }
 
-/** Without where it stood. */
-export function plainText({ en, ru }: ReadText): LocalText {
+export function toLocalText({ en, ru }: ReadText): LocalText {
   return { en, ru };
 }
 
@@ -241,13 +240,13 @@ export const localText: Rule<ReadText> = {
   },
 };
 
-const nowhere: Span = { start: 0, end: 0 };
+const emptySpan: Span = { start: 0, end: 0 };
 
-/** What goes on in the place of a text that is missing. */
-export const noText: ReadText = { en: '', ru: '', span: nowhere, plain: false };
-export const noName: Located<string> = { value: '', span: nowhere };
+/** The fallback for a missing text. */
+export const noText: ReadText = { en: '', ru: '', span: emptySpan, plain: false };
+export const noName: Located<string> = { value: '', span: emptySpan };
 
-/** What a rule reads, and where it stands. */
+/** Adds the span to the value that `rule` reads. */
 export function located<T>(rule: Rule<T>): Rule<Located<T>> {
   return {
     ...rule,

@@ -1,14 +1,14 @@
 import type { LookAlike } from '../../model/diagnostic.js';
 
-/** Cyrillic letters and the Latin ones that stand on the same keys or look the same, in this order. */
+/** Cyrillic letters and, at the same index, the Latin characters that they resemble. */
 const cyrillic = 'АВЕЅІЈКМНОРСТХУЗаеѕіјорсхукмнтв';
 const latin = 'ABESIJKMHOPCTXY3aesijopcxykmhtb';
 
-/** The known name that looks like `name` and is written with letters of another alphabet; null where there is none. */
-export function lookAlike(name: string, known: readonly string[]): LookAlike | null {
-  const wanted = inLatin(name);
+/** Finds a known name that differs from `name` only in Cyrillic and Latin letters that look alike. */
+export function findLookAlike(name: string, known: readonly string[]): LookAlike | null {
+  const latinName = toLatin(name);
   const meant = known.find(
-    (candidate) => candidate.length === name.length && candidate !== name && inLatin(candidate) === wanted,
+    (candidate) => candidate.length === name.length && candidate !== name && toLatin(candidate) === latinName,
   );
   if (meant === undefined) return null;
   const at = meant.split('').findIndex((letter, index) => letter !== name[index]);
@@ -16,6 +16,6 @@ export function lookAlike(name: string, known: readonly string[]): LookAlike | n
   return { meant, letter, alphabet: cyrillic.includes(letter) ? 'cyrillic' : 'latin' };
 }
 
-function inLatin(name: string): string {
+function toLatin(name: string): string {
   return name.replaceAll(/[\u0400-\u04ff]/g, (letter) => latin[cyrillic.indexOf(letter)] ?? letter);
 }

@@ -1,21 +1,21 @@
 import type { Diagnostic } from '../../model/diagnostic.js';
 
 /**
- * Words of a text without quotes that YAML takes for something else: behind a blank, `#3` begins a comment, and `&Co.` at the
- * beginning names an anchor. `lexemes` are those of the whole document, broken or not.
+ * Finds words that YAML silently drops from unquoted text: ` #3` starts a comment, and a leading `&Co.` is an anchor.
+ * `lexemes` cover the whole document, which may be invalid.
  */
-export function lostWords(text: string, lexemes: readonly string[]): Diagnostic<'lost-words'>[] {
+export function findLostWords(text: string, lexemes: readonly string[]): Diagnostic<'lost-words'>[] {
   const aliases = new Set(lexemes.filter((lexeme) => lexeme.startsWith('*')).map((alias) => alias.slice(1)));
   const found: Diagnostic<'lost-words'>[] = [];
   let at = 0;
-  /** What stands before, on the same line: a text without quotes, a colon, or anything else. */
-  let before = '';
+  /** The previous lexeme on this line, or 'text' if that was an unquoted scalar. */
+  let previous = '';
   for (const [index, lexeme] of lexemes.entries()) {
-    if (isMark(lexeme)) continue;
+    if (isLexerMarker(lexeme)) continue;
     const isComment = /^#[\p{L}\p{N}]/u.test(lexeme);
     const isLost = isComment
-      ? before === 'text' || (before === ':' && !hasValueBelow(text, at))
-      : isWord(lexeme) && !aliases.has(lexeme.slice(1)) && isBeforeText(lexemes, index);
+      ? previous === 'text' || (previous === ':' && !hasValueBelow(text, at))
+      : isWordLikeAnchor(lexeme) && !aliases.has(lexeme.slice(1)) && isBeforeText(lexemes, index);
     if (isLost) {
       found.push({
         code: 'lost-words',
@@ -24,31 +24,31 @@ export function lostWords(text: string, lexemes: readonly string[]): Diagnostic<
       });
     }
     at += lexeme.length;
-    if (lexeme.includes('\n')) before = '';
-    else if (lexeme.trim() !== '') before = lexemes[index - 1] === '\u001f' ? 'text' : lexeme;
+    if (lexeme.includes('\n')) previous = '';
+    else if (lexeme.trim() !== '') previous = lexemes[index - 1] === '\u001f' ? 'text' : lexeme;
   }
   return found;
 }
 
-/** An anchor that could be a word. Authors give anchors names of one letter, too. */
-function isWord(lexeme: string): boolean {
+/** Whether an anchor could be a word of prose. Short ones such as `&a` or `&a1` count as real anchors. */
+function isWordLikeAnchor(lexeme: string): boolean {
   return /^&./.test(lexeme) && !/^&[a-z]\d?$/.test(lexeme);
 }
 
-/** Whether a text without quotes follows on the same line. */
+/** Whether unquoted text follows on the same line. */
 function isBeforeText(lexemes: readonly string[], index: number): boolean {
   return lexemes[index + 1]?.trim() === '' && lexemes[index + 2] === '\u001f';
 }
 
-/** The lexer's own marks, which stand for no text. */
-function isMark(lexeme: string): boolean {
+/** The lexer emits these control characters as markers. They do not count towards offsets. */
+export function isLexerMarker(lexeme: string): boolean {
   return ['\u0002', '\u0018', '\u001f', '\ufeff'].includes(lexeme);
 }
 
-/** Whether what belongs to the key before `at` stands on the lines below. */
+/** Whether the key before `at` has its value on the following lines. */
 function hasValueBelow(text: string, at: number): boolean {
   const line = text.slice(text.lastIndexOf('\n', at - 1) + 1, at);
-  const [, blanks = '', dash] = /\n(?:[ \t]*(?:#.*)?\n)*( *)(- )?(?=\S)/.exec(text.slice(at)) ?? [];
-  const own = /^ */.exec(line)?.[0].length ?? 0;
-  return blanks.length > own || (dash !== undefined && blanks.length === own);
+  const [, nextIndent = '', dash] = /\n(?:[ \t]*(?:#.*)?\n)*( *)(- )?(?=\S)/.exec(text.slice(at)) ?? [];
+  const keyIndent = /^ */.exec(line)?.[0].length ?? 0;
+  return nextIndent.length > keyIndent || (dash !== undefined && nextIndent.length === keyIndent);
 }

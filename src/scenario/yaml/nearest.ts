@@ -1,31 +1,31 @@
 import { distance } from 'fastest-levenshtein';
 
-/** How much of a name may be mistyped for another one to be meant. */
-const mistypedShare = 0.34;
+/** The largest edit distance for a suggestion, as a share of the name's length. */
+const maxDistanceRatio = 0.34;
 
-/** Of very many names only the first are compared with what was mistyped. */
-const comparedNames = 1000;
+/** Bounds the cost if there are very many names. */
+const maxCandidates = 1000;
 
-/** The known names that somebody may have meant by `name`, nearest first, three at most. */
+/** Up to three suggestions for a mistyped name, nearest first. */
 export function nearest(name: string, known: readonly string[]): string[] {
-  const wanted = name.toLowerCase();
+  const typed = name.toLowerCase();
   return known
-    .slice(0, comparedNames)
-    .map((candidate) => ({ candidate, contained: wanted.length >= 3 && candidate.toLowerCase().includes(wanted) }))
+    .slice(0, maxCandidates)
+    .map((candidate) => ({ candidate, contained: typed.length >= 3 && candidate.toLowerCase().includes(typed) }))
     .filter(({ candidate, contained }) => {
-      // Texts are at least as far apart as their lengths; that spares comparing a long text with everything.
-      return contained || Math.abs(wanted.length - candidate.length) <= allowed(wanted, candidate);
+      // The length difference is a cheap lower bound on the edit distance.
+      return contained || Math.abs(typed.length - candidate.length) <= maxDistance(typed, candidate);
     })
-    .map(({ candidate, contained }) => ({ candidate, contained, far: distance(wanted, candidate.toLowerCase()) }))
-    .filter(({ candidate, contained, far }) => {
-      const length = Math.max(wanted.length, candidate.length);
-      return contained || (far < length && far <= allowed(wanted, candidate));
+    .map(({ candidate, contained }) => ({ candidate, contained, edits: distance(typed, candidate.toLowerCase()) }))
+    .filter(({ candidate, contained, edits }) => {
+      const length = Math.max(typed.length, candidate.length);
+      return contained || (edits < length && edits <= maxDistance(typed, candidate));
     })
-    .sort((first, second) => first.far - second.far || first.candidate.localeCompare(second.candidate, 'en'))
+    .sort((first, second) => first.edits - second.edits || first.candidate.localeCompare(second.candidate, 'en'))
     .slice(0, 3)
     .map(({ candidate }) => candidate);
 }
 
-function allowed(wanted: string, candidate: string): number {
-  return Math.max(2, Math.floor(Math.max(wanted.length, candidate.length) * mistypedShare));
+function maxDistance(typed: string, candidate: string): number {
+  return Math.max(2, Math.floor(Math.max(typed.length, candidate.length) * maxDistanceRatio));
 }

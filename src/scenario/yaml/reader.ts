@@ -8,16 +8,19 @@ import {
   type Span,
 } from '../../model/diagnostic.js';
 import type { Expected, Found, Named } from '../../model/expected.js';
-import { lookAlike } from './look-alike.js';
+import { findLookAlike } from './look-alike.js';
 import { nearest } from './nearest.js';
 
-/** Collects what is wrong while a document is read, and knows what stands where. */
+/**
+ * Collects diagnostics while a document is read and linked, and maps offsets to lines. The reporting methods return
+ * undefined, so that a rule can fail with `return reader.report(...)`.
+ */
 export class Reader {
   readonly diagnostics: Diagnostic[] = [];
   readonly #counts = { errors: 0, warnings: 0 };
-  /** Columns that hold transaction ids: those that every table has, and those of the schemas that have been read. */
+  /** Columns that hold transaction ids: the system columns, plus those of the schemas linked so far. */
   readonly idColumns = new Set(['xmin', 'xmax']);
-  /** Names whose definition has an error: what refers to them would only repeat it. */
+  /** Names whose definition has an error. References to them cause no further errors. */
   readonly #broken = new Set<string>();
 
   constructor(
@@ -28,28 +31,26 @@ export class Reader {
   report<C extends DiagnosticCode>(code: C, span: Span, args: DiagnosticArgs[C]): undefined {
     const kind = isWarning(code) ? 'warnings' : 'errors';
     this.#counts[kind]++;
-    // The compiler does not see that code and args of one C belong together.
+    // TypeScript cannot correlate `code` and `args` through `C`.
     if (this.#counts[kind] <= limits.diagnostics) this.diagnostics.push({ code, args, span } as Diagnostic);
     return undefined;
   }
 
-  /** How many errors have been reported; a definition during which this grows is a broken one. */
-  get errors(): number {
+  /** The number of errors so far, including those beyond the limit. */
+  get errorCount(): number {
     return this.#counts.errors;
   }
 
-  /** Whether nothing more of this kind would be told, so that looking for the place of it is no use. */
-  isFull(code: DiagnosticCode): boolean {
+  /** Whether a diagnostic with this code would exceed the limit. Callers then skip costly suggestions and spans. */
+  isAtLimit(code: DiagnosticCode): boolean {
     return this.#counts[isWarning(code) ? 'warnings' : 'errors'] >= limits.diagnostics;
   }
 
-  /** Whether something inside of `span` has been reported. */
   hasReportedIn({ start, end }: Span): boolean {
     return this.diagnostics.some(({ span }) => span.start >= start && span.end <= end);
   }
 
-  /** Takes note that `name` is defined, if wrongly. */
-  broken(name: string): undefined {
+  markBroken(name: string): undefined {
     this.#broken.add(name);
     return undefined;
   }
@@ -58,62 +59,65 @@ export class Reader {
     return this.#broken.has(name);
   }
 
-  /** Reports what an actor lacks, unless its own definition has an error. */
-  lacking(span: Span, args: DiagnosticArgs['actor-lacks']): undefined {
+  /** Reports that an actor lacks something that a step needs, unless its definition is broken. */
+  actorLacks(span: Span, args: DiagnosticArgs['actor-lacks']): undefined {
     return this.#broken.has(args.actor) ? undefined : this.report('actor-lacks', span, args);
   }
 
-  /** Reports a name that is not known, with those it may have been meant for. */
+  /** Reports an unknown name, with suggestions. */
   unknownName(what: Named, name: Located<string>, known: readonly string[]): undefined {
     if (this.#broken.has(what === 'session' || what === 'table' ? ownerOf(name.value) : name.value)) return undefined;
-    if (this.#lookAlike(name, name.value, known)) return undefined;
+    if (this.#reportLookAlike(name, name.value, known)) return undefined;
     return this.report('unknown-name', name.span, {
       what,
       name: name.value,
-      nearest: this.isFull('unknown-name') ? [] : nearest(name.value, known),
-      known: listed(known),
+      nearest: this.isAtLimit('unknown-name') ? [] : nearest(name.value, known),
+      known: truncateNames(known),
     });
   }
 
-  /** `step` where the key is that of a step, which may also be the name of an actor. */
+  /** Set `step` for the key of a step, which may also be the name of an actor. */
   unknownKey(key: Located<string>, known: readonly string[], step = false): undefined {
     if (step && this.#broken.has(ownerOf(key.value))) return undefined;
-    if (this.#lookAlike(key, step ? ownerOf(key.value) : key.value, known)) return undefined;
+    if (this.#reportLookAlike(key, step ? ownerOf(key.value) : key.value, known)) return undefined;
     return this.report('unknown-key', key.span, {
       key: key.value,
       step,
-      nearest: this.isFull('unknown-key') ? [] : nearest(key.value, known),
-      known: listed(known),
+      nearest: this.isAtLimit('unknown-key') ? [] : nearest(key.value, known),
+      known: truncateNames(known),
     });
   }
 
-  /** Reports a name that only looks like a known one: of all slips the one that nobody can see. */
-  #lookAlike({ span }: Located<string>, name: string, known: readonly string[]): boolean {
-    const alike = lookAlike(name, known);
+  /**
+   * Reports a name that mixes up Cyrillic and Latin letters. Such a typo is invisible, so it has a separate message.
+   */
+  #reportLookAlike({ span }: Located<string>, name: string, known: readonly string[]): boolean {
+    const alike = findLookAlike(name, known);
     if (alike) this.report('look-alike-letter', span, { name, ...alike });
     return alike !== null;
   }
 
   wrongType(node: Node, expected: Expected): undefined {
-    return this.report('wrong-type', spanOf(node), { expected, found: found(node) });
+    return this.report('wrong-type', spanOf(node), { expected, found: describeNode(node) });
   }
 
-  /** `value` is what stands there, where showing it helps. */
+  /** Pass `value` if the message should quote it. */
   wrongValue(span: Span, expected: Expected, value: string | null = null): undefined {
     return this.report('wrong-value', span, { expected, found: value === null ? null : { text: value } });
   }
 
   /**
-   * Where a piece of a scalar stands in the file. Quotes, escapes and indentation move it, so that it is looked for: the
-   * same piece at the same turn. The whole scalar where it is not found, and where nobody will be told.
+   * Maps a span in a scalar's value to a span in the file. Quotes, escapes and indentation shift offsets, so this
+   * searches the source for the same occurrence of the same text. Returns the whole scalar if the search fails or the
+   * error limit is reached.
    */
-  within({ value, span }: Located<string>, piece: Span): Span {
-    if (this.isFull('wrong-expression')) return span;
+  spanWithin({ value, span }: Located<string>, piece: Span): Span {
+    if (this.isAtLimit('wrong-expression')) return span;
     const wanted = value.slice(piece.start, piece.end);
     const source = this.text.slice(span.start, span.end);
-    let turns = occurrences(value.slice(0, piece.start), wanted);
+    let toSkip = countOccurrences(value.slice(0, piece.start), wanted);
     let at = source.indexOf(wanted);
-    while (turns-- > 0 && at >= 0) at = source.indexOf(wanted, at + wanted.length);
+    while (toSkip-- > 0 && at >= 0) at = source.indexOf(wanted, at + wanted.length);
     return wanted === '' || at < 0 ? span : { start: span.start + at, end: span.start + at + wanted.length };
   }
 
@@ -122,27 +126,27 @@ export class Reader {
   }
 }
 
-/** What a diagnostic keeps of names that are known: as many as a message lists, and one more to tell that there are others. */
-export function listed(names: readonly string[]): readonly string[] {
+/** Keeps as many names as a message lists, plus one to show that there are more. */
+export function truncateNames(names: readonly string[]): readonly string[] {
   return names.slice(0, limits.shownNames + 1);
 }
 
-/** Whose session or table it is. */
+/** The actor of `actor.session`, or the database of `database.table`. */
 function ownerOf(name: string): string {
   return name.split('.', 1)[0] ?? '';
 }
 
-function occurrences(text: string, piece: string): number {
+function countOccurrences(text: string, piece: string): number {
   return piece === '' ? 0 : text.split(piece).length - 1;
 }
 
-/** A value and where it stands. */
+/** A value and its position in the source. */
 export interface Located<T> {
   readonly value: T;
   readonly span: Span;
 }
 
-/** From the beginning of one place to the end of another one. */
+/** From the start of the first span to the end of `last`. */
 export function spanFrom({ start, end }: Span, last: Span | undefined): Span {
   return { start, end: Math.max(end, last?.end ?? end) };
 }
@@ -152,8 +156,8 @@ export function spanOf(node: Node): Span {
   return { start, end };
 }
 
-/** What a message says was found. */
-export function found(node: Node): NonNullable<Found> {
+/** Describes a node for the "found ..." part of a message. */
+export function describeNode(node: Node): NonNullable<Found> {
   if (isMap(node)) return 'mapping';
   if (isSeq(node)) return 'list';
   if (isAlias(node)) return 'alias';
@@ -168,17 +172,17 @@ export function sourceOf(scalar: Scalar): string {
 
 export type NodePair = Pair<Node, Node | null>;
 
-/** The pairs of a mapping in their order; none for anything else. */
+/** Empty if the node is not a mapping. */
 export function pairsOf(node: Node): readonly NodePair[] {
   return isMap(node) ? (node.items as NodePair[]) : [];
 }
 
-/** A key in braces that has no colon: most often the rest of a text with a comma, which nobody has quoted. */
+/** Detects a key without a colon inside braces. It is usually the rest of an unquoted text that contains a comma. */
 export function isRestOfText(pair: NodePair, mapping: Node): boolean {
   return pair.value === null && isMap(mapping) && mapping.flow === true && mapping.items[0] !== pair;
 }
 
-/** The value of a pair; where `? key` has none, an empty scalar just behind the key. */
+/** The value of a pair. If there is none, as in `? key`, an empty scalar just after the key. */
 export function valueNode(pair: NodePair): Node {
   if (pair.value) return pair.value;
   const { end } = spanOf(pair.key);

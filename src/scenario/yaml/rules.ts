@@ -3,16 +3,16 @@ import { parseDuration } from '../../base/time.js';
 import type { Expected, Named } from '../../model/expected.js';
 import { type Located, type Reader, sourceOf, spanOf } from './reader.js';
 
-/** What is written out as a whole number that JavaScript knows exactly, from 0 or of either sign. */
-export const wholeNumber = /^(0|[1-9]\d{0,14})$/;
-export const anyWholeNumber = /^(0|-?[1-9]\d{0,14})$/;
+/** Integers of at most 15 digits, which JavaScript represents exactly. */
+export const unsignedInteger = /^(0|[1-9]\d{0,14})$/;
+export const signedInteger = /^(0|-?[1-9]\d{0,14})$/;
 
 /** A part of a JSON Schema (draft-07). */
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
 /**
- * How one place of a scenario is written. `read` returns undefined after it has reported what is wrong; `expects` is
- * what a message says was expected; `schema` says the same to an editor.
+ * The grammar of one YAML node. `read` returns its value, or undefined after reporting an error. `expects` describes
+ * the node for error messages, and `schema` describes it for editors.
  */
 export interface Rule<T> {
   readonly expects: Expected;
@@ -20,10 +20,10 @@ export interface Rule<T> {
   read(node: Node, reader: Reader): T | undefined;
 }
 
-/** Scalars are read by their source, so that an editor must let numbers and booleans pass where a text is meant. */
+/** Scalars are read as source text, so editors must accept numbers and booleans as text too. */
 const scalarTypes = ['string', 'number', 'boolean'];
 
-/** Any scalar but an empty one, by its source text. */
+/** The source text of a non-empty scalar. */
 export const text: Rule<Located<string>> = {
   expects: 'text',
   schema: { type: scalarTypes },
@@ -33,11 +33,10 @@ export const text: Rule<Located<string>> = {
   },
 };
 
-/** A text that fits `pattern`. */
 export function matching(pattern: RegExp, expects: Expected): Rule<Located<string>> {
   return {
     expects,
-    // Editors know no `u` flag: a pattern with classes of Unicode is left to the program.
+    // Editors do not support the `u` flag, so only the loader checks Unicode patterns.
     schema: pattern.unicode ? text.schema : { type: scalarTypes, pattern: pattern.source },
     read: (node, reader) => {
       if (!isScalar(node) || sourceOf(node) === '') return reader.wrongType(node, expects);
@@ -47,8 +46,8 @@ export function matching(pattern: RegExp, expects: Expected): Rule<Located<strin
   };
 }
 
-/** A whole number from `least` to `most`. */
-export function whole(least: number, most: number): Rule<Located<number>> {
+/** An integer from `least` to `most`, inclusive. */
+export function integer(least: number, most: number): Rule<Located<number>> {
   const expects: Expected = { is: 'whole', least, most };
   return {
     expects,
@@ -56,14 +55,13 @@ export function whole(least: number, most: number): Rule<Located<number>> {
     read: (node, reader) => {
       if (!isScalar(node)) return reader.wrongType(node, expects);
       const source = sourceOf(node);
-      const value = anyWholeNumber.test(source) ? Number(source) : Number.NaN;
+      const value = signedInteger.test(source) ? Number(source) : Number.NaN;
       if (value >= least && value <= most) return { value, span: spanOf(node) };
       return reader.wrongValue(spanOf(node), expects, source);
     },
   };
 }
 
-/** One of a few words. */
 export function oneOf<T extends string>(what: Named, words: readonly T[]): Rule<Located<T>> {
   return {
     expects: { is: 'words', words },
@@ -77,17 +75,17 @@ export function oneOf<T extends string>(what: Named, words: readonly T[]): Rule<
   };
 }
 
-export const yesOrNo: Rule<Located<boolean>> = {
+export const trueOrFalse: Rule<Located<boolean>> = {
   expects: 'boolean',
   schema: { type: 'boolean' },
   read: (node, reader) => {
-    if (!isScalar(node)) return reader.wrongType(node, yesOrNo.expects);
+    if (!isScalar(node)) return reader.wrongType(node, trueOrFalse.expects);
     if (typeof node.value === 'boolean') return { value: node.value, span: spanOf(node) };
-    return reader.wrongValue(spanOf(node), yesOrNo.expects, sourceOf(node));
+    return reader.wrongValue(spanOf(node), trueOrFalse.expects, sourceOf(node));
   },
 };
 
-/** A stretch of virtual time, in milliseconds. */
+/** A duration such as `5s`, read as milliseconds. */
 export const duration: Rule<Located<number>> = {
   expects: 'duration',
   schema: { type: 'string', pattern: '^\\d{1,9}(ms|s|m|min|h|d)$' },
@@ -99,29 +97,29 @@ export const duration: Rule<Located<number>> = {
   },
 };
 
-/** Nothing, or null. */
+/** An empty value or null. */
 export const nothing: Rule<null> = {
   expects: 'nothing',
   schema: { type: 'null' },
   read: (node, reader) => (isScalar(node) && node.value === null ? null : reader.wrongType(node, nothing.expects)),
 };
 
-/** An instant of virtual time in UTC, by its text. */
+/** An ISO 8601 timestamp in UTC, kept as text. */
 export const instant: Rule<Located<string>> = {
   expects: 'instant',
   schema: text.schema,
   read: (node, reader) => {
     const read = text.read(node, reader);
     if (!read) return undefined;
-    const shaped = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,3})?Z$/.test(read.value);
-    const at = shaped ? Date.parse(read.value) : Number.NaN;
+    const isIsoFormat = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,3})?Z$/.test(read.value);
+    const at = isIsoFormat ? Date.parse(read.value) : Number.NaN;
     // 30 February would silently become a day in March.
-    const known = !Number.isNaN(at) && new Date(at).toISOString().slice(0, 19) === read.value.slice(0, 19);
-    return known ? read : reader.wrongValue(read.span, instant.expects, read.value);
+    const isRealDate = !Number.isNaN(at) && new Date(at).toISOString().slice(0, 19) === read.value.slice(0, 19);
+    return isRealDate ? read : reader.wrongValue(read.span, instant.expects, read.value);
   },
 };
 
-/** Any scalar or null (`~`, `null`), as SQL would print it. */
+/** The source text of any scalar. YAML's null (`~`, `null`) means SQL NULL. */
 export const sqlValue: Rule<{ readonly sql: string | null }> = {
   expects: 'value-or-null',
   schema: { type: [...scalarTypes, 'null'] },
@@ -131,15 +129,15 @@ export const sqlValue: Rule<{ readonly sql: string | null }> = {
   },
 };
 
-/** `rule`, with a sentence that an editor shows. */
+/** Adds the help text that editors show. */
 export function described<T>(description: string, rule: Rule<T>): Rule<T> {
   return { ...rule, schema: { ...rule.schema, description } };
 }
 
-/** What `rule` reads. */
+/** The type of value that a rule reads. */
 export type Read<R> = R extends Rule<infer T> ? T : never;
 
-/** Nothing, or null: an operation that needs no further words. */
+/** Also accepts an empty value or null, for an operation whose arguments are optional. */
 export function orNothing<T>(rule: Rule<T>): Rule<T | null> {
   return {
     expects: { is: 'either', of: [rule.expects, 'nothing'] },

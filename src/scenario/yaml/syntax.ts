@@ -15,41 +15,41 @@ import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import type { Diagnostic, Span, YamlProblem } from '../../model/diagnostic.js';
 import { isText } from '../../model/record.js';
-import { lostWords } from './lost-words.js';
+import { findLostWords, isLexerMarker } from './lost-words.js';
 import { type NodePair, pairsOf, sourceOf, spanOf } from './reader.js';
 
 export interface ParsedYaml {
   readonly document: Document.Parsed | null;
   readonly lines: LineCounter;
   readonly diagnostics: readonly Diagnostic[];
-  /** Words that the text may have lost to YAML. */
+  /** Warnings about words that YAML dropped as comments or anchors. */
   readonly lost: readonly Diagnostic[];
 }
 
-/** Reads `text` as one YAML document with positions. Errors are collected; a broken document is not handed on. */
+/** Parses one YAML document and keeps positions. `document` is null if there are errors. */
 export function parseYaml(text: string): ParsedYaml {
   const lines = new LineCounter();
   const lexemes: string[] = [];
-  const tooDeep = deepOffset(text, lexemes);
-  if (tooDeep !== null) {
+  const tooDeepAt = lexWithDepthLimit(text, lexemes);
+  if (tooDeepAt !== null) {
     for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) lines.addNewLine(at + 1);
     const args = { limit: limits.scenarioDepthLevels };
     return {
       document: null,
       lines,
-      diagnostics: [{ code: 'too-deep', args, span: { start: tooDeep, end: tooDeep + 1 } }],
+      diagnostics: [{ code: 'too-deep', args, span: { start: tooDeepAt, end: tooDeepAt + 1 } }],
       lost: [],
     };
   }
-  const document = composed(text, lexemes, lines);
-  // Behind the first of them the parser only guesses, and says of one mistake many things.
+  const document = composeDocument(text, lexemes, lines);
+  // Report only the first error: the later ones usually follow from it.
   const [first] = [...document.errors, ...document.warnings]
     .filter(({ code }) => code !== 'TAG_RESOLVE_FAILED')
     .toSorted((one, other) => one.pos[0] - other.pos[0]);
-  const diagnostics = first ? [complaint(first, text, lexemes)] : foreignParts(document);
-  const lost = lostWords(text, lexemes);
+  const diagnostics = first ? [toDiagnostic(first, text, lexemes)] : findUnsupported(document);
+  const lost = findLostWords(text, lexemes);
   if (diagnostics.length === 0) return { document, lines, diagnostics, lost };
-  // A tab in the indentation makes the parser complain about everything that follows; the tab is what has to go.
+  // A tab in the indentation causes misleading errors, so report the tabs instead.
   const tabs = [...text.matchAll(/^ *\t+/gm)]
     .slice(0, limits.diagnostics)
     .map(({ index, 0: indentation }): Diagnostic => {
@@ -60,8 +60,8 @@ export function parseYaml(text: string): ParsedYaml {
 }
 
 /**
- * Reads a step by itself. An alias in it has no anchor, and could not be written down again; and a typed line has no comment, so
- * words are not lost to one.
+ * Parses a single typed step. Rejects aliases, which could not be written back without their anchors. Lost words are
+ * errors here, because a typed line is not expected to have a comment.
  */
 export function parseStep(text: string): ParsedYaml {
   const parsed = parseYaml(text);
@@ -71,16 +71,16 @@ export function parseStep(text: string): ParsedYaml {
   return diagnostics.length === 0 ? parsed : { ...parsed, document: null, diagnostics };
 }
 
-/** What the parser complains of, at the place where an author has to look. */
-function complaint(
+/** Converts a parser error, and moves its span to the place that the author must fix. */
+function toDiagnostic(
   { code, message, pos: [start, end] }: YAMLParseError | YAMLWarning,
   text: string,
   lexemes: string[],
 ) {
   const problem = problemOf(code, message);
-  const span = within(text, { start, end: Math.max(end, start) });
+  const span = clampSpan(text, { start, end: Math.max(end, start) });
   if (problem === 'unclosed-quote') {
-    const opened = openedAt(lexemes, start);
+    const opened = findOpeningQuote(lexemes, start);
     return syntaxError(problem, { start: opened, end: opened + 1 });
   }
   const line = text.slice(span.start).split('\n', 1)[0] ?? '';
@@ -97,42 +97,37 @@ function complaint(
   );
 }
 
-/** Where the quoted text begins in which `offset` lies, or which ends there. */
-function openedAt(lexemes: readonly string[], offset: number): number {
+/** The offset of the quote that opens the string containing, or ending at, `offset`. */
+function findOpeningQuote(lexemes: readonly string[], offset: number): number {
   let at = 0;
   let opened = offset;
   for (const lexeme of lexemes) {
     if (at >= offset) break;
-    if (isMark(lexeme)) continue;
+    if (isLexerMarker(lexeme)) continue;
     if (/^["']/.test(lexeme)) opened = at;
     at += lexeme.length;
   }
   return opened;
 }
 
-/** The lexer puts out its own marks, which stand for no text, as single control characters. */
-function isMark(token: string): boolean {
-  return token === '\u0002' || token === '\u0018' || token === '\u001f' || token === '\ufeff';
-}
-
 function syntaxError(problem: YamlProblem, span: Span, message = ''): Diagnostic {
   return { code: 'yaml-syntax', args: { problem, message }, span };
 }
 
-/** The parser may point behind the end of the text. */
-function within(text: string, { start, end }: Span): Span {
+/** The parser may point past the end of the text. */
+function clampSpan(text: string, { start, end }: Span): Span {
   return { start: Math.min(start, text.length), end: Math.min(end, text.length) };
 }
 
-/** What YAML allows and a scenario has no use for: keys that stand twice, tags, and texts that no store could hold. */
-function foreignParts(document: Document.Parsed): Diagnostic[] {
+/** Finds what the parser accepts but scenarios do not: duplicate and merge keys, tags, NUL and lone surrogates. */
+function findUnsupported(document: Document.Parsed): Diagnostic[] {
   const found: Diagnostic[] = [];
   const report = (problem: YamlProblem, node: Node) => {
     if (found.length < limits.diagnostics) found.push(syntaxError(problem, spanOf(node)));
   };
   visit(document, {
     Node: (_, node) => {
-      if (isMap(node)) for (const [problem, key] of foreignKeys(pairsOf(node))) report(problem, key);
+      if (isMap(node)) for (const [problem, key] of findUnsupportedKeys(pairsOf(node))) report(problem, key);
       if ('tag' in node && node.tag !== undefined) report('tag', node);
       const text = isScalar(node) ? sourceOf(node) : '';
       if (text.includes('\0')) report('nul', node);
@@ -142,7 +137,7 @@ function foreignParts(document: Document.Parsed): Diagnostic[] {
   return found;
 }
 
-function foreignKeys(pairs: readonly NodePair[]): [problem: YamlProblem, key: Node][] {
+function findUnsupportedKeys(pairs: readonly NodePair[]): [problem: YamlProblem, key: Node][] {
   const seen = new Set<unknown>();
   return pairs.flatMap(({ key }): [YamlProblem, Node][] => {
     if (!isScalar(key)) return [];
@@ -153,8 +148,8 @@ function foreignKeys(pairs: readonly NodePair[]): [problem: YamlProblem, key: No
   });
 }
 
-/** The parser has few codes for many things; its words tell them apart. */
-const problems: readonly (readonly [code: string, words: RegExp, problem: YamlProblem])[] = [
+/** The parser uses one code for several problems, so the message is matched too. The first match wins. */
+const problems: readonly (readonly [code: string, pattern: RegExp, problem: YamlProblem])[] = [
   ['BAD_INDENT', /^Flow/, 'unclosed-bracket'],
   ['BAD_INDENT', /./, 'indentation'],
   ['MISSING_CHAR', /quote/, 'unclosed-quote'],
@@ -173,14 +168,14 @@ const problems: readonly (readonly [code: string, words: RegExp, problem: YamlPr
 ];
 
 function problemOf(code: string, message: string): YamlProblem {
-  return problems.find(([known, words]) => known === code && words.test(message))?.[2] ?? 'other';
+  return problems.find(([known, pattern]) => known === code && pattern.test(message))?.[2] ?? 'other';
 }
 
-/** The same as `parseDocument` of the library, which would divide the text into its lexemes once more. */
-function composed(text: string, lexemes: readonly string[], lines: LineCounter): Document.Parsed {
+/** Like the library's `parseDocument`, but reuses the lexemes instead of lexing again. */
+function composeDocument(text: string, lexemes: readonly string[], lines: LineCounter): Document.Parsed {
   const parser = new Parser(lines.addNewLine);
-  // The parser's own search for keys that stand twice compares each with each.
-  // Named, the schema stays that of YAML 1.2 whatever a %YAML line says.
+  // The parser's check for duplicate keys is quadratic, so `findUnsupportedKeys` does it instead.
+  // An explicit schema keeps YAML 1.2 rules even after a %YAML directive.
   const schema = { schema: 'core', merge: false, uniqueKeys: false, stringKeys: true };
   const composer = new Composer({ ...schema, prettyErrors: false });
   function* tokens() {
@@ -201,17 +196,17 @@ function composed(text: string, lexemes: readonly string[], lines: LineCounter):
 }
 
 /**
- * Where the nesting first goes beyond the limit, or null. Counted on the tokens, before anything is composed: in block
- * style by the columns at which collections begin, in flow style by the open brackets. Hands the lexemes on in `lexemes`.
+ * Appends the lexemes of `text` to `lexemes`. If nesting exceeds the limit, stops and returns that offset. Depth is
+ * counted before any tree is built: by columns in block style, by open brackets in flow style.
  */
-function deepOffset(text: string, lexemes: string[]): number | null {
+function lexWithDepthLimit(text: string, lexemes: string[]): number | null {
   const columns: number[] = [];
   let flow = 0;
   let offset = 0;
   let lineStart = 0;
   for (const token of new Lexer().lex(text)) {
     lexemes.push(token);
-    if (!isMark(token)) {
+    if (!isLexerMarker(token)) {
       if (token === '[' || token === '{') flow++;
       else if (token === ']' || token === '}') flow = Math.max(0, flow - 1);
       else if (flow === 0 && token.trim() !== '' && token !== ':' && token !== '#') {

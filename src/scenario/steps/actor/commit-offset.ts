@@ -2,11 +2,11 @@ import { ownOperations } from '../../../trace/steps.js';
 import { partitionKey } from '../../grammar/names.js';
 import { template } from '../../grammar/values.js';
 import { canBeNumber, checkPartition } from '../../link/record.js';
-import { named } from '../../link/symbol-table.js';
+import { findByName } from '../../link/symbol-table.js';
 import type { ConsumerSpec } from '../../setup.js';
 import { templateText } from '../../template.js';
 import { entries, mapping, optional, shorthand } from '../../yaml/collections.js';
-import { anyWholeNumber, described, type Read, text, yesOrNo } from '../../yaml/rules.js';
+import { described, type Read, signedInteger, text, trueOrFalse } from '../../yaml/rules.js';
 import { findConsumer, onlyPartitionOf } from '../consuming.js';
 import { type ActorContext, defineActorWord, REQUEST_KEYS } from '../word.js';
 
@@ -17,7 +17,7 @@ const commitRule = shorthand(
     partition: optional(template),
     offsets: optional(entries(partitionKey, template)),
     metadata: optional(text),
-    async: optional(yesOrNo),
+    async: optional(trueOrFalse),
   }),
 );
 
@@ -29,13 +29,13 @@ export const commitOffset = defineActorWord({
     const offsets = consumer && listOffsets(written, consumer, context);
     if (!offsets) return undefined;
     if (offsets.length === 0) return reader.report('missing-key', context.key.span, { keys: ['offset'] });
-    const topic = named(symbols.groups, consumer.group)?.topic ?? '';
+    const topic = findByName(symbols.groups, consumer.group)?.topic ?? '';
     for (const { partition, offset } of offsets) {
       context.checkReferences(partition.template, span);
       context.checkReferences(offset.template, span);
       if (!checkPartition(partition.template, topic, partition.span, symbols)) return undefined;
       // A negative offset passes, so that a scenario can show how the client rejects it.
-      if (!canBeNumber(offset.template, anyWholeNumber)) {
+      if (!canBeNumber(offset.template, signedInteger)) {
         return reader.wrongValue(offset.span, 'any-offset', templateText(offset.template));
       }
     }

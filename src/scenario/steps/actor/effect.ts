@@ -4,7 +4,7 @@ import { mapping, optional, required, shorthand } from '../../yaml/collections.j
 import { described, text } from '../../yaml/rules.js';
 import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
-/** The event of the record that the actor fetched last. A scenario cannot write the empty name itself. */
+/** Refers to the event of the last fetched record. The empty name cannot clash with a name in a scenario. */
 const lastFetched: Template = [{ name: '', path: [] }];
 
 export const effect = defineActorWord({

@@ -1,7 +1,7 @@
 import { limits } from '../../../base/limits.js';
 import { partition } from '../../grammar/names.js';
 import { mapping, optional, shorthand } from '../../yaml/collections.js';
-import { described, orNothing, whole } from '../../yaml/rules.js';
+import { described, integer, orNothing } from '../../yaml/rules.js';
 import { checkAssigned, findConsumer } from '../consuming.js';
 import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
@@ -9,7 +9,7 @@ export const fetch = defineActorWord({
   grammar: described(
     'Reads records from the current position.',
     orNothing(
-      shorthand('max', mapping({ max: optional(whole(1, limits.recordsPerFetch)), partition: optional(partition) })),
+      shorthand('max', mapping({ max: optional(integer(1, limits.recordsPerFetch)), partition: optional(partition) })),
     ),
   ),
   canStandAlone: true,

@@ -10,7 +10,7 @@ import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
 export const seek = defineActorWord({
   grammar: described(
-    'Moves the position; commits nothing.',
+    'Moves the consumer to an offset without committing it.',
     mapping({ partition: optional(partition), offset: required(template) }),
   ),
   acceptsProcess: true,

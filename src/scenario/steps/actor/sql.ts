@@ -3,15 +3,15 @@ import { present } from '../../../base/assert.js';
 import { ACTOR_STEPS } from '../../../model/names.js';
 import { parseSessionName, sessionName } from '../../../model/session-name.js';
 import { walPositionFunctions } from '../../../postgres/sql/unrepeatable.js';
-import { reportComment, reportOperation } from '../../link/not-sql.js';
-import { asSent, linkStatement } from '../../link/statement.js';
-import { named } from '../../link/symbol-table.js';
+import { reportCutByComment, reportOperationAsSql } from '../../link/not-sql.js';
+import { adaptStatement, linkStatement } from '../../link/statement.js';
+import { findByName } from '../../link/symbol-table.js';
 import { summarizeSql } from '../../sql-summary.js';
 import { type Located, type Reader, sourceOf, spanOf } from '../../yaml/reader.js';
 import { type Rule, text } from '../../yaml/rules.js';
 import { defineActorWord, REQUEST_KEYS, RESTRICTED_MODIFIERS } from '../word.js';
 
-/** Takes a scalar as written, even an empty one: `link` has the better messages for what is not SQL. */
+/** Accepts any scalar, even an empty one, because `link` gives better errors for text that is not SQL. */
 const anyScalar: Rule<Located<string>> = {
   ...text,
   read: (node, reader) => (isScalar(node) ? { value: sourceOf(node), span: spanOf(node) } : text.read(node, reader)),
@@ -26,18 +26,18 @@ export const sql = defineActorWord({
     if (reportNonSql(source, actor, reader)) return undefined;
     const { sessions } = present(symbols.actor(actor), `actor ${actor}`);
     const names = Object.keys(sessions).map((each) => sessionName(actor, each));
-    if (names.length === 0) return reader.lacking(key.span, { actor, lack: 'database', action: 'SQL' });
+    if (names.length === 0) return reader.actorLacks(key.span, { actor, lack: 'database', action: 'SQL' });
     if (!Object.hasOwn(sessions, session)) return reader.unknownName('session', key, names);
-    const database = named(symbols.databases, sessions[session] ?? '');
+    const database = findByName(symbols.databases, sessions[session] ?? '');
     const linked = linkStatement(
       source,
       context.params,
       reader,
       'step',
-      database?.hasPosition ? walPositionFunctions : [],
+      database?.hasWalPosition ? walPositionFunctions : [],
     );
     if (!linked) return undefined;
-    const statement = asSent(linked.statement, database?.isPublic);
+    const statement = adaptStatement(linked.statement, database?.usesPublicSchema);
     for (const template of statement.parameters) context.checkReferences(template, source.span);
     return { actor, session, statement, operation: linked.operation };
   },
@@ -72,7 +72,7 @@ function reportNonSql(source: Located<string>, actor: string, reader: Reader): b
     reader.wrongValue(source.span, { is: 'actor-action', actor }, source.value);
     return true;
   }
-  return reportOperation(actor, source, reader) || reportComment(source, reader);
+  return reportOperationAsSql(actor, source, reader) || reportCutByComment(source, reader);
 }
 
 function oneLine(statement: string): string {

@@ -1,12 +1,12 @@
 import { limits } from '../../../base/limits.js';
 import { mapping, required } from '../../yaml/collections.js';
-import { described, text, whole } from '../../yaml/rules.js';
+import { described, integer, text } from '../../yaml/rules.js';
 import { defineWorldWord } from '../word.js';
 
 export const addPartitions = defineWorldWord({
   grammar: described(
-    'Raises the number of partitions of a topic; no record moves.',
-    mapping({ topic: required(text), partitions: required(whole(1, limits.partitions)) }),
+    'Raises the number of partitions of a topic. Existing records stay in their partitions.',
+    mapping({ topic: required(text), partitions: required(integer(1, limits.partitions)) }),
   ),
   link({ topic, partitions }, { symbols, reader }) {
     if (!symbols.topic(topic)) return undefined;

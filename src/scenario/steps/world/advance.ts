@@ -5,7 +5,7 @@ import { defineWorldWord } from '../word.js';
 const russianUnits: Readonly<Record<string, string>> = { ms: 'мс', s: 'с', min: 'мин', h: 'ч', d: 'сут' };
 
 export const advance = defineWorldWord({
-  grammar: described('Lets time pass.', duration),
+  grammar: described('Advances the simulated clock.', duration),
   link: ({ value }) => ({ milliseconds: value }),
   expects: ['resumed'],
   script: ({ milliseconds }) => `advance ${formatDuration(milliseconds)}`,

@@ -2,7 +2,7 @@ import { present } from '../../../base/assert.js';
 import { injectableErrors } from '../../../kafka/errors.js';
 import { eventIdOf } from '../../../model/record.js';
 import type { LocalText } from '../../../model/text.js';
-import { named, type SymbolTable } from '../../link/symbol-table.js';
+import { findByName, type SymbolTable } from '../../link/symbol-table.js';
 import { mapping, optional, required, scalarOr } from '../../yaml/collections.js';
 import { described, oneOf, type Read, text } from '../../yaml/rules.js';
 import { defineWorldWord, type LinkContext } from '../word.js';
@@ -62,7 +62,7 @@ export const broker = defineWorldWord({
   storedHeading: ({ text }) => `broker ${text}`,
 });
 
-/** A change of the broker in the words of the scenario language. */
+/** Prints a change with its YAML word first. `heading` splits this text at spaces. */
 export function brokerText(change: BrokerChange): string {
   switch (change.kind) {
     case 'down':
@@ -117,6 +117,6 @@ function linkChange(
 function linkTarget({ event, topic, span }: Read<typeof targetRule>, symbols: SymbolTable): Target | undefined {
   if (topic && !event) return symbols.topic(topic) && { event: null, topic: topic.value };
   if (topic || !event) return symbols.reader.wrongValue(span, 'event-or-topic');
-  const defined = named(symbols.events, event.value);
+  const defined = findByName(symbols.events, event.value);
   return { event: (defined && eventIdOf(defined.value)) ?? event.value, topic: null };
 }

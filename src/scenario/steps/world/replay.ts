@@ -1,12 +1,12 @@
 import { limits } from '../../../base/limits.js';
 import { mapping, optional, required, shorthand } from '../../yaml/collections.js';
-import { described, text, whole } from '../../yaml/rules.js';
+import { described, integer, text } from '../../yaml/rules.js';
 import { defineWorldWord } from '../word.js';
 
 export const replay = defineWorldWord({
   grammar: described(
     'Lets a replica replay the commits of its primary: all, or the given number.',
-    shorthand('replica', mapping({ replica: required(text), commits: optional(whole(1, limits.steps)) })),
+    shorthand('replica', mapping({ replica: required(text), commits: optional(integer(1, limits.steps)) })),
   ),
   link({ replica, commits }, { symbols, reader }) {
     const replicas = symbols.databases.filter(({ isReplica }) => isReplica).map(({ name }) => name);

@@ -9,11 +9,11 @@ import { programOf } from '../../../programs/registry.js';
 import type { OperationDone } from '../../../trace/event.js';
 import { fetchedRecords } from '../../../trace/fetched-records.js';
 import { eventsOf, ownOperations, type StepEvents } from '../../../trace/steps.js';
-import { named } from '../../link/symbol-table.js';
+import { findByName } from '../../link/symbol-table.js';
 import type { ProcessSpec } from '../../setup.js';
 import { type Entry, entries, mapping, optional, required, shorthand } from '../../yaml/collections.js';
 import type { Located, Reader } from '../../yaml/reader.js';
-import { described, type Read, text, whole } from '../../yaml/rules.js';
+import { described, integer, type Read, text } from '../../yaml/rules.js';
 import { defineWorldWord, type LinkContext, RESULT_KEYS } from '../word.js';
 
 /** Where a run stops: when the process has nothing left to do, or before it sends an operation. */
@@ -21,12 +21,12 @@ export type Until = 'idle' | { readonly operation: Operation; readonly occurrenc
 
 const untilRule = shorthand(
   'operation',
-  mapping({ operation: required(text), occurrence: optional(whole(1, limits.faultOccurrence)) }),
+  mapping({ operation: required(text), occurrence: optional(integer(1, limits.faultOccurrence)) }),
 );
 
 export const run = defineWorldWord({
   grammar: described(
-    'Lets a process handle one unit of work.',
+    'Lets a process handle one unit of work, or run to the point given in "until".',
     shorthand(
       'process',
       mapping({ process: required(text), until: optional(untilRule), request: optional(entries(text, text)) }),
@@ -43,7 +43,7 @@ export const run = defineWorldWord({
   },
   modifiers: ['fault'],
   expects: RESULT_KEYS,
-  operations: ({ actor }, { processes }) => operationsOf(programOf(present(named(processes, actor), 'process'))),
+  operations: ({ actor }, { processes }) => operationsOf(programOf(present(findByName(processes, actor), 'process'))),
   script: ({ actor, until, request }) =>
     `run ${actor}${until ? ` until ${untilText(until)}` : ''}${request ? ` request ${requestText(request)}` : ''}`,
   subject: ({ until, request }) => ({

@@ -1,12 +1,12 @@
-import type { ReadScenario } from './grammar/scenario.js';
-import type { ReadStep } from './grammar/step.js';
-import { eventOf } from './grammar/values.js';
-import type { BranchSpec, Scenario, Step } from './scenario.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import type { ReadStep } from '../grammar/step.js';
+import { eventOf } from '../grammar/values.js';
+import type { BranchSpec, Scenario, Step } from '../scenario.js';
+import type { ReadText } from '../yaml/collections.js';
+import type { Reader } from '../yaml/reader.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
-import type { ReadText } from './yaml/collections.js';
-import type { Reader } from './yaml/reader.js';
 
-/** Reports what is legal and surely not meant, in a scenario without errors. */
+/** Warns of things that are legal but probably mistakes. The scenario must have no errors. */
 export function addWarnings(scenario: Scenario, read: ReadScenario, reader: Reader): void {
   const branches = branchSteps(scenario, read);
   for (const steps of branches) addStepWarnings(steps, scenario.processes, reader);
@@ -15,10 +15,10 @@ export function addWarnings(scenario: Scenario, read: ReadScenario, reader: Read
   warnOfLabels(all, reader);
   warnOfTranslations(textsOf(read), reader);
   if (all.length === 0) reader.report('no-steps', read.id.span, {});
-  else if (!isJudged(scenario)) reader.report('nothing-judged', read.id.span, {});
+  else if (!verifiesEveryBranch(scenario)) reader.report('nothing-judged', read.id.span, {});
 }
 
-/** The steps of each branch from the beginning. A scenario without errors has understood every step. */
+/** The steps of each branch, shared ones first. Without errors every step was linked, so the indexes match. */
 function branchSteps({ branches }: Scenario, read: ReadScenario): StepPair[][] {
   const ownSteps = new Map(read.branches?.map(({ name, value }) => [name.value, value.steps]));
   return branches.map((branch) => {
@@ -33,25 +33,25 @@ function branchSteps({ branches }: Scenario, read: ReadScenario): StepPair[][] {
 
 function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ReadScenario, reader: Reader): void {
   const produced = new Set(all.flatMap(({ step }) => ('record' in step && step.record.event) || []));
-  // A record that a step writes out may carry the event as well.
-  const carried = new Set(all.flatMap(({ step }) => ('record' in step && eventOf(step.record.value)) || []));
+  // An inline record may carry the same event id.
+  const producedIds = new Set(all.flatMap(({ step }) => ('record' in step && eventOf(step.record.value)) || []));
   for (const { name, value } of read.events ?? []) {
     const id = eventOf(value.value.payload);
-    if (!produced.has(name.value) && (id === null || !carried.has(id)))
+    if (!produced.has(name.value) && (id === null || !producedIds.has(id)))
       reader.report('never-produced', name.span, { event: name.value });
   }
-  const named = new Set(all.flatMap(({ step }) => namedIn(step)));
+  const named = new Set(all.flatMap(({ step }) => participantsOf(step)));
   for (const { name } of read.actors ?? []) {
     if (!named.has(name.value)) reader.report('unused-actor', name.span, { name: name.value, process: false });
   }
-  // Whoever is not named still works at the end, where the scenario wants everything drained.
+  // With `drained`, every process runs at the end, even if no step names it.
   if (scenario.branches.some(({ invariants }) => invariants.includes('drained'))) return;
   for (const { name } of read.processes ?? []) {
     if (!named.has(name.value)) reader.report('unused-actor', name.span, { name: name.value, process: true });
   }
 }
 
-function namedIn(step: Step): readonly string[] {
+function participantsOf(step: Step): readonly string[] {
   if (step.action === 'rebalance') return step.without;
   return 'actor' in step ? [step.actor] : [];
 }
@@ -97,7 +97,7 @@ function textsOf(read: ReadScenario): NamedText[] {
   return texts;
 }
 
-/** A single word, such as an id, may well be the same in both languages. */
+/** Skips single words, such as ids, which may be the same in both languages. */
 function warnOfTranslations(texts: readonly NamedText[], reader: Reader): void {
   if (texts.every(({ text }) => text.plain)) return;
   for (const { what, text } of texts) {
@@ -105,7 +105,7 @@ function warnOfTranslations(texts: readonly NamedText[], reader: Reader): void {
   }
 }
 
-function isJudged({ branches }: Scenario): boolean {
+function verifiesEveryBranch({ branches }: Scenario): boolean {
   return branches.every(
     (branch) => branch.invariants.length + branch.ownInvariants.length > 0 || expectsAnything(branch),
   );
