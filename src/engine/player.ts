@@ -7,7 +7,7 @@ import { subjectOf } from '../scenario/steps/registry.js';
 import type { StepBegan } from '../trace/event.js';
 import { errorNotes } from './expectations/error-notes.js';
 import type { ExpectationChecker } from './expectations/expectation-checker.js';
-import { checkStep } from './expectations/step-expectations.js';
+import { checkStep, operationsOf } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
 import { FaultPlan } from './operations/fault-plan.js';
 import { Actor } from './participants/actor.js';
@@ -136,8 +136,9 @@ export class Player {
       const events = recorder.events.slice(firstEvent);
       // Query the invariants only now, so that they see the changes of a delayed request.
       const queried = !step.expect?.state.violates || (await this.world.queryInvariants());
-      checkStep(this.checker, queried ? step : withoutViolates(step), events);
-      recorder.notes.push(...errorNotes(step, number, events, recorder.serverMessages));
+      const operations = operationsOf(step, events, plan.operationIds);
+      checkStep(this.checker, queried ? step : withoutViolates(step), events, operations);
+      recorder.notes.push(...errorNotes(step, number, operations, recorder.serverMessages));
     }
     this.#open = this.#open.filter((open) => !isFinished(open));
   }

@@ -338,3 +338,28 @@ describe.each(names)('a program that waits, on %s', (engine) => {
     ]);
   });
 });
+
+describe.each(names)('on %s, the statements that "each" sends after a wait', (engine) => {
+  const unmet = async (steps: string) =>
+    told(await play(on(engine), shop(steps))).filter((line) => line.includes('expected'));
+  const insertEach = (values: string) => `
+  - {C.one: "VALUES ${values}", as: ids}
+  - C.one: INSERT INTO t VALUES (\${each.column1}, 1)
+    each: ids`;
+
+  test('must succeed like the first', async () => {
+    const steps = `${insertEach("('a'), ('a')")}
+    fault: {delay: 1s}
+  - advance: 2s`;
+    expect(await unmet(steps)).toEqual(['3 error: expected -, found 23505']);
+  });
+
+  test('count for their own step, not for the one that released the lock', async () => {
+    const steps = `
+  - C.two: BEGIN
+  - C.two: INSERT INTO t VALUES ('a', 0)${insertEach("('a'), ('b')")}
+    expect: {count: 2}
+  - {C.two: ROLLBACK, expect: {tag: ROLLBACK}}`;
+    expect(await unmet(steps)).toEqual([]);
+  });
+});

@@ -11,8 +11,12 @@ import type { ExpectationChecker } from './expectation-checker.js';
  * Checks a finished step against its `expect`. `events` holds everything since the step began, because a late reply
  * belongs to the step that sent the request.
  */
-export function checkStep(checker: ExpectationChecker, step: Step, events: readonly TraceEvent[]): void {
-  const operations = operationsOf(step, events);
+export function checkStep(
+  checker: ExpectationChecker,
+  step: Step,
+  events: readonly TraceEvent[],
+  operations: readonly OperationDone[],
+): void {
   if (step.expect) checkResults(checker, step, step.expect, operations, lastOutcome(step, events));
   checkUnexpectedErrors(checker, step, operations);
   if (step.expect) checker.checkState(step.expect.state);
@@ -88,13 +92,15 @@ export function expectsErrors({ expect }: Step): boolean {
 }
 
 /** The latest event of each operation of the step. A delayed or blocked operation has several. */
-export function operationsOf(step: Step, events: readonly TraceEvent[]): OperationDone[] {
+export function operationsOf(step: Step, events: readonly TraceEvent[], sentIds: ReadonlySet<number>): OperationDone[] {
   const byId = new Map<number, OperationDone>();
   let withinStep = true;
   for (const event of events) {
     if (event.kind === 'step-ended') withinStep = false;
     if (event.kind !== 'operation' || !('actor' in step) || event.actor !== step.actor) continue;
-    if ((withinStep && !event.arrived) || byId.has(event.id) || step.action === 'run') byId.set(event.id, event);
+    // With `each`, an SQL step may send statements while a later step runs.
+    const isOwn = step.action === 'sql' ? sentIds.has(event.id) : (withinStep && !event.arrived) || byId.has(event.id);
+    if (isOwn || step.action === 'run') byId.set(event.id, event);
   }
   return [...byId.values()];
 }

@@ -38,6 +38,7 @@ export async function sendWithFault(
   resume: (result: ClientResult) => Promise<void>,
 ): Promise<ClientResult> {
   const id = world.recorder.nextOperation();
+  plan.operationIds.add(id);
   const clientError = call.prepare();
   const fault = clientError ? null : plan.take(call.name);
   const operation: PendingOperation = { world, id, sender, call, fault, resume };
