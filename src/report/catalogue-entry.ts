@@ -2,7 +2,7 @@ import { programs } from '../programs/registry.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { CatalogueEntry } from './catalogue.js';
 
-/** What the index of the build has of a scenario. */
+/** Creates a lesson's entry for the index that the build writes. */
 export function catalogueEntry({ id, title, teaches, processes }: Scenario): CatalogueEntry {
   const own = processes.map(({ variant }) => variant);
   const all = processes.flatMap(({ program }) => programs.find(({ name }) => name === program)?.variants ?? []);

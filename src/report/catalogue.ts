@@ -4,16 +4,16 @@ import { chaptersOf } from './lesson-order.js';
 import { paragraph } from './text/layout.js';
 import { paintFor } from './text/paint.js';
 
-/** A bundled scenario as the index of the build has it, so that `list` reads no YAML. */
+/** A lesson in the index that the build writes, so that `list` need not parse YAML. */
 export interface CatalogueEntry {
   readonly id: string;
   readonly title: LocalText;
   readonly teaches: LocalText;
-  /** Every value that `--variant` takes for this scenario; the scenario's own comes first. */
+  /** Every value of `--variant` for this lesson. The variants that it runs by default come first. */
   readonly variants: readonly string[];
 }
 
-/** The scenarios in the order of the course, as a machine reads them. */
+/** The lessons in course order, as JSON. */
 export function renderCatalogueJson(entries: readonly CatalogueEntry[], language: Language): string {
   const list = chaptersOf(entries).flatMap((chapter) =>
     chapter.entries.map(({ id, title, teaches, variants }) => ({
@@ -27,7 +27,7 @@ export function renderCatalogueJson(entries: readonly CatalogueEntry[], language
   return `${JSON.stringify(list, null, 2)}\n`;
 }
 
-/** The course: what there is, by theme, with what each scenario teaches. */
+/** The output of `list`: the lessons by theme, and what each one teaches. */
 export function renderCatalogue(
   entries: readonly CatalogueEntry[],
   language: Language,

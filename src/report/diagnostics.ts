@@ -8,22 +8,19 @@ import type { DiagnosticWording } from './wording/en/diagnostics.js';
 import { en } from './wording/en/diagnostics.js';
 import { ru } from './wording/ru/diagnostics.js';
 
-/** What is said about scenarios, in each language. */
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };
 
-/** Where diagnostics are shown. */
 export interface DiagnosticPlace {
   readonly columns: number;
-  /** Whether a sentence is broken at the width, as on a terminal. */
+  /** Whether to wrap messages at `columns`. True on a terminal; other tools need each message on one line. */
   readonly wraps: boolean;
 }
 
 const elsewhere: DiagnosticPlace = { columns: limits.frameColumns, wraps: false };
 
 /**
- * Diagnostics as people read them: `file:line:column error code: sentence`, then the line with a caret under the place;
- * below them all, once, how to read more. `file` is the name as the user wrote it, `text` what the spans refer to.
- * On a terminal sentences are broken at its width; what a program reads keeps each in one line.
+ * Renders each diagnostic as `file:line:column error code: message` with a code frame, then one hint about `explain`.
+ * `file` is the name as the user typed it, and `text` is the file's content.
  */
 export function renderDiagnostics(
   file: string,
@@ -38,12 +35,12 @@ export function renderDiagnostics(
   return `${blocks.join('\n\n')}\n\n${diagnosticWordings[language].explain(worst.code)}\n`;
 }
 
-/** The one to read more about: the first error, since a warning on a line before it stops nobody. */
+/** The diagnostic to suggest for `explain`: the first error, or else the first warning. */
 export function worstOf(diagnostics: readonly Diagnostic[]): Diagnostic | undefined {
   return diagnostics.find(({ code }) => !isWarning(code)) ?? diagnostics[0];
 }
 
-/** The same, each by itself; where there are very many the last one counts the rest. */
+/** One block of text per diagnostic, up to a limit. An extra block counts the omitted ones. */
 export function diagnosticBlocks(
   file: string,
   text: string,
@@ -67,27 +64,27 @@ export function diagnosticBlocks(
   return left > 0 ? [...blocks, wording.further(left)] : blocks;
 }
 
-/** The line that a span begins in, and carets below it. */
+/** The source line in which a span starts, with carets under the span. */
 export function spanFrame(places: Places, span: Span, columns: number): string[] {
   const { line, column } = places.at(span.start);
   const source = places.line(line);
   const length = Math.max(1, Math.min(span.end, span.start + source.length - column + 1) - span.start);
   const number = ` ${line} | `;
-  // Tabs and what is not seen are shown as one blank, so that the caret stays below what it points at.
+  // Tabs and invisible characters become spaces, to keep the caret aligned.
   const frame = windowAround(blanked(source), column, length, Math.max(20, columns - number.length));
   const margin = number.replace(/\d/g, ' ');
   return [number + frame.text, `${margin}${' '.repeat(frame.column - 1)}${'^'.repeat(frame.length)}`];
 }
 
-/** What a diagnostic says, in one line. */
+/** The message of a diagnostic, on one line. */
 export function diagnosticSentence({ code, args }: Diagnostic, language: Language): string {
   const { sentences } = diagnosticWordings[language];
-  // Code and args of one diagnostic belong together; the compiler loses that when it looks the sentence up.
+  // The args always match the code, but TypeScript cannot prove it after the lookup.
   const sentence = (sentences[code] as (args: unknown) => string)(shortened(args));
   return visible(sentence.length > limits.sentenceChars ? `${sentence.slice(0, limits.sentenceChars)}...` : sentence);
 }
 
-/** A text in place of what is expected, as far as it is short: it may be all of a file. */
+/** Truncates the offending text that a message quotes. It can be as long as the whole file. */
 function shortened(args: unknown): unknown {
   const { found } = args as { readonly found?: string | { readonly text: string } };
   if (typeof found !== 'object' || found === null || found.text.length <= limits.foundChars) return args;
@@ -96,18 +93,18 @@ function shortened(args: unknown): unknown {
 
 interface Frame {
   readonly text: string;
-  /** From 1. */
+  /** 1-based. */
   readonly column: number;
   readonly length: number;
 }
 
 const cut = '…';
 
-/** The part of a line that holds the place pointed at, in at most `width` columns; a sign stands where it is cut. */
+/** Crops a line to `width` columns around `column`, and marks each cut with an ellipsis. */
 function windowAround(line: string, column: number, length: number, width: number): Frame {
   const text = line.trimEnd();
   if (text.length <= width && column <= width) return { text, column, length: Math.min(length, width - column + 1) };
-  // So much of what stands before the place that it can be recognised.
+  // Keep some context to the left of the caret.
   const before = Math.min(20, width >> 2);
   const start = column > width - before ? column - 1 - before : 0;
   const left = start > 0 ? cut : '';

@@ -4,10 +4,7 @@ import { lineDifference } from './line-difference.js';
 import type { ShownCounts } from './report.js';
 import type { TraceWords } from './stored-words/words.js';
 
-/**
- * How something that was expected differs from what was found: a sentence where both are one line each, else the lines
- * of both, those that only one of them has with a sign before them.
- */
+/** Describes an unmet expectation: a sentence if each side has at most one line, otherwise a diff. */
 export function differenceLines(
   expectation: Expectation,
   wording: TraceWords,
@@ -25,7 +22,7 @@ export function differenceLines(
   ];
 }
 
-/** An expectation that was not met in a few words: each side on one line, as far as it is short. */
+/** Describes an unmet expectation on one line. Long values are truncated. */
 export function unmetInShort(expectation: Expectation, wording: TraceWords, { unmetChars }: ShownCounts): string {
   const short = (lines: readonly string[]) => inShort(lines.map(shownLine), unmetChars);
   return unmetText(expectation, short(expectation.expected), short(expectation.found), wording);
@@ -36,7 +33,7 @@ function unmetText({ subject, expected: [only] }: Expectation, expected: string,
   return wording.unmet(subjectText(subject, wording), expected, found);
 }
 
-/** The trace names what it is about in the words of no language in particular, which are English. */
+/** Translates the subject of an expectation, which is always English in the trace. */
 function subjectText(subject: string, { subjects }: TraceWords): string {
   const [, what, group = '', partition = ''] = /^(offset|lag) of (.*) in (\S+)$/.exec(subject) ?? [];
   if (what === 'offset' || what === 'lag') return subjects[what](group, partition);
@@ -46,7 +43,7 @@ function subjectText(subject: string, { subjects }: TraceWords): string {
   return membersOf === undefined ? subject : subjects.members(membersOf);
 }
 
-/** Rows and records are compared as JSON, and no event as `~`; a reader knows the one as the other from the tables: NULL. */
+/** Expectations encode a missing value as JSON `null` and a missing event as `~`. Prints both as NULL. */
 function shownLine(line: string): string {
   if (line === '~') return 'NULL';
   return /^[[{]/.test(line)
@@ -54,7 +51,6 @@ function shownLine(line: string): string {
     : line;
 }
 
-/** One side of a difference on one line, as far as it is short. */
 function inShort(lines: readonly string[], most: number): string {
   const characters = Array.from(lines.join(', ') || '-');
   return characters.length <= most ? characters.join('') : `${characters.slice(0, most - 1).join('')}…`;

@@ -1,4 +1,4 @@
-/** JSON in which no character can steer a terminal: inside strings JSON may write any character as an escape. */
+/** Like `JSON.stringify`, but also escapes the characters that could control a terminal. */
 export function escapedJson(value: unknown, indent?: number): string {
   return JSON.stringify(value, null, indent).replace(/[\u007f-\u009f\p{Cf}\u2028\u2029]/gu, escaped);
 }

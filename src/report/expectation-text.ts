@@ -8,7 +8,7 @@ import type {
 } from '../scenario/expectation.js';
 import type { SubjectWording } from './wording/en/end.js';
 
-/** What must come of a step, each part in the words of the scenario language. */
+/** Formats each part of a step's `expect` in the scenario language. */
 export function expectationTexts(expect: StepExpectation, subjects: SubjectWording): string[] {
   const { outcome, rows, count, tag, error, constraint, blocked, resumed, records, client, server, state } = expect;
   const errors = error && { value: error.value.length === 1 ? error.value[0] : listText(error.value) };
@@ -27,7 +27,7 @@ export function expectationTexts(expect: StepExpectation, subjects: SubjectWordi
   ];
 }
 
-/** What must be so at some point, each part in the words of the scenario language. */
+/** Formats each part of an expected state in the scenario language. */
 export function stateTexts(
   { tables, offsets, lag, log, assignment, lsn, ledger, violates }: StateExpectation,
   subjects: SubjectWording,
@@ -67,7 +67,7 @@ function rowsText(rows: readonly ExpectedRow[]): string {
   return listText(rows.map(rowText));
 }
 
-/** A row by its values, or by some of its columns. */
+/** Formats a row as `[value, ...]` or `{column: value, ...}`. */
 export function rowText(row: ExpectedRow): string {
   if (Array.isArray(row)) return listText((row as readonly SqlValue[]).map(valueText));
   return namedText(Object.entries(row as Readonly<Record<string, SqlValue>>));

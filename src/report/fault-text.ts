@@ -1,7 +1,7 @@
 import { formatDuration } from '../base/time.js';
 import type { Arrival, Fault } from '../model/fault.js';
 
-/** A fault in the words of the scenario language: `lost-reply`, `error: 53300`, `delay: 5s`, `lost-request, noticed: later`. */
+/** Formats a fault in the scenario language: `lost-reply`, `error: 53300`, `lost-request, noticed: later`. */
 export function faultText(fault: Fault): string {
   switch (fault.kind) {
     case 'error':

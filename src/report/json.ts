@@ -27,12 +27,12 @@ import type { TraceWords } from './stored-words/words.js';
 
 const traceWords: Readonly<Record<Language, TraceWords>> = { en: traceEn, ru: traceRu };
 
-/** The report as JSON, indented so that changes of it read well in a comparison. */
+/** The JSON trace, indented so that its diffs are readable. */
 export function renderJson(report: Report): string {
   return `${escapedJson(traceDocument(report), 2)}\n`;
 }
 
-/** The report as the contract for machines has it. */
+/** Builds the JSON trace. Users store traces, so a release may add keys but must not change existing ones. */
 export function traceDocument({ scenario, runs, options }: Report): TraceDocument {
   const [first, ...others] = runs.map((run) => ({ ...branchDocument(run, options.lang), verdict: run.verdict }));
   return {
@@ -68,7 +68,7 @@ function branchDocument(run: Run, language: Language): BranchDocument {
   };
 }
 
-/** A step as the JSON has it; `world` names the columns of the tables. */
+/** One step of the JSON trace. `world` supplies the column names. */
 export function stepDocument({ began, events }: StepEvents, world: WorldState, language: Language): StepDocument {
   const concluded = eventsOf(events, 'concluded');
   return {

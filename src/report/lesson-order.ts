@@ -1,14 +1,14 @@
 import type { LocalText } from '../model/text.js';
 
-/** A part of the course that the bundled scenarios make up. */
+/** A group of related lessons. */
 export interface Theme {
   readonly id: string;
   readonly title: LocalText;
-  /** In the order in which they are read. */
+  /** Lesson ids in reading order. */
   readonly scenarios: readonly string[];
 }
 
-/** The course: the lessons on an inbox first, then those on an outbox and on reading what one has written. */
+/** All lessons in reading order: the inbox, then the outbox, then reading your own writes. */
 export const course: readonly Theme[] = [
   {
     id: 'twice',
@@ -72,7 +72,7 @@ export const course: readonly Theme[] = [
   },
 ];
 
-/** Lessons that differ in one thing, and end differently because of it. */
+/** Pairs of lessons that differ in one detail and therefore end differently. */
 export const twins: readonly (readonly string[])[] = [
   ['commit-lost-in-network', 'commit-never-arrived'],
   ['crash-before-offset-commit', 'offset-before-commit'],
@@ -83,7 +83,6 @@ export const twins: readonly (readonly string[])[] = [
   ['stale-dashboard', 'read-from-write-side'],
 ];
 
-/** A theme with whatever `entries` belong to it. */
 export interface Chapter<Entry> {
   readonly theme: Theme;
   readonly entries: readonly Entry[];
@@ -91,7 +90,7 @@ export interface Chapter<Entry> {
 
 const others: Theme = { id: 'others', title: { en: 'Other scenarios', ru: 'Другие сценарии' }, scenarios: [] };
 
-/** `entries` by theme, in the order of the course; those that stand in none come last. */
+/** Groups `entries` by theme, in course order. Entries without a theme come last. */
 export function chaptersOf<Entry extends { readonly id: string }>(entries: readonly Entry[]): Chapter<Entry>[] {
   const byId = new Map(entries.map((entry) => [entry.id, entry]));
   const chapters = course.map((theme) => ({ theme, entries: theme.scenarios.flatMap((id) => byId.get(id) ?? []) }));

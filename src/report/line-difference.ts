@@ -2,8 +2,8 @@ import type { ShownCounts } from './report.js';
 import type { TraceWords } from './stored-words/words.js';
 
 /**
- * The lines of two texts in one list: those that only the first has begin with `-`, those that only the second has with `+`,
- * and of what both have only the neighbours are there. Very long differences are cut, and the rest is counted.
+ * A line diff: `-` marks lines only in `expected`, and `+` lines only in `found`. Unchanged lines appear only as
+ * context. A long diff is truncated and ends with the number of omitted lines.
  */
 export function lineDifference(
   expected: readonly string[],
@@ -16,7 +16,7 @@ export function lineDifference(
   return [...lines.slice(0, shown.differences), ...(left > 0 ? [wording.furtherRows(left)] : [])];
 }
 
-/** What is alike over many lines is left out, except `shownAlike` lines next to what differs. */
+/** Replaces unchanged lines with `...`, except for `contextLines` lines around each change. */
 function withoutLongStretches(lines: readonly string[], shownAlike: number): string[] {
   const differs = (index: number) => /^[-+]/.test(lines[index] ?? '');
   const near = lines.map((_, index) => {
@@ -26,7 +26,9 @@ function withoutLongStretches(lines: readonly string[], shownAlike: number): str
   return lines.flatMap((line, index) => (near[index] ? [line] : near[index - 1] || index === 0 ? ['  ...'] : []));
 }
 
-/** The longest sequence that both have stays as it is; of texts too long for that the beginning and the end. */
+/**
+ * Diffs by the longest common subsequence. That is quadratic, so long inputs use only their common prefix and suffix.
+ */
 function compare(expected: readonly string[], found: readonly string[], mostPairs: number): string[] {
   const common =
     expected.length * found.length > mostPairs ? bothEnds(expected, found) : longestCommon(expected, found);
@@ -53,7 +55,7 @@ function bothEnds(first: readonly string[], second: readonly string[]): string[]
 }
 
 function longestCommon(first: readonly string[], second: readonly string[]): string[] {
-  // lengths[i][j]: how much the rests from i and from j have in common.
+  // lengths[i][j] is the length of the longest common subsequence of first.slice(i) and second.slice(j).
   const lengths = Array.from({ length: first.length + 1 }, () => new Array<number>(second.length + 1).fill(0));
   const at = (i: number, j: number) => lengths[i]?.[j] ?? 0;
   for (let i = first.length - 1; i >= 0; i--) {

@@ -1,10 +1,10 @@
-/** A place in a text as editors count it: both from 1, columns in UTF-16 units. */
+/** A position as editors count it: 1-based, with columns in UTF-16 code units. */
 export interface Place {
   readonly line: number;
   readonly column: number;
 }
 
-/** Where the lines of a text begin, so that many places in it are found quickly. */
+/** Converts offsets in a text to lines and columns. */
 export class Places {
   readonly #starts: readonly number[];
 
@@ -24,7 +24,7 @@ export class Places {
     return { line: low + 1, column: offset - (this.#starts[low] ?? 0) + 1 };
   }
 
-  /** The text of a line, without its end. */
+  /** The text of a 1-based line, without its newline. */
   line(number: number): string {
     const start = this.#starts[number - 1] ?? this.text.length;
     const next = this.#starts[number];

@@ -7,7 +7,7 @@ import type { ShownCounts } from './report.js';
 import type { ReportWords, TraceWords } from './stored-words/words.js';
 
 export interface Problem extends ProblemDocument {
-  /** What a step expected and did not get: the step tells of it, and the end repeats it in short. */
+  /** Set for an unmet expectation of a step. A report prints it at the step and summarizes it at the end. */
   readonly unmetInStep: UnmetInStep | null;
 }
 
@@ -16,7 +16,7 @@ interface UnmetInStep {
   readonly expectation: Expectation;
 }
 
-/** What keeps a run from being as announced besides the invariants, in the order in which it came about. */
+/** The reasons why a run did not end as expected, in trace order. `runFindings` adds those about invariants. */
 export function problemsOf({ trace, invariants }: Run, wording: TraceWords, shown: ShownCounts): Problem[] {
   const found: Problem[] = [];
   let step: StepBegan | null = null;
@@ -53,13 +53,13 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
   return found;
 }
 
-/** The reply of a delayed request is judged within a later step than the one that it belongs to. */
+/** Finds an expectation's step by its source line, because a delayed reply is checked during a later step. */
 function stepOf({ line }: Expectation, began: readonly StepBegan[]): number {
   const step = began.findLast((each) => each.line !== null && each.line <= line) ?? began.at(-1);
   return step?.step ?? 0;
 }
 
-/** The same in one line for the end of a report, which is far from the step. */
+/** A one-line summary of a step's unmet expectation, for the end of a report. */
 export function unmetInStepText(
   { step, expectation }: UnmetInStep,
   branch: string | null,

@@ -10,7 +10,7 @@ export interface Reply {
   readonly note: string;
 }
 
-/** What the client saw of an operation, in a word or two, and what else there is to know. */
+/** Describes an operation as the client saw it: a short reply and a note, which may be empty. */
 export function replyOf(event: OperationDone, wording: ReportWords, mostRecords: number): Reply {
   const { reply, note } = wording;
   const server =
@@ -28,7 +28,7 @@ export function replyOf(event: OperationDone, wording: ReportWords, mostRecords:
       if (event.server === 'done') return { reply: reply.error(event.error?.code ?? ''), note: note.rolledBackInstead };
       return { reply: reply.error(event.error?.code ?? ''), note: constraint };
     case 'no-reply':
-      // Without a fault it is the broker that is away.
+      // No fault was injected, so the broker must be down.
       if (event.fault === null && event.server === 'nothing')
         return { reply: reply.noReply, note: wording.news.brokerAway };
       return { reply: reply.noReply, note: note.clientAndServer(server) };
@@ -43,7 +43,7 @@ export function replyOf(event: OperationDone, wording: ReportWords, mostRecords:
   }
 }
 
-/** A reply that came; of many records the first `most` are named. */
+/** Describes a successful reply. Lists at most `limit` records. */
 function seen({ name, result, subject }: OperationDone, { reply, note }: ReportWords, most: number): Reply {
   if (result?.kind === 'record') {
     if (!result.record) return { reply: reply.nothingNew, note: '' };
@@ -70,7 +70,7 @@ function seen({ name, result, subject }: OperationDone, { reply, note }: ReportW
   if (statementKindOf(name) === 'poll' && result?.kind === 'sql') {
     return { reply: result.rows.length === 0 ? reply.nothingNew : result.tag, note: '' };
   }
-  // A statement of a scenario's own shows the server's own word on it.
+  // Only an actor's statement has a subject. It shows PostgreSQL's command tag.
   if (result?.kind === 'sql' && subject !== null) {
     const aborted = name === 'commit' && result.tag === 'ROLLBACK';
     return { reply: result.tag, note: aborted ? note.rolledBackInstead : '' };

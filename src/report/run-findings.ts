@@ -8,17 +8,17 @@ import type { ShownCounts } from './report.js';
 import type { ReportWords } from './stored-words/words.js';
 import { visibleLines } from './text/visible.js';
 
-/** Something that keeps a run from being as announced. */
+/** One reason why a run did not end as expected. */
 export interface RunFinding {
   readonly code: ProblemDocument['code'] | 'invariant';
-  /** The line of the scenario, from 1; null where it is about no line of it. */
+  /** The 1-based line in the scenario, or null if no line applies. */
   readonly line: number | null;
-  /** A sentence, and below it perhaps the lines of a difference; it says the line, and the branch where there are several. */
+  /** A sentence that names the line and branch, if any. A diff may follow on further lines. */
   readonly text: string;
 }
 
 /**
- * All that keeps some runs from being as announced, invariants included: empty exactly where the verdict on them is
+ * All reasons why the runs did not end as expected, including invariants. Empty if and only if their verdict is
  * `as-announced`.
  */
 export function runFindings(
@@ -38,7 +38,7 @@ export function runFindings(
 }
 
 function invariantFindings(run: Run, wording: ReportWords, shown: ShownCounts): RunFinding[] {
-  // Of a run that was stopped, that is told; what it has not come to says nothing about the scenario.
+  // A stopped run is already reported as a problem. Its unexercised invariants say nothing about the scenario.
   const isCutShort = run.trace.some(({ kind }) => kind === 'run-stopped');
   return run.invariants.flatMap((invariant): RunFinding[] => {
     const { name, verdict, announced, needed } = invariant;
@@ -50,7 +50,6 @@ function invariantFindings(run: Run, wording: ReportWords, shown: ShownCounts): 
   });
 }
 
-/** Why an invariant was not judged. */
 export function whyNot({ name }: CheckedInvariant, { atEnd }: ReportWords): string {
   const known = INVARIANTS.find((each) => each === name);
   return known ? atEnd.notExercised[known] : atEnd.notAsked;

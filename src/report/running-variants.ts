@@ -8,7 +8,7 @@ export interface RunningVariant {
   readonly processes: string[];
 }
 
-/** Each variant that runs, with its processes; `override` replaces those of the scenario. */
+/** Groups the processes by the variant they run. `override` is the value of `--variant`. */
 export function runningVariants({ processes }: Scenario, override: string | null): RunningVariant[] {
   const running = new Map<ProgramVariant, RunningVariant>();
   for (const spec of processes) {
@@ -20,13 +20,13 @@ export function runningVariants({ processes }: Scenario, override: string | null
   return [...running.values()];
 }
 
-/** Whether the scenario says what comes of a variant. */
+/** Whether the scenario runs this variant by default or lists it under `violates`. */
 export function isAnnounced({ processes, branches }: Scenario, variant: string): boolean {
   if (processes.some((process) => process.variant === variant)) return true;
   return branches.some(({ end }) => Object.hasOwn(end.violates?.byVariant ?? {}, variant));
 }
 
-/** The processes that `override` gives another variant than the scenario does. */
+/** The names of the processes whose variant `override` changes. */
 export function changedProcesses({ processes }: Scenario, override: string | null): ReadonlySet<string> {
   const changed = processes.filter(
     (spec) => variantOf(spec, override ?? undefined).variant.name !== variantOf(spec, undefined).variant.name,

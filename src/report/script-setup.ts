@@ -21,7 +21,7 @@ interface Entry {
   readonly details: readonly string[];
 }
 
-/** Everything that is there before the first step: stores, processes and actors, invariants of the scenario's own. */
+/** The setup section of `show`: databases, Kafka, events, participants and custom invariants. */
 export function setupLines(scenario: Scenario, wording: Wording, language: Language, columns: number): string[] {
   const { script } = wording;
   const { databases, topics, broker, events, processes } = scenario;
@@ -69,7 +69,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
   });
 }
 
-/** Further lines stand deeper than the first; what the author has indented stays so. */
+/** Wraps with a hanging indent, and keeps the author's indentation. */
 function hanging(text: string, indent: number, columns: number): string[] {
   const own = Math.min(text.length - text.trimStart().length, columns >> 2);
   const [first = '', ...rest] = paragraph(text.trim(), indent + own + 3, columns);

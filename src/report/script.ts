@@ -11,7 +11,7 @@ import { excerpt } from './text/excerpt.js';
 import { padEnd, paragraph } from './text/layout.js';
 import { wordings } from './wording/wordings.js';
 
-/** What a scenario sets up and does, without running it. */
+/** The output of `show`: a scenario's setup and steps, without running it. */
 export function renderScript(scenario: Scenario, language: Language, columns: number): string {
   const wording = wordings[language];
   const variants = [...variantLines(scenario, language, columns), ...knobLines(scenario, language, columns)];
@@ -35,7 +35,7 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
 /** The variants of each program in the scenario; a star marks those that its processes run. */
 function variantLines({ processes }: Scenario, language: Language, columns: number): string[] {
   const wording = wordings[language];
-  // Several variants in one process stand for each of them.
+  // A process can combine several variants, as in `a+b`.
   const own = new Set(processes.flatMap(({ variant }) => variant.split('+')));
   const used = programs.filter(({ name }) => processes.some(({ program }) => program === name));
   return used.flatMap(({ name: program, summary: does, variants }) => {
@@ -48,7 +48,7 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
   });
 }
 
-/** The knobs of each program in the scenario, with what they can be set to. */
+/** The knobs of each program in the scenario, with their possible values. */
 function knobLines({ processes }: Scenario, language: Language, columns: number): string[] {
   const used = programs.filter(({ name }) => processes.some(({ program }) => program === name));
   const lines = used.flatMap(({ name, knobs }) =>
@@ -67,7 +67,7 @@ function knobLines({ processes }: Scenario, language: Language, columns: number)
   return lines.length === 0 ? [] : [wordings[language].script.knobs, ...lines];
 }
 
-/** A label that is too long for its column gets a line of its own. */
+/** A label that is too long for its column goes on a separate line. */
 function labelledLines(label: string, text: string, columns: number): string[] {
   const indent = 27;
   const [first = '', ...rest] = paragraph(text, indent, columns);
@@ -101,7 +101,7 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
   return lines;
 }
 
-/** A step: what is asked before it, what it does, what must come of it, and what is said about it. */
+/** A step's question, action, expectations and narration. */
 function stepLines(step: Step, { events }: Scenario, language: Language, columns: number): string[] {
   const wording = wordings[language];
   const { script, subjects, question } = wording;

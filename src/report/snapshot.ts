@@ -3,12 +3,12 @@ import type { Run } from '../engine/run.js';
 import type { SuiteCase } from '../suite/cases.js';
 import { snapshotPieces } from './stored/report.js';
 
-/** What a snapshot of some runs holds: the report in English, which depends on nothing but the scenario. */
+/** Renders a snapshot. It is always in English and does not depend on the terminal or the display options. */
 export function renderSnapshot(suiteCase: SuiteCase, runs: readonly Run[]): string {
   return [...snapshotPieces(suiteCase, runs)].map(({ text }) => text).join('');
 }
 
-/** The same while the event loop goes on: the snapshot of a scenario with thousands of steps takes long to lay out. */
+/** Like {@link renderSnapshot}, but yields to the event loop, because thousands of steps take long to render. */
 export async function renderSnapshotInTurns(suiteCase: SuiteCase, runs: readonly Run[]): Promise<string> {
   let all = '';
   for (const { text } of snapshotPieces(suiteCase, runs)) {
@@ -18,7 +18,7 @@ export async function renderSnapshotInTurns(suiteCase: SuiteCase, runs: readonly
   return all;
 }
 
-/** The line of the scenario that line `number` of a snapshot tells of, both from 1; null where it tells of none. */
+/** Maps a line of a snapshot to the scenario line that produced it, or to null. Both are 1-based. */
 export function scenarioLine(suiteCase: SuiteCase, runs: readonly Run[], number: number): number | null {
   let lines = 0;
   for (const { text, line } of snapshotPieces(suiteCase, runs)) {

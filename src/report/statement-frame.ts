@@ -1,12 +1,12 @@
 import { textOffset } from '../model/sql.js';
 import { blanked } from './text/visible.js';
 
-/** The line of a statement that PostgreSQL points at, and a caret under the place: `position` counts characters from 1. */
+/** The SQL line with the error, and a caret under it. `position` comes from PostgreSQL and counts characters from 1. */
 export function statementFrame(statement: string, position: number, columns: number): string[] {
   const offset = textOffset(statement, position);
   const start = statement.lastIndexOf('\n', offset - 1) + 1;
   const end = statement.indexOf('\n', offset);
-  // Tabs and what is not seen are shown as one blank, so that the caret stays below what it points at.
+  // Tabs and invisible characters become spaces, to keep the caret aligned.
   const line = blanked(statement.slice(start, end < 0 ? statement.length : end));
   const width = Math.max(20, columns - 2);
   const column = offset - start;

@@ -1,4 +1,4 @@
-/** What the events of one step add up to, whichever layout prints them. */
+/** Facts derived from one step's events. Snapshots use them too, so a change here can change stored output. */
 import { present } from '../base/assert.js';
 import type { Row } from '../model/sql.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
@@ -10,7 +10,9 @@ import type { RowsCommitted } from '../trace/store-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { ReportWords } from './stored-words/words.js';
 
-/** The first few units of a step, and the first few of the others in which something went other than well. */
+/**
+ * Picks the first `limit` units of work, plus up to `limit` later ones with a fault, a failure or an unknown outcome.
+ */
 export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitOf, most: number): ReadonlySet<string> {
   const all = new Set<string>();
   const notable = new Set<string>();
@@ -26,14 +28,14 @@ export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitOf, most:
   return new Set([...first, ...others]);
 }
 
-/** A fetch that found nothing; the drain ends with some, and they say no more than that it ended. */
+/** Whether the event is a fetch that returned no records. The drain ends with such fetches, and reports omit them. */
 export function isEmptyPoll(event: TraceEvent): boolean {
   return (
     event.kind === 'operation' && event.name === 'fetch' && event.client === 'ok' && fetchedRecords(event).length === 0
   );
 }
 
-/** A state of a group that it leaves again at the same instant. */
+/** Whether the group changes again before the clock advances. */
 export function isPassing({ group }: GroupChanged, later: readonly TraceEvent[]): boolean {
   const next = later.find((event) => event.kind === 'clock-advanced' || isChangeOf(group, event));
   return next?.kind === 'group-changed';
@@ -46,8 +48,8 @@ function isChangeOf(group: string, event: TraceEvent): boolean {
 type UnitOf = (event: TraceEvent) => string | null;
 
 /**
- * The unit of work that an event belongs to. An operation of an actor without a program is a unit of its own, and what
- * the actor concludes belongs to the last of them.
+ * Returns a lookup from an event to its unit of work. Actors have no units, so each of their operations counts as one,
+ * and an actor's outcome belongs to its latest operation.
  */
 export function unitsOf(events: readonly TraceEvent[]): UnitOf {
   const units = new Map<TraceEvent, string>();
@@ -65,12 +67,15 @@ export function unitsOf(events: readonly TraceEvent[]): UnitOf {
 }
 
 /**
- * What became of a record's offset: committed past, tried to be, passed by the group anyway, left where it was; or open,
- * because an actor commits in a step of its own.
+ * What happened to the committed offset after a record got its outcome:
+ * - `{ past }`: the unit of work committed this offset, which is past the record.
+ * - `tried`: the unit attempted a commit, which did not move the offset past the record.
+ * - `passed`: the unit attempted no commit, but the group is past the record anyway.
+ * - `stays`: the unit attempted no commit, and the group is not past the record.
+ * - `open`: not known yet, because an actor commits in a separate step.
  */
 export type CheckpointFate = { readonly past: number } | 'tried' | 'passed' | 'stays' | 'open';
 
-/** What became of a record's offset in its own unit of work, and whether the group is past it by now in any case. */
 export function checkpointFate(
   { process, unit, record, outcome }: RecordConcluded,
   events: readonly TraceEvent[],
@@ -113,7 +118,7 @@ export function touchedPartitions(world: WorldState, events: readonly TraceEvent
   return [...world.partitions.values()].flat().filter(({ topic, partition }) => names.has(`${topic} ${partition}`));
 }
 
-/** The units of work that are not written out, in a line. */
+/** A one-line summary of the units of work that the report omits. */
 export function hiddenUnitsText(hidden: readonly TraceEvent[], wording: ReportWords): string {
   const byOutcome = new Map<string, number>();
   for (const { outcome } of eventsOf(hidden, 'concluded')) byOutcome.set(outcome, (byOutcome.get(outcome) ?? 0) + 1);
@@ -122,7 +127,7 @@ export function hiddenUnitsText(hidden: readonly TraceEvent[], wording: ReportWo
   return wording.furtherUnits(records, [...byOutcome].map(([outcome, count]) => `${outcome} ${count}`).join(', '));
 }
 
-/** Where a consumer continues; null for a partition without a record, which has nothing to teach about positions. */
+/** Says from which offset a consumer continues. Returns null if the partition has never had a record. */
 export function positionText(moved: PositionMoved, world: WorldState, { step }: ReportWords): string | null {
   if (world.partition(moved.topic, moved.partition).end === 0) return null;
   const reset = world.groups.get(moved.group)?.reset ?? '';

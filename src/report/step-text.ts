@@ -5,7 +5,7 @@ import { stepWord } from '../scenario/steps/registry.js';
 import { templateText } from '../scenario/template.js';
 import { faultText } from './fault-text.js';
 
-/** A step in the words of the scenario language. */
+/** Formats a step in the scenario language. */
 export function stepText(step: Step, events: readonly EventSpec[]): string {
   const faults = step.faults.map(
     ({ operation, fault, occurrence }) =>
@@ -25,7 +25,9 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
   return [stepWord(step.action).script(step, events), ...tail].join(', ');
 }
 
-/** The values of `$1`, `$2`, ... that the author gave; an expression in the statement stands there itself. */
+/**
+ * The author's values for `$1`, `$2`, ... Omits parameters made from expressions, which the statement already shows.
+ */
 function paramsText(step: Step): string {
   if (step.action !== 'sql') return '';
   const { source, parameters } = step.statement;

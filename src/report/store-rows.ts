@@ -1,4 +1,7 @@
-/** The rows that reports list of each store, with a sign at those that the current step has changed. */
+/**
+ * Display rows for tables, logs, effects, replicas and groups. A sign marks the rows that the current step changed.
+ * Snapshots use them too, so a change here can change stored output.
+ */
 import { lsnText } from '../model/lsn.js';
 import { eventIdOf } from '../model/record.js';
 import type { Row, RowChange } from '../model/sql.js';
@@ -34,7 +37,7 @@ export function changedRow({ kind, before, after }: RowChange): StoreRow {
   return { sign: signs[kind], values: after ?? before ?? [] };
 }
 
-/** The last `most` records of a partition. */
+/** The last `limit` records of a partition. */
 export function logRows({ records }: PartitionState, step: number, most: number): StoreRow[] {
   return records.slice(-most).map(({ record: { offset, key, value }, step: appended }) => ({
     sign: appended === step ? '+' : '',
@@ -42,7 +45,7 @@ export function logRows({ records }: PartitionState, step: number, most: number)
   }));
 }
 
-/** The last `most` effects outside the databases. */
+/** The last `limit` effects. */
 export function ledgerRows({ ledger, step }: WorldState, most: number): StoreRow[] {
   return ledger.slice(-most).map(({ effect, event, actor, step: at }) => ({
     sign: at === step ? '+' : '',
@@ -50,7 +53,7 @@ export function ledgerRows({ ledger, step }: WorldState, most: number): StoreRow
   }));
 }
 
-/** How far each replica has come, beside the log that it repeats. */
+/** Each replica's replay LSN next to the current LSN of its primary. */
 export function replicaRows(
   { replicas, commitCounts: positions }: WorldState,
   committed: readonly RowsCommitted[],
@@ -85,7 +88,7 @@ export function groupRows(
   );
 }
 
-/** Of too many rows the changed ones are shown, if there are any. */
+/** Returns at most `limit` rows. If there are more and some have changed, keeps only changed rows. */
 export function changedFirst(rows: readonly StoreRow[], most: number): readonly StoreRow[] {
   if (rows.length <= most) return rows;
   const changed = rows.filter(({ sign }) => sign !== '');

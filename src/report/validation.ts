@@ -9,18 +9,18 @@ import {
 } from './diagnostics.js';
 import { Places } from './places.js';
 
-/** A file that has been checked. */
+/** The result of `validate` for one file. */
 export interface CheckedFile {
   /** The name as the user gave it. */
   readonly file: string;
-  /** What the diagnostics point into. */
+  /** The file's content, which the spans of the diagnostics refer to. */
   readonly text: string;
   readonly diagnostics: readonly Diagnostic[];
-  /** Why there is nothing to check: the file cannot be read, or is no text. */
+  /** The error message if the file is unreadable or is not text. */
   readonly problem: string | null;
 }
 
-/** A diagnostic as machines read it. Places count from 1, columns in UTF-16 units; the end is exclusive. */
+/** A diagnostic in JSON. Positions are 1-based, columns count UTF-16 code units, and the end is exclusive. */
 interface DiagnosticDocument {
   readonly code: string;
   readonly severity: 'error' | 'warning';
@@ -31,7 +31,7 @@ interface DiagnosticDocument {
   readonly message: string;
 }
 
-/** A checked file as machines read it. */
+/** A validated file in JSON. */
 interface CheckedDocument {
   readonly file: string;
   readonly valid: boolean;
@@ -39,7 +39,7 @@ interface CheckedDocument {
   readonly diagnostics: readonly DiagnosticDocument[];
 }
 
-/** Whether a file is a scenario that can be run. */
+/** Warnings do not make a file invalid. */
 export function isRight({ problem, diagnostics }: CheckedFile): boolean {
   return problem === null && diagnostics.every(({ code }) => isWarning(code));
 }
@@ -48,7 +48,7 @@ export function warningCount(files: readonly CheckedFile[]): number {
   return files.reduce((sum, { diagnostics }) => sum + diagnostics.filter(({ code }) => isWarning(code)).length, 0);
 }
 
-/** What has been found in each file, once how to read more, and the totals in the last line. */
+/** The output of `validate`: each file's diagnostics, one hint about `explain`, and the totals. */
 export function renderValidation(files: readonly CheckedFile[], language: Language, place: DiagnosticPlace): string {
   const wording = diagnosticWordings[language];
   const blocks = files.flatMap(({ file, text, diagnostics, problem }) =>

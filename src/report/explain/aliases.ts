@@ -2,7 +2,9 @@ import type { InvariantName, Outcome } from '../../model/names.js';
 import type { Identifier } from '../wording/en/explain-identifiers.js';
 import type { Word } from '../wording/en/explain-words.js';
 
-/** Other names that find a term, in either language: synonyms, other spellings, and names that its text explains. */
+/**
+ * Extra search names for terms, in both languages: synonyms, other spellings, and names that a term's text explains.
+ */
 export const aliases: Readonly<Partial<Record<Word | Identifier | Outcome | InvariantName, readonly string[]>>> = {
   relay: ['publisher', 'паблишер', 'публикатор', 'публикатор outbox', 'outbox publisher'],
   'committed offset': ['сохранённый offset', 'offset commit', 'commit-offset', 'коммит offset'],

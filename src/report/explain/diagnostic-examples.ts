@@ -1,6 +1,6 @@
 import type { DiagnosticCode } from '../../model/diagnostic.js';
 
-/** What somebody may write, and what is meant: parts of a scenario by its top-level keys. A test runs them all. */
+/** A mistake and its fix, each as some top-level keys of a scenario. A test checks every example. */
 export interface Example {
   readonly wrong: string;
   readonly right: string;

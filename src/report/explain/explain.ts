@@ -4,7 +4,7 @@ import type { Term } from './term.js';
 import { TERM_KINDS } from './term.js';
 import { explainWordings, termsIn } from './terms.js';
 
-/** What there is to know about some terms, with examples as a scenario has them. */
+/** The output of `explain <term>`: explanations with examples. */
 export function renderTerms(terms: readonly Term[], language: Language, columns: number): string {
   const wording = explainWordings[language];
   const blocks = terms.map((term) => {
@@ -12,7 +12,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
     const title = isTranslated(term) ? `${called} (${name})` : called;
     const example = (label: string, text: string | null) =>
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
-    // A statement alone is no part of a scenario by its keys.
+    // Only YAML examples have a `right` version. The example of a refusal is bare SQL.
     const isPart = right !== null;
     return [
       `${title} · ${wording.kinds[kind].one}`,
@@ -26,7 +26,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
   return `${blocks.join('\n\n\n')}\n`;
 }
 
-/** Every term that can be explained, by its kind. */
+/** Lists all terms, grouped by kind. */
 export function renderTermList(language: Language, columns: number): string {
   const wording = explainWordings[language];
   const terms = termsIn(language);

@@ -4,7 +4,7 @@ import { programs } from '../../programs/registry.js';
 import { wordings } from '../wording/wordings.js';
 import type { Term } from './term.js';
 
-/** The programs that a process can run, and what can be set about them. */
+/** The terms for programs and their knobs. */
 export function programTerms(language: Language): readonly Term[] {
   const knobs = new Map(programs.flatMap((program) => program.knobs.map((knob) => [knob.name, knob] as const)));
   return [

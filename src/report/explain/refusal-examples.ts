@@ -1,6 +1,6 @@
 import type { RefusalCode } from '../../model/refusal.js';
 
-/** A statement that is refused for each reason; a test reads them all. `in` is where it would stand. */
+/** An example statement for each refusal code. A test checks every example. */
 export const refusalExamples: Readonly<Record<RefusalCode, string>> = {
   copy: "COPY inbox FROM '/tmp/inbox.csv'",
   'schema-change': 'ALTER TABLE inbox ADD COLUMN seen_at timestamptz',

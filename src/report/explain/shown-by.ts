@@ -2,7 +2,7 @@ import type { Outcome } from '../../model/names.js';
 import type { Identifier } from '../wording/en/explain-identifiers.js';
 import type { Word } from '../wording/en/explain-words.js';
 
-/** The bundled scenario in which a term of the field can be watched; the simulator's own words have none. */
+/** The lesson that demonstrates each term. Most terms that are specific to the simulator have none. */
 export const shownBy: Readonly<Partial<Record<Word, string>> & Record<Identifier | Outcome, string>> = {
   event: 'two-events-901',
   record: 'duplicate-900',

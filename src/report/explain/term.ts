@@ -1,20 +1,20 @@
-/** Something that `explain` can explain. */
+/** An entry that `explain` can print. */
 export interface Term {
   readonly kind: TermKind;
   /** What the user types; one name may belong to terms of several kinds. */
   readonly name: string;
-  /** As people of the language call it, where that differs. */
+  /** The name in the output language. */
   readonly called: string;
-  /** By which it is found besides these, in either language. */
+  /** Extra search names, in both languages. */
   readonly also: readonly string[];
   readonly paragraphs: readonly string[];
   readonly wrong: string | null;
   readonly right: string | null;
-  /** The bundled scenario in which it can be watched. */
+  /** The id of the lesson that demonstrates the term. */
   readonly shownBy: string | null;
 }
 
-/** The kinds of terms, in the order of the list. */
+/** In the order in which `explain` lists them. */
 export const TERM_KINDS = [
   'word',
   'identifier',

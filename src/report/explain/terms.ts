@@ -60,7 +60,7 @@ export function termsIn(language: Language): readonly Term[] {
   ];
 }
 
-/** The terms that somebody may have typed: by their names, or as people of either language call them. */
+/** Finds terms by name, display name or alias, in any language. Returns their texts in `language`. */
 export function findTerms(typed: string, language: Language): readonly Term[] {
   const wanted = plainName(typed);
   const names = new Set(
@@ -69,7 +69,7 @@ export function findTerms(typed: string, language: Language): readonly Term[] {
   return termsIn(language).filter(({ name }) => names.has(name));
 }
 
-/** Every name by which a term can be asked for. */
+/** All search names in `language`, normalized. */
 export function knownNames(language: Language): readonly string[] {
   return [...new Set(termsIn(language).flatMap(namesOf))];
 }

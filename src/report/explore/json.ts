@@ -12,37 +12,37 @@ interface CellDocument {
   readonly violated: readonly string[];
 }
 
-/** What was found out about one variant. Numbers are whole and may be longer than a double holds exactly. */
+/** The exploration result of one variant. Counts are integers and may exceed the exact range of a double. */
 interface FoundDocument {
-  /** The variant that was asked for; null where each process ran its own. */
+  /** The requested variant, or null if each process ran the one from the scenario. */
   readonly variant: string | null;
-  /** Whether nothing within the bound is unknown. */
+  /** Whether the search covered every schedule within the bound. */
   readonly complete: boolean;
-  /** Schedules covered, and the different states that they lead through. */
+  /** The number of schedules covered. `states` counts the distinct states that they reach. */
   readonly schedules: bigint;
   readonly states: number;
-  /** Schedules that were really played. */
+  /** The number of schedules that were actually run. */
   readonly played: number;
-  /** How often PostgreSQL was asked for something that was not known. */
+  /** Misses of the reply cache, which had to query PostgreSQL. */
   readonly misses: number;
   readonly ends: readonly { readonly violated: readonly string[]; readonly count: bigint }[];
-  /** All operations of one name together. */
+  /** One cell per operation name and fault. */
   readonly matrix: readonly CellDocument[];
-  /** The same by program and by occurrence in a unit of work, from 1. */
+  /** Like `matrix`, but split by program and by the operation's 1-based occurrence in a unit of work. */
   readonly callSites: readonly (CellDocument & { readonly program: string; readonly occurrence: number })[];
   readonly counterexample: {
     readonly violated: readonly string[];
     readonly faults: number;
-    /** In the words of the scenario language. */
+    /** In the scenario language. */
     readonly steps: readonly string[];
     /** For `inbox-sim run <scenario> --replay`. */
     readonly token: string;
-    /** The scenario that shows it, as YAML. */
+    /** A YAML scenario that reproduces the violation. */
     readonly scenario: string;
   } | null;
 }
 
-/** The JSON of an exploration. As with that of a run, `version` grows when something that was there changes or goes. */
+/** The JSON output of `explore`. As in a trace, `version` increases if an existing key changes or is removed. */
 export interface ExplorationDocument extends FoundDocument {
   readonly format: 'inbox-sim/exploration';
   readonly version: 1;
@@ -53,7 +53,7 @@ export interface ExplorationDocument extends FoundDocument {
     readonly crashes: number;
     readonly processes: number;
   };
-  /** The variant beside it; null where there is none. */
+  /** The result of the second variant, if two were compared. */
   readonly against: FoundDocument | null;
 }
 
@@ -94,7 +94,7 @@ function stepsOf({ scenario }: NonNullable<Exploration['counterexample']>): stri
 
 const longNumber = /"whole number (\d+)"/g;
 
-/** JSON has numbers of any length, and `JSON.stringify` has none for a `bigint`. */
+/** Writes each `bigint` as a JSON number. `JSON.stringify` rejects them, so they pass through as marked strings. */
 function withLongNumbers(document: ExplorationDocument): string {
   const plain: unknown = JSON.parse(
     JSON.stringify(document, (_, value) => (typeof value === 'bigint' ? `whole number ${value}` : value)),

@@ -6,7 +6,7 @@ import { explanation, toldSteps } from './story.js';
 import { coverage, grouped, headingOf, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
 
-/** The same as the text, for a page or a comment. */
+/** The exploration report as Markdown, for a page or a pull request comment. */
 export function renderExplorationMarkdown(explorations: readonly NamedExploration[], lang: Language): string {
   const wording = wordings[lang];
   const texts = wording.exploration;
@@ -55,7 +55,6 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-/** Characters that Markdown would take for its own. */
 function text(plain: string): string {
   return visible(plain).replaceAll(/[\\`*_[\]<>|#]/g, '\\$&');
 }

@@ -3,18 +3,18 @@ import type { CallSite, Cell } from '../../explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../model/fault.js';
 import type { Wording } from '../wording/wordings.js';
 
-/** What one fault of each operation can do, as a table of texts. */
+/** The fault matrix: which invariants a single fault on each operation can violate. */
 export interface Matrix {
   readonly heading: readonly string[];
   /** `isViolated` is null in a row that only names the program of the rows below. */
   readonly rows: readonly { readonly cells: readonly string[]; readonly isViolated: boolean | null }[];
-  /** The invariants that the numbers in the cells stand for, from 1. */
+  /** The legend: number N in a cell refers to `invariants[N - 1]`. */
   readonly invariants: readonly string[];
-  /** What words in the cells mean that do not say it themselves. */
+  /** Footnotes that explain labels in the table. */
   readonly notes: readonly string[];
 }
 
-/** Operations down, faults across. Of several explorations each has a row for every operation, with its name. */
+/** Rows are operations, and columns are faults. With several explorations, an operation has a named row for each. */
 export function matrixOf(
   explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
   { exploration: wording }: Wording,

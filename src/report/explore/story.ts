@@ -8,16 +8,16 @@ import { stepHeading } from '../story/heading.js';
 import type { Wording } from '../wording/wordings.js';
 import { numberedOperation } from './matrix.js';
 
-/** A step of a counterexample, told in short. */
+/** One step of a counterexample. */
 export interface ToldStep {
   readonly heading: string;
-  /** The operations in it by their names, in order. */
+  /** The names of its operations, comma-separated. */
   readonly operations: string;
-  /** What went wrong in it. */
+  /** One sentence per injected fault. */
   readonly faults: readonly string[];
 }
 
-/** The steps that a schedule takes, without what comes after them. */
+/** Summarizes the schedule's steps. Omits those that the engine appends, such as the drain. */
 export function toldSteps(
   { run, scenario }: Counterexample,
   sites: readonly CallSite[],
@@ -48,7 +48,7 @@ export function toldSteps(
     });
 }
 
-/** The damage that the schedule leaves: one sentence for each violated invariant. */
+/** One sentence of evidence per violated invariant, and a note if no fault was needed. */
 export function explanation({ run, schedule, faults }: Counterexample, wording: Wording): string[] {
   const { exploration } = wording;
   const at = (step: number) => (step > schedule.steps.length ? exploration.afterwards : wording.atStep(step));

@@ -4,7 +4,7 @@ import type { Language } from '../../model/text.js';
 import { stepText } from '../step-text.js';
 import type { Wording } from '../wording/wordings.js';
 
-/** How an exploration came out: whether what was found is what the variants are there for. */
+/** Whether the result is as expected: correct variants keep the invariants, and wrong ones violate some. */
 export type ExplorationVerdict = 'as-meant' | 'not-as-meant' | 'inconclusive';
 
 export function verdictOf(exploration: Exploration): ExplorationVerdict {
@@ -14,13 +14,13 @@ export function verdictOf(exploration: Exploration): ExplorationVerdict {
   return meant === null || breaks === (meant === 'breaks') ? 'as-meant' : 'not-as-meant';
 }
 
-/** What some end violates; of correct variants only what they could keep. */
+/** The invariants that any schedule violates. For correct variants, ignores those that they do not guarantee. */
 function violatedIn({ ends, expected: meant, notGuaranteed: beyond }: Exploration): string[] {
   const all = [...new Set(ends.flatMap(({ violated }) => violated))];
   return meant === 'holds' ? all.filter((name) => !beyond.some((each) => each === name)) : all;
 }
 
-/** The result in sentences. It stands far above the statistics, so it says itself when the search is incomplete. */
+/** Describes the result. Also mentions an incomplete search, because the statistics are printed far below. */
 export function verdictText(exploration: Exploration, { exploration: wording }: Wording): string {
   const { ends, complete, expected: meant, notGuaranteed: beyond } = exploration;
   if (ends.length === 0) return wording.nothingExplored;
@@ -37,19 +37,19 @@ export function verdictText(exploration: Exploration, { exploration: wording }: 
   return meant === null ? outcome.actorsHold : meant === 'holds' ? outcome.holds : outcome.holdsThoughWrong;
 }
 
-/** A number with its thousands apart, the same on every machine. */
+/** Adds thousands separators, regardless of the machine's locale. */
 export function grouped(number: bigint | number, language: Language): string {
   return String(number).replaceAll(/\B(?=(?:\d{3})+$)/g, language === 'en' ? ',' : '\u00a0');
 }
 
-/** The scenario, its branch, and who was explored, where that is more than the scenario itself. */
+/** `scenario · branch · variant`, without the parts that do not apply. */
 export function headingOf({ world, branch }: Exploration, name: string, language: Language): string {
   const { id } = world.scenario;
   const parts = [id, branch.title?.[language] ?? branch.name, name === id ? null : name];
   return parts.filter((part) => part !== null).join(' · ');
 }
 
-/** What was explored, and how much of it. */
+/** Describes the bound of the search and how much of it was covered. */
 export function coverage(exploration: Exploration, wording: Wording, language: Language): string[] {
   const {
     bound,
@@ -68,7 +68,7 @@ export function coverage(exploration: Exploration, wording: Wording, language: L
   const [all, through, really, asked] = [schedules, states, played, questions].map((each) => grouped(each, language));
   const counts = [all ?? '', through ?? '', really ?? '', asked ?? ''] as const;
   const crashes = bound.crashes < bound.maxFaults ? bound.crashes : null;
-  // Only programs meet faults; what an actor does is written out.
+  // The explorer injects faults only into processes. Actors follow their script.
   const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && scenario.processes.length > 0;
   const idle = bound.faults.filter((kind) => !fired.includes(kind));
   return [

@@ -11,11 +11,11 @@ import { type Matrix, matrixOf } from './matrix.js';
 import { explanation, type ToldStep, toldSteps } from './story.js';
 import { coverage, grouped, headingOf, verdictOf, verdictText } from './summary.js';
 
-/** An exploration and what it is called: the variant, or the scenario itself. */
+/** An exploration, named after its variant or else its scenario. */
 export interface NamedExploration {
   readonly name: string;
   readonly exploration: Exploration;
-  /** The command that shows the counterexample again; null where there is none. */
+  /** The command that replays the counterexample, if there is one. */
   readonly replay: string | null;
 }
 
@@ -32,7 +32,7 @@ interface Context {
   readonly lang: Language;
 }
 
-/** The result first, then the shortest way to break it, what one fault can do, and the statistics. */
+/** The output of `explore`: the result, the shortest counterexample, the fault matrix and the statistics. */
 export function renderExploration(
   explorations: readonly NamedExploration[],
   { columns, color, lang }: ExplorationTextOptions,
@@ -82,7 +82,7 @@ function statisticsLines({ name, exploration }: NamedExploration, several: boole
   ];
 }
 
-/** One table for all where that fits, else one for each. */
+/** One combined table if it fits, otherwise one table per exploration. */
 function matrixLines(explorations: readonly NamedExploration[], context: Context): string[] {
   const rowsOf = ({ heading, rows }: Matrix): GridRow[] => [
     { cells: heading, paint: context.paint.quiet },

@@ -15,7 +15,7 @@ export const storedWords: StoredWords = {
   end: 'end',
   noRows: 'no rows',
   nothingCommitted: 'nothing in the log and nothing committed',
-  // Texts are stored in full.
+  // Snapshots never truncate texts.
   furtherCharacters: () => '',
   furtherPartitions: (count) => `... ${count} more partitions`,
   rowsAbove: (count) => `... ${count} more above`,
@@ -121,7 +121,7 @@ export const storedWords: StoredWords = {
   atEnd: {
     unmetInStep: (branch, step, line, what) =>
       `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${what}`,
-    // Snapshots have never counted what they leave out here.
+    // Released snapshots do not count omitted evidence.
     furtherEvidence: () => null,
     furtherUnmet: (count) => `... ${count} more`,
     notExercised,

@@ -118,7 +118,7 @@ export const evidenceRu: EvidenceSentences = {
   'contract-other-error': ({ process, record }) => `${process} отдал по ${record} не ту ошибку, которую получил.`,
 };
 
-/** What an item was, in brackets behind its name; nothing where it was only there. */
+/** An item's value in parentheses. `-` means absent, and `+` means present without a known value. */
 function shownAsEn(text: string | undefined): string {
   if (text === '-') return ' (no more)';
   return text === '+' ? '' : ` (${text})`;
@@ -129,12 +129,10 @@ function seenAsEn(text: string | undefined): string {
   return text === '+' ? 'that it is there' : `${text}`;
 }
 
-/** Where, as far as there is such a table. */
 function withinEn(tables: string | undefined): string {
   return tables ? ` in ${tables}` : '';
 }
 
-/** What an item was, in brackets behind its name; nothing where it was only there. */
 function shownAsRu(text: string | undefined): string {
   if (text === '-') return ' (больше нет)';
   return text === '+' ? '' : ` (${text})`;
@@ -145,7 +143,6 @@ function seenAsRu(text: string | undefined): string {
   return text === '+' ? 'видит, что он есть' : `видит ${text}`;
 }
 
-/** Where, as far as there is such a table. */
 function withinRu(tables: string | undefined): string {
   return tables ? ` в ${tables}` : '';
 }

@@ -1,7 +1,7 @@
 import type { StepSkipped } from '../../trace/skip-event.js';
 import type { ReportWords } from './words.js';
 
-/** Why a step was not taken, or not judged. Never reword it: users compare stored snapshots with new ones. */
+/** Why a step was skipped or not checked. Never reword these: users compare stored snapshots with new ones. */
 export const skipped: ReportWords['step']['skipped'] = {
   dead: (subject) => `not taken: ${subject} is dead; restart it first`,
   waiting: (subject) => `not taken: ${subject} waits for a reply`,
@@ -21,7 +21,7 @@ export const skipped: ReportWords['step']['skipped'] = {
   refused: (subject) => `not taken: Kafka refuses it, ${subject}`,
 };
 
-/** What there is where a step has looked for something else, and how to get at it. */
+/** For an expression without a value: describes the rows or records that exist, and how to refer to them. */
 function held({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
   const one = what === 'rows' ? 'row' : 'record';
   if (count === 0) return `: there are no ${what}`;

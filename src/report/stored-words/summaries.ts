@@ -1,8 +1,8 @@
 import type { ProgramVariant } from '../../programs/program.js';
 
 /**
- * What snapshots say of each variant, by program. Never reword it: users compare stored snapshots with new ones. The report for
- * people has the summaries in `src/programs`.
+ * The description of each variant in snapshots, by program. Never reword these: users compare stored snapshots with new
+ * ones. Other output uses the summaries in `src/programs`.
  */
 export const storedSummaries: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   history: {
@@ -50,7 +50,7 @@ export const storedSummaries: Readonly<Record<string, Readonly<Record<string, st
   },
 };
 
-/** The sentence about a variant. Several variants in one have their names joined by `+`. */
+/** Also handles a combination of variants, such as `a+b`. */
 export function storedSummary(program: string, { name }: Pick<ProgramVariant, 'name'>): string {
   const summaries = storedSummaries[program] ?? {};
   return name

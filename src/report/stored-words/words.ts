@@ -1,12 +1,18 @@
 /**
- * The words of snapshots, of results of `runScenario` and of JSON traces. Users store these and compare them with what a later
- * release prints, so a sentence in this folder never changes: new steps, evidence and variants add theirs. Better wording
- * belongs in `src/report/wording`, which only the report for people uses.
+ * The texts of snapshots, `runScenario` results and JSON traces. Users store this output and compare it with the output
+ * of later releases, so never reword a sentence in this folder. You may add sentences, for example for new evidence or
+ * variants.
+ *
+ * Two more kinds of stored text live elsewhere and must not change either:
+ * - the `storedHeading` of each step word, in `src/scenario/steps`
+ * - the `serverHas.en` of each operation, in `src/model/operations.ts`
+ *
+ * Better wording belongs in `src/report/wording`, which stored output does not use.
  */
 import type { EndWording, SubjectWording } from '../wording/en/end.js';
 import type { Wording } from '../wording/wordings.js';
 
-/** The sentences of a trace: evidence, and what keeps a run from being as announced. */
+/** The texts of a JSON trace: evidence and problems. */
 export type TraceWords = Pick<
   Wording,
   | 'evidence'
@@ -24,7 +30,7 @@ export type TraceWords = Pick<
   readonly failure: Pick<Wording['failure'], 'raise' | 'stopped'>;
 };
 
-/** The texts that stored output and the report for people both need, each in words of its own. */
+/** The keys that stored output shares with the report of `run`. Each has separate texts for them. */
 export type ReportWords = TraceWords &
   Pick<
     Wording,
@@ -62,7 +68,7 @@ export type ReportWords = TraceWords &
     >;
   };
 
-/** All texts that `src/report/stored` lays out. */
+/** All texts that `src/report/stored` uses. */
 export type StoredWords = ReportWords & {
   readonly again: string;
   readonly announced: string;

@@ -1,8 +1,8 @@
-/** Stored text breaks no line, so that nothing flows when a word changes. */
+/** Layout helpers for snapshots. They never wrap, so a changed word changes only one line. */
 import { padEnd, widthOf } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 
-/** A text with single blanks between its words. */
+/** Escapes a text, collapses repeated spaces and drops a leading one. */
 export function spaced(text: string): string {
   return visible(text).replace(/ +/g, ' ').replace(/^ /, '');
 }
@@ -11,7 +11,7 @@ export function line(indent: number, text: string): string {
   return (' '.repeat(indent) + spaced(text)).trimEnd();
 }
 
-/** A line of a difference keeps its blanks; it begins with a sign or with two blanks. */
+/** Keeps the spaces of a diff line, which starts with `- `, `+ ` or two spaces. */
 export function differenceLine(indent: number, text: string): string {
   return /^(?:[-+] | {2})/.test(text) ? ' '.repeat(indent) + visible(text) : line(indent, text);
 }
@@ -21,12 +21,12 @@ export function cell(value: string | null): string {
 }
 
 export interface SignedRow {
-  /** What has changed about the row. */
+  /** The change marker: `+`, `~` or `-`. */
   readonly sign?: string;
   readonly cells: readonly string[];
 }
 
-/** Columns with two blanks between them. */
+/** Renders a table with two spaces between columns. */
 export function columns(indent: number, header: readonly string[], body: readonly SignedRow[]): string[] {
   const rows: SignedRow[] = [{ cells: header.map(visible) }, ...body];
   const count = Math.max(...rows.map(({ cells }) => cells.length));

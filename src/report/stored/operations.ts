@@ -15,21 +15,23 @@ const nameColumn = 5;
 const replyColumn = 21;
 const noteColumn = 37;
 
-/** Whether a step's heading leaves open which values its requests carry: it shows expressions, or no event of an effect. */
+/**
+ * Whether the heading omits the values that were sent: it shows `${...}` expressions, or an effect without its event.
+ */
 function leavesValuesOpen({ action, subject }: StepBegan): boolean {
   return action === 'effect' || `${subject.event ?? ''}${subject.text ?? ''}`.includes('${');
 }
 
-/** Whether the heading of a produced record names the event that it carries. */
+/** Whether the heading of a `produce` step names the record's event. True for other steps. */
 function namesEvent({ action, subject }: StepBegan, event: string): boolean {
   return action !== 'produce' || (subject.event ?? '').includes(event);
 }
 
-/** One operation: its name, what the client saw of it, and what else there is to know. */
+/** An operation's name, reply and notes, followed by any returned rows or error position. */
 export function operationLines(event: OperationDone, step: StepBegan): string[] {
   const { reply, note } = replyOf(event, wording, limits.stored.records);
   const values = leavesValuesOpen(step) && !event.arrived ? (event.values ?? []).map(cell).join(', ') : '';
-  // As with a fetch, the event stands beside its record.
+  // Print the event next to its record, as for a fetch.
   const isAcked = event.name === 'produce' && event.client === 'ok' && values !== '';
   const carried = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record?.event : null;
   const isUnnamed = values === '' && event.client === 'ok' && carried != null && !namesEvent(step, carried);
@@ -43,12 +45,12 @@ export function operationLines(event: OperationDone, step: StepBegan): string[] 
   return [...columnsOf(event.name, shown, parts.join('; ')), ...resultLines(event), ...pointerLines(event)];
 }
 
-/** A statement that had waited: how many rows it has touched or answered after all. */
+/** The note for a statement that resumed after a lock wait, with its row count. */
 function resumedNote({ result }: OperationDone): string {
   return wording.note.resumed(result?.kind === 'sql' ? rowCountOf(result.tag) : null);
 }
 
-/** The rows that a statement of an actor answered. */
+/** The rows that an actor's statement returned. */
 function resultLines({ name, result, subject, client }: OperationDone): string[] {
   if (subject === null || result?.kind !== 'sql' || client !== 'ok' || result.columns.length === 0) return [];
   if (name !== 'sql' || result.rows.length === 0) return [];
@@ -60,7 +62,7 @@ function resultLines({ name, result, subject, client }: OperationDone): string[]
   ];
 }
 
-/** The statement, and a caret where PostgreSQL points. */
+/** The failed statement, with a caret at the error position. */
 function pointerLines({ error, subject }: OperationDone): string[] {
   if (subject === null || error?.position == null) return [];
   return statementFrame(subject, error.position, limits.stored.statementColumns).map(
@@ -68,11 +70,11 @@ function pointerLines({ error, subject }: OperationDone): string[] {
   );
 }
 
-/** What the program made of a record, and what that means for the checkpoint. */
+/** A record's outcome and its consequence for the committed offset. */
 export function outcomeLines(event: RecordConcluded, fate: CheckpointFate): string[] {
   const unknown = event.outcome === 'unknown';
   const partition = `${event.record.topic}-${event.record.partition}`;
-  // An actor without a program commits in a step of its own, and no heading names the record.
+  // An actor commits in a separate step, and its heading does not name the record.
   const own = event.unit === 0;
   const record = own ? `${recordName(event.record)} ${event.record.event ?? ''}`.trim() : null;
   const checkpoint =

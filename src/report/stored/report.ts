@@ -17,13 +17,13 @@ import { shellWord } from '../text/visible.js';
 import { differenceLine, line } from './lines.js';
 import { stepLines } from './step.js';
 
-/** A part of a report, and the line of the scenario that it tells of; null where there is none. */
+/** A part of a snapshot, and the scenario line that produced it, if any. */
 export interface TextPiece {
   readonly text: string;
   readonly line: number | null;
 }
 
-/** The head, each branch's heading, steps and end, and the verdict on the whole. */
+/** Yields the header, then each branch's heading, steps and end, then the overall verdict. */
 export function* snapshotPieces(suiteCase: SuiteCase, runs: readonly Run[]): Generator<TextPiece> {
   yield { text: `${headLines(suiteCase).join('\n')}\n`, line: null };
   for (const run of runs) {
@@ -65,12 +65,12 @@ function isEmptyDrain({ events }: StepEvents): boolean {
   return events.length === 2 && events[0]?.kind === 'drain-began';
 }
 
-/** The verdicts stand below each other, whichever of the known invariants a scenario lists. */
+/** The minimum width of the name column. Every built-in invariant fits, so verdicts align in all scenarios. */
 const invariantColumns = 23;
 
 function endLines(run: Run): string[] {
   const nameColumns = Math.max(invariantColumns, ...run.invariants.map(({ name }) => widthOf(name) + 2));
-  // What a run that was stopped has not judged says nothing about the scenario.
+  // The unexercised invariants of a stopped run say nothing about the scenario.
   const isCutShort = run.trace.some(({ kind }) => kind === 'run-stopped');
   const isUntried = ({ verdict, needed }: CheckedInvariant) => !isCutShort && verdict === 'not-exercised' && needed;
   const blocked = eventsOf(run.trace, 'run-ended').flatMap((ended) => ended.blocked);
@@ -102,7 +102,7 @@ function invariantLines(
   ];
 }
 
-/** What keeps the run from being as announced besides the invariants; what its step tells of in full is repeated in short. */
+/** The run's problems. An unmet expectation that was already printed at its step gets only a one-line summary. */
 function problemLines(run: Run): string[] {
   const most = limits.stored;
   const problems = problemsOf(run, wording, most);
@@ -121,7 +121,7 @@ function problemLines(run: Run): string[] {
   ];
 }
 
-/** The verdict on the whole, and how to see it again where it is not as announced. */
+/** The overall verdict. If the runs did not end as expected, adds the command that repeats them. */
 function closingLines({ scenario, variant }: SuiteCase, runs: readonly Run[]): string[] {
   const whole = overallVerdict(runs);
   if (whole === 'as-announced') return [wording.run[whole]];

@@ -23,7 +23,7 @@ import { cell, columns, line } from './lines.js';
 
 const most = limits.stored;
 
-/** The stores that a step has changed, with its changes marked by a sign. */
+/** The logs, tables, effects, replicas and groups that a step changed. Signs mark the changed rows. */
 export function stateLines(world: WorldState, events: readonly TraceEvent[]): string[] {
   const committed = eventsOf(events, 'rows-committed');
   const touched = touchedPartitions(world, events);
@@ -34,7 +34,7 @@ export function stateLines(world: WorldState, events: readonly TraceEvent[]): st
     for (const [name, table] of tables) {
       if (!touches(committed, database, name)) continue;
       const shown = tableLines(`${database}.${name}`, table, removedRows(committed, database, name), world.step);
-      // Empty tables are one line each, and stand together.
+      // An empty table takes one line. Consecutive ones get no empty line between them.
       lines.push(...(shown.length === 1 && lines.at(-1)?.endsWith(wording.noRows) ? shown : ['', ...shown]));
     }
   }
@@ -71,7 +71,7 @@ function titled(title: string, leftOut: number): string[] {
 }
 
 function grid(header: readonly string[], rows: readonly StoreRow[]): string[] {
-  // A row without columns is one all the same.
+  // Keep a row without columns visible.
   const signed = rows.map(({ sign, values }) => ({ sign, cells: values.length === 0 ? ['()'] : values.map(cell) }));
   return columns(3, header, signed);
 }
@@ -83,7 +83,7 @@ function tableLines(name: string, table: TableRows, removed: readonly Row[], ste
   return [...titled(name, table.size - most.rows), ...grid(table.info.columns, rows)];
 }
 
-/** Rows that one session has written and no other can see, apart from the tables. */
+/** Each session's uncommitted rows, listed separately from the committed tables. */
 function uncommittedLines({ uncommitted }: StepEnded, world: WorldState): string[] {
   return uncommitted
     .filter(({ changes }) => changes.length > 0)

@@ -21,7 +21,7 @@ import { differenceLine, line } from './lines.js';
 import { operationLines, outcomeLines } from './operations.js';
 import { stateLines } from './state.js';
 
-/** One step: what is asked before it, what was done, what was said about it, each operation, and what it has changed. */
+/** A step's question, heading, narration, events and state changes. */
 export function stepLines({ began, events }: StepEvents, world: WorldState): string[] {
   const told = began.action === 'drain' ? events.filter((event) => !isEmptyPoll(event)) : events;
   return [
@@ -33,7 +33,7 @@ export function stepLines({ began, events }: StepEvents, world: WorldState): str
   ];
 }
 
-/** What happened, in order. Of many units of work the first few are written out and the rest is summed up. */
+/** Renders a step's events in order. If there are many units of work, prints a few and counts the rest. */
 function happenings({ began, events }: StepEvents, world: WorldState): string[] {
   const most = limits.stored;
   const units = new Set<string>();
@@ -41,7 +41,7 @@ function happenings({ began, events }: StepEvents, world: WorldState): string[] 
   const shownUnits = unitsToShow(events, unitOf, most.units);
   const hidden: TraceEvent[] = [];
   const actors = new Set(events.flatMap((event) => actorOf(event) ?? []));
-  // An actor that resumes in another actor's step has to be named.
+  // Any other participant must be named, for example one that resumes during this step.
   const own = began.actor ?? [...actors][0] ?? null;
   let actor: string | null = null;
   let positions = 0;
@@ -53,13 +53,13 @@ function happenings({ began, events }: StepEvents, world: WorldState): string[] 
       hidden.push(event);
       return [];
     }
-    // What a unit does that is not written out is not written out either.
+    // Position changes have no unit of work. Omit them once the limit on units is exceeded.
     if (event.kind === 'position-moved' && units.size > most.units) return [];
     const shown = happeningLines(event, { events, began }, world);
-    // The sentence names whose positions follow.
+    // The assignment line names the consumer, so the positions after it need no label.
     if (event.kind === 'assignment-changed') actor = event.process;
     if (event.kind === 'position-moved' && shown.length > 0 && ++positions > most.positions) return [];
-    // With several at work it has to be said who it is.
+    // If several participants act, print a label whenever the participant changes.
     const next = actorOf(event);
     if (shown.length === 0 || next === null || next === actor || (actors.size < 2 && next === own)) return shown;
     actor = next;

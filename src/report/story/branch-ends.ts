@@ -7,10 +7,10 @@ import { databasesOf, namedTables } from './tables.js';
 const mostFacts = 4;
 const longestValue = 16;
 
-/** Sentences about the end of a run, by what they are about. */
+/** Short descriptions of a run's final state, keyed by subject. */
 type Facts = ReadonlyMap<string, string>;
 
-/** For each run the facts in which the ends differ. Where the stores end alike, the last outcome tells them apart. */
+/** For each run, the facts that distinguish its final state. If all states are equal, compares the last outcomes. */
 export function differingEnds(scenario: Scenario, runs: readonly Run[], look: Look): string[][] {
   const updated = updatedColumns(runs);
   const stores = differences(
@@ -43,7 +43,7 @@ function updatedColumns(runs: readonly Run[]): ReadonlySet<string> {
   return new Set(names);
 }
 
-/** The size of each table, and of a table with one row, such as a counter, the values that change. */
+/** The number of effects, each table's row count, and the updated values of one-row tables such as counters. */
 function tableFacts(scenario: Scenario, { world, branch }: Run, updated: ReadonlySet<string>, look: Look): Facts {
   const facts = new Map([['effects', look.words.effects(world.ledger.length)]]);
   for (const { name, table } of namedTables(world, databasesOf(scenario, branch))) {
@@ -69,7 +69,7 @@ function kafkaFacts({ world }: Run, { words }: Look): Facts {
 }
 
 function lastOutcome({ trace, invariants }: Run, { words }: Look): Facts {
-  // Beside a violation, what a consumer has returned may be the very mistake.
+  // After a violation, the consumer's outcome may itself be wrong.
   if (invariants.some(({ verdict }) => verdict === 'violated')) return new Map();
   const last = eventsOf(trace, 'concluded').findLast(({ outcome }) => outcome !== 'unknown');
   return new Map(last ? [['outcome', `${last.process}: ${words.outcome[last.outcome]}`]] : []);

@@ -5,10 +5,10 @@ import { visible } from '../text/visible.js';
 import { differingEnds } from './branch-ends.js';
 import type { Look } from './look.js';
 
-/** A blank at which no cell wraps. */
+/** Table cells do not wrap at this space. */
 const unbroken = '\u00a0';
 
-/** From 1. */
+/** 1-based. */
 export function branchNumber({ branches }: Scenario, { name }: BranchSpec): number {
   return branches.findIndex((branch) => branch.name === name) + 1;
 }

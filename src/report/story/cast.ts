@@ -6,13 +6,13 @@ import type { WorldState } from '../../trace/world-state.js';
 import { packed } from '../text/layout.js';
 import type { Look } from './look.js';
 
-/** The actors, databases and topics that data flows to from each of them. */
+/** A directed graph: maps each node to the nodes it sends data to. A node is `actor X`, `database X` or `topic X`. */
 type Flows = Map<string, Set<string>>;
 
 const mostChains = 8;
 const mostNames = 4;
 
-/** Who takes part in some branches, as chains along which data flows. */
+/** The diagram under the report's title, such as `topic ──▶ consumer ──▶ database`. */
 export function castLines(
   scenario: Scenario,
   branches: readonly BranchSpec[],
@@ -44,7 +44,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   const topicOf = new Map(branches.flatMap(({ groups }) => groups.map(({ name, topic }) => [name, topic])));
   const byName = new Map(actors.map((actor) => [actor.name, actor]));
   const programs = new Map(processes.map((process) => [process.name, process]));
-  /** An actor that reads a database before it writes there takes its data from it, as a relay does. */
+  /** The first access sets the direction. If it is a read, data flows from the database, as for a relay. */
   const connect = (actor: string, database: string, reads: boolean) => {
     const [one, other] = [`actor ${actor}`, `database ${database}`];
     if (flows.get(one)?.has(other) || flows.get(other)?.has(one)) return;
@@ -61,7 +61,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
       add(node, `topic ${process.topic}`);
     if (step.action === 'produce' || step.action === 'enqueue') add(node, `topic ${step.record.topic}`);
     if (step.action === 'sql' && step.operation === 'sql') {
-      // An actor with several databases asks them; it does not carry data from one to another.
+      // A database counts as a source only if the actor consumes no topic and uses no other database.
       const isFed = !reader && new Set(Object.values(actor?.sessions ?? {})).size === 1;
       const { verb } = summarizeSql(step.statement.text);
       connect(step.actor, actor?.sessions[step.session] ?? '', isFed && (verb === 'select' || verb === 'lock'));
@@ -71,7 +71,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   return flows;
 }
 
-/** Covers all flows with few chains. Actors with the same sources and targets are one link. */
+/** Greedily covers all edges with chains. Participants with the same sources and targets share one link. */
 function chainsOf(flows: Flows): string[][][] {
   const sources: Flows = new Map();
   for (const [from, targets] of flows)

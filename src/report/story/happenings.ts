@@ -31,8 +31,8 @@ import { sqlText, sqlValue } from './sql.js';
 const most = limits.report;
 
 /**
- * What happened in a step, in order. Of many units of work the first few are written out and the rest is counted. `inHeading`
- * has the events that the heading tells of.
+ * Renders a step's events in order. If there are many units of work, prints a few and counts the rest. `inHeading`
+ * holds the events that the step's heading already describes.
  */
 export function happeningLines(
   step: StepEvents,
@@ -59,15 +59,15 @@ export function happeningLines(
   return [...writer.finish(), ...rest];
 }
 
-/** Successful operations of one unit of work share a line; everything else has lines of its own. */
+/** Packs the successful operations of a unit of work into one line, and prints other events on separate lines. */
 class HappeningWriter {
   readonly #lines: string[] = [];
   #successes: string[] = [];
   #unit: string | null = null;
   #namesActors = false;
-  /** The record that the next operation has appended. */
+  /** The trace reports an appended record before the operation that sent it. It is kept here until then. */
   #appended: RecordAppended | null = null;
-  /** How often each kind of news has come. */
+  /** The number of background events so far, by kind. */
   readonly #news = new Map<TraceEvent['kind'], number>();
 
   constructor(
@@ -99,7 +99,7 @@ class HappeningWriter {
   #operation(operation: OperationDone): void {
     const { world, look } = this;
     const { actor, sql, unit } = operation;
-    // With `each` the statement stands above once, and its values tell the operations apart.
+    // With `each`, the statement is printed once, and each operation is labelled with its parameter values.
     const values =
       unit === 0 && sql && !operation.arrived && this.#repeats
         ? sql.values.map((value, index) => `$${index + 1} = ${sqlValue(value)}`).join(', ')
@@ -131,7 +131,7 @@ class HappeningWriter {
       this.#put(look.fact(wording.checkpointPasses(fate.past)).map(paint.bad));
   }
 
-  /** The error that a program returns beside `unknown`, or that an actor has got. */
+  /** The error behind an `unknown` outcome: the one that the program returned, or the actor's last one. */
   #errorOf({ errorFrom, reason, unit }: RecordConcluded): string | null {
     const { words } = this.look;
     if (errorFrom === 'other') return words.ownError(reason ?? '');
@@ -154,9 +154,9 @@ class HappeningWriter {
       const lines = event.met ? [] : differenceLines(event, wording);
       return lines.flatMap((line) => differenceLine(look.short(line), indent, columns)).map(paint.bad);
     }
-    // The table of effects tells of it.
+    // Effects appear in the ledger table.
     if (event.kind === 'effect-done' || this.inHeading.has(event)) return [];
-    // The line of the group has the assignments.
+    // The line for `group-changed` already lists the assignments.
     if (event.kind === 'assignment-changed' && event.cause === 'assigned' && look.options.tables !== 'all') return [];
     const news = event.kind === 'position-moved' ? positionText(event, world, wording) : newsOf(event, wording);
     if (news === null) return [];
@@ -170,7 +170,7 @@ class HappeningWriter {
     return ownOperations(this.step).length > 1;
   }
 
-  /** An actor is named where the step is not its own, or once another one has acted. */
+  /** Lines get a name prefix as soon as any participant other than the step's has acted. */
   #prefix(actor: string): string {
     this.#namesActors ||= actor !== this.step.began.actor;
     return this.#namesActors ? `${actor}: ` : '';
@@ -192,7 +192,7 @@ class HappeningWriter {
   }
 }
 
-/** The value of a record where it is asked for, and whether the log has the event already. */
+/** A record's key and value (with `--payloads`), and a note if its partition already contains the same event. */
 function payloadLines({ record, event }: RecordAppended, world: WorldState, look: Look): string[] {
   const first =
     event === null

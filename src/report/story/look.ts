@@ -17,11 +17,11 @@ export interface TextOptions {
   readonly columns: number;
   readonly color: ColorSupportLevel;
   readonly tables: TableChoice;
-  /** Shows the statements behind the operations of programs. */
+  /** Shows the SQL that programs send. */
   readonly sql?: boolean | undefined;
   /** Shows the value of each record that is sent. */
   readonly payloads?: boolean | undefined;
-  /** The branch that is shown in full, from 1. By default the first, and all of them with `tables: 'all'`. */
+  /** The 1-based branch to show in full. Defaults to the first, or to all with `tables: 'all'`. */
   readonly branch?: number | 'all' | undefined;
   /** Whether suggested commands need `--lang`. */
   readonly namesLanguage?: boolean;
@@ -32,7 +32,7 @@ export const indent = 3;
 
 const beforeClause = / (?=(?:SELECT|INSERT|FROM|WHERE|VALUES|SET|ON CONFLICT|ORDER BY|FOR|RETURNING) )/i;
 
-/** The width, colours and words of one report. */
+/** Formats text with the width, colours and language of one report. */
 export class Look {
   readonly wording: Wording;
   readonly words: StoryWording;
@@ -49,22 +49,22 @@ export class Look {
     this.columns = Math.max(limits.minimumColumns, options.columns);
   }
 
-  /** An author's text, in full. */
+  /** Wraps a paragraph without truncating it. */
   prose(text: string, depth = indent): string[] {
     return paragraph(text.trim().replaceAll('\n', ' '), depth, this.columns);
   }
 
-  /** One fact; its further lines stand deeper, and a very long one is shortened. */
+  /** Wraps a text with a hanging indent, and truncates it if it is very long. */
   fact(text: string, depth = indent): string[] {
     return hanging(this.short(text), depth, this.columns);
   }
 
-  /** A statement, broken before its clauses where it can be. */
+  /** Wraps a statement, preferably between clauses. */
   sql(text: string, depth = indent): string[] {
     return packed(this.short(text).split(beforeClause), '', depth, this.columns).map(this.paint.code);
   }
 
-  /** A table of the scenario's data, with as many columns as `limits.tableChars` leaves room for. */
+  /** Renders a data table. Omits the remaining columns once the cells reach `limits.tableChars`. */
   table(rows: readonly GridRow[]): string[] {
     const all = rows[0]?.cells.length ?? 0;
     let count = 0;
@@ -88,7 +88,7 @@ export class Look {
   }
 }
 
-/** Lines as a text that a blank line sets apart; nothing where there are none. */
+/** Joins lines and puts an empty line before them. Returns '' for no lines. */
 export function block(lines: readonly string[]): string {
   return lines.length === 0 ? '' : `\n${lines.join('\n')}\n`;
 }

@@ -15,13 +15,13 @@ import { conditionNames } from './sql.js';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };
 
-/** Whether the client got its answer at once, and that answer is a success. */
+/** Whether the client got a successful reply without delay. */
 export function wentWell({ client, error, arrived, name, result }: OperationDone): boolean {
   const isRolledBack = name === 'commit' && result?.kind === 'sql' && result.tag === 'ROLLBACK';
   return client === 'ok' && error === null && !arrived && !isRolledBack;
 }
 
-/** A plain statement is called by its verb and its table, a sent record by its event. */
+/** The label of an operation, such as `INSERT INTO inbox`, `produce e1` or `commit`. */
 export function operationName({ name, sql, subject }: OperationDone): string {
   if ((name === 'produce' || name === 'effect') && subject !== null) return `${name} ${subject}`;
   if (name !== 'sql' || !sql) return name;
@@ -32,14 +32,14 @@ export function operationName({ name, sql, subject }: OperationDone): string {
   return `${word} ${verb === 'update' ? '' : verb === 'insert' ? 'INTO ' : 'FROM '}${table}`;
 }
 
-/** An operation by itself, before its step is over. */
+/** Renders a single operation while its step is still in progress. */
 export function operationLines(operation: OperationDone, world: WorldState, look: Look): string[] {
   return wentWell(operation)
     ? look.fact(successText(operation, world, look))
     : troubleLines(operation, operationName(operation), world, look);
 }
 
-/** A successful operation with its answer, as one of several in a line. */
+/** A successful operation and its reply, short enough to share a line with others. */
 export function successText(operation: OperationDone, world: WorldState, look: Look): string {
   const { name, result } = operation;
   if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, look)}`;
@@ -49,7 +49,7 @@ export function successText(operation: OperationDone, world: WorldState, look: L
     : `${operationName(operation)}${statementKindOf(name) === 'marker' ? '' : ':'} ${answer}`;
 }
 
-/** What the server answered, in a few words; empty where there is nothing to tell. */
+/** A short summary of the server's reply. Empty if the reply has nothing to show. */
 export function answerText(operation: OperationDone, world: WorldState, look: Look): string {
   const { name, result } = operation;
   const { reply } = look.wording;
@@ -85,7 +85,7 @@ function placeOfSent(record: RecordRef, world: WorldState, look: Look): string {
   return look.wording.reply.offset(record.offset) + note;
 }
 
-/** Names a partition once another one has records too. */
+/** Names the partition, but only if another partition has records too. */
 export function partitionNote(
   { topic, partition }: Pick<RecordRef, 'topic' | 'partition'>,
   world: WorldState,
@@ -106,7 +106,7 @@ function sqlAnswer({ name, subject }: OperationDone, { tag, columns, rows }: Sql
   if (count === 0 && !tag.startsWith('SELECT')) return words.nothingChanged;
   if (subject !== null || count === 0 || columns.join() === '?column?') return words.rows(count);
   if (columns.length === 0) return count === 1 ? '' : words.rows(count);
-  // The rows of a program's read are told by their ids, where they have any.
+  // List the rows of a program's query by id, if there is an id column.
   const id = columns.indexOf(columns.includes('event_id') ? 'event_id' : 'id');
   const tuple = (row: Row) => `(${row.map((value) => look.value(value)).join(', ')})`;
   if (id < 0) return `${words.rows(count)} ${listed(rows, tuple, look)}`;
@@ -120,7 +120,7 @@ function listed<T>(items: readonly T[], textOf: (item: T) => string, { wording }
   );
 }
 
-/** The rows that an actor's statement has answered. */
+/** A table of the rows that an actor's statement returned. */
 export function answeredRows({ result, subject, client }: OperationDone, look: Look): string[] {
   if (subject === null || client !== 'ok' || result?.kind !== 'sql' || result.rows.length === 0) return [];
   const { paint, wording } = look;
@@ -134,7 +134,7 @@ export function answeredRows({ result, subject, client }: OperationDone, look: L
   ];
 }
 
-/** An operation that failed, waits or ends late: what happened to it, then what the client knows and what the server has. */
+/** Renders a failed, waiting or late operation: the cause, then the client's view and the server's state. */
 export function troubleLines(operation: OperationDone, name: string, world: WorldState, look: Look): string[] {
   const { words, paint } = look;
   const { client, arrived, blockedBy, error, resumed } = operation;
@@ -154,7 +154,7 @@ export function troubleLines(operation: OperationDone, name: string, world: Worl
     operation.subject !== null && error?.position != null
       ? statementFrame(operation.subject, error.position, look.columns - indent - 2)
       : [];
-  // The client throws these by itself, so there is no other side.
+  // The client library throws these itself, so there is no server state to show.
   if (error?.code.endsWith('Exception')) return look.fact(first).map(paint.bad);
   const sides = `${clientSide(operation, look)}; ${serverSide(operation, look)}`;
   const margin = ' '.repeat(indent);
@@ -167,7 +167,7 @@ export function troubleLines(operation: OperationDone, name: string, world: Worl
   ];
 }
 
-/** An error by its code, with the name and the constraint that explain it. */
+/** The error code, followed by its condition name and constraint if known. */
 export function errorText({ error }: OperationDone): string {
   if (!error) return '';
   const { code, constraint } = error;

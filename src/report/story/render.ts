@@ -1,4 +1,4 @@
-/** Parts of the report for runs that are over. */
+/** Renders finished runs by feeding their traces to the same code that prints a live run. */
 import type { Language } from '../../model/text.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
@@ -23,7 +23,7 @@ export function renderText({ scenario, runs, options }: Report, textOptions: Tex
   return text + story.comparison(runs) + story.closing(runs);
 }
 
-/** What the report of a single run says of one of its steps. */
+/** The report's text for one step of the first run. */
 export function textOfStep({ scenario, runs, options }: Report, textOptions: TextOptions, number: number): string {
   const story = new Story(scenario, options, textOptions);
   const world = new WorldState();
@@ -35,7 +35,7 @@ export function textOfStep({ scenario, runs, options }: Report, textOptions: Tex
   return '';
 }
 
-/** All that the stores hold once `trace` has happened, every record included. */
+/** The state of the databases and Kafka after `trace`, with every log that has received a record. */
 export function holdingsText(trace: readonly TraceEvent[], lang: Language, textOptions: TextOptions): string {
   const world = new WorldState();
   for (const event of trace) world.apply(event);

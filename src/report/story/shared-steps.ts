@@ -1,12 +1,12 @@
 import type { StepBegan } from '../../trace/event.js';
 
-/** Finds the first steps of a branch that went exactly as in the branch before. */
+/** Detects the leading steps that a branch shares with the previous branch, so that the report can fold them. */
 export class SharedSteps {
-  /** The latest text of each step, with its line in the scenario. */
+  /** The source line and text last seen for each step number. */
   readonly #texts = new Map<number, string>();
   #folded = 0;
 
-  /** Null for a step that need not be shown again; else the number of such steps directly before it. */
+  /** Returns null if this step is folded. Otherwise returns the number of folded steps directly before it. */
   foldedBefore({ step, line }: StepBegan, text: string): number | null {
     if (step === 1) this.#folded = 0;
     const isSame = this.#texts.get(step) === `${line} ${text}`;

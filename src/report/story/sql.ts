@@ -2,7 +2,7 @@ import type { SentSql, SqlValue } from '../../model/sql.js';
 import { literal } from '../../postgres/sql/quote.js';
 import { withoutComments } from '../../scenario/sql-summary.js';
 
-/** A statement on one line and without comments, with its values in the place of `$1`, `$2`, ... */
+/** Formats a statement on one line, without comments, and substitutes its values for `$1`, `$2`, ... */
 export function sqlText({ text, values }: SentSql): string {
   const parts = withoutComments(text).map((token, index, tokens) => {
     const value = token.kind === 'parameter' ? values[Number(token.text.slice(1)) - 1] : undefined;
@@ -12,12 +12,12 @@ export function sqlText({ text, values }: SentSql): string {
   return parts.join('');
 }
 
-/** Parameters travel as texts without a type, which is what a quoted constant is. */
+/** Quotes even numbers: parameters are sent as untyped text, which behaves like a quoted literal. */
 export function sqlValue(value: SqlValue): string {
   return value === null ? 'NULL' : literal(value);
 }
 
-/** The SQLSTATEs that scenarios meet most, by their condition names (PostgreSQL's appendix "Error Codes"). */
+/** The condition names of common SQLSTATEs, from PostgreSQL's appendix "Error Codes". */
 export const conditionNames: Readonly<Record<string, string>> = {
   '08003': 'connection_does_not_exist',
   '08006': 'connection_failure',

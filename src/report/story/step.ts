@@ -12,11 +12,11 @@ import { indent, type Look } from './look.js';
 import { answerText, partitionNote, wentWell } from './operation.js';
 import { sqlText } from './sql.js';
 
-/** Further to the right a result would be too far from its heading. */
+/** Results are right-aligned to this column at most, to keep them near their headings on a wide terminal. */
 const resultColumn = 80;
 
 export interface StepLines {
-  /** The heading with its result, and what the author says. */
+  /** The heading, its result and the step's `say` text. */
   readonly heading: readonly string[];
   /** The statement and the operations. */
   readonly body: readonly string[];
@@ -46,7 +46,7 @@ export function headingLines(step: StepEvents, look: Look): string[] {
   return [number + first.trimStart(), ...rest];
 }
 
-/** An actor's statement with its values. A bare BEGIN, COMMIT or ROLLBACK says no more than its heading. */
+/** An actor's statement with its values. Omits a bare BEGIN, COMMIT or ROLLBACK, which would repeat the heading. */
 export function statementLines(step: StepEvents, look: Look): string[] {
   const { action, subject } = step.began;
   if (action !== 'sql') return [];
@@ -56,7 +56,7 @@ export function statementLines(step: StepEvents, look: Look): string[] {
   return /^\w+;?$/.test(text) && summarizeSql(text).verb !== 'other' ? [] : look.sql(text);
 }
 
-/** What stands to the right of a heading, and the events that the heading and it tell of. */
+/** The text to the right of a heading. The step's body need not repeat `events`. */
 interface Result {
   readonly text: string;
   readonly paint: (text: string) => string;

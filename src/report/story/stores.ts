@@ -27,12 +27,12 @@ import { type NamedTable, namedTables } from './tables.js';
 const most = limits.report;
 const longestChange = 24;
 
-/** A table needs the name of its database only where there are several. */
+/** Qualifies the name only if there are several databases. */
 function tableName({ databases }: WorldState, database: string, table: string): string {
   return databases.size > 1 ? `${database}.${table}` : table;
 }
 
-/** The state after a step: a changed table in full with its changes marked, the others of `databases` in one line. */
+/** The state after a step: the rows of each changed table, and the row counts of the other tables in `databases`. */
 export function storeLines(
   step: StepEvents,
   world: WorldState,
@@ -62,7 +62,7 @@ export function storeLines(
   return [...lines, ...openTransactionLines(step, world, look), ...summaries.map(look.paint.quiet)];
 }
 
-/** After these the reader wants to know what the tables hold. */
+/** After such an operation, the report shows the row counts even if no table changed. */
 function mayHaveWritten(event: TraceEvent): boolean {
   if (event.kind !== 'operation' || !event.sql) return false;
   return event.unit > 0 || event.name === 'commit' || event.name === 'rollback' || event.fault !== null;
@@ -93,7 +93,10 @@ function lagTexts({ replicas, commitCounts: positions }: WorldState, { words }: 
   });
 }
 
-/** The transactions that programs leave open at the end of their turn. An actor's steps show BEGIN and COMMIT themselves. */
+/**
+ * The transactions that the step's processes left open; a `check` step lists all open transactions. Actors need no such
+ * line elsewhere, because their BEGIN and COMMIT are steps.
+ */
 function openTransactionLines({ began, events }: StepEvents, world: WorldState, look: Look): string[] {
   const active = new Set(eventsOf(events, 'operation').flatMap(({ actor, unit }) => (unit > 0 ? [actor] : [])));
   return openTransactions(events)
@@ -148,7 +151,7 @@ function tableLines(
   ];
 }
 
-/** The columns that a step has updated; of a single short value also what it was. */
+/** Names the columns that a step updated. A single short change also shows `old → new`. */
 function updateNote(database: string, { name, columns }: TableInfo, events: readonly TraceEvent[], look: Look): string {
   const updates = eventsOf(events, 'rows-committed')
     .flatMap((event) => (event.database === database ? event.changes : []))
@@ -162,7 +165,7 @@ function updateNote(database: string, { name, columns }: TableInfo, events: read
   return notes.length === 0 ? '' : ` (${look.words.updated(notes.join(', '))})`;
 }
 
-/** The JSON in the column `payload` of an outbox would take ten lines a row. `--payloads` and `--tables all` show it. */
+/** Folds JSON in a `payload` column, which can take ten lines per row. `--payloads` and `--tables all` show it. */
 function withFoldedPayloads(header: readonly string[], rows: readonly StoreRow[], look: Look): readonly StoreRow[] {
   const column = header.indexOf('payload');
   const { payloads, tables } = look.options;
@@ -233,7 +236,7 @@ function gridRows(header: readonly string[], rows: readonly StoreRow[], look: Lo
   const { added, changed, removed, quiet } = look.paint;
   const paints = { '+': added, '~': changed, '-': removed };
   const body = rows.map(({ sign, values }) => {
-    // A row without columns is a row all the same.
+    // Keep a row without columns visible.
     const cells = values.length === 0 ? ['()'] : values.map((value) => look.value(value));
     return sign === '' ? { cells } : { sign, cells, paint: paints[sign] };
   });

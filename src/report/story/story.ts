@@ -19,22 +19,25 @@ import { suggestionsFor } from './suggestions.js';
 import { databasesOf } from './tables.js';
 import { invariantLines, reasonLines } from './verdicts.js';
 
-/** The text of a step in the parts between which a reader may pause; each may be empty. */
+/** A step's text, split at the points where the output may pause. Any part may be empty. */
 export type StepText = readonly [sharedSteps: string, question: string, step: string];
 
 const nothing: StepText = ['', '', ''];
 
-/** The report for people. It is made piece by piece, so that each step can be shown as soon as it has been taken. */
+/**
+ * The report that `run` prints. It is built incrementally, so that each step can be printed as soon as it ends. Call
+ * `header` once; then `beginBranch`, `addEvent` and `branchEnd` for each branch; then `comparison` and `closing`.
+ */
 export class Story {
   readonly look: Look;
   readonly #steps = new StepCollector();
-  /** The processes that run another variant than the author's texts are about. */
+  /** The processes whose variant `--variant` changed. The author's narration describes the original variant. */
   readonly #changed: ReadonlySet<string>;
-  /** Once one of them has run, the author's texts may be false. */
+  /** Set once an overridden process has run, because the narration may no longer be true. */
   #isRetold = false;
-  /** Once an expectation has failed, the author's answers may be false. */
+  /** Set by an unmet expectation, a skipped step or a stop. Hides quiz answers, which may no longer be true. */
   #hasFailed = false;
-  /** Steps that are only a heading stand together. */
+  /** Whether the previous step was only a heading. Such steps get no empty line between them. */
   #wasBrief = false;
   readonly #shared = new SharedSteps();
   /** The databases that the current branch uses; null in a scenario without branches. */
@@ -55,7 +58,7 @@ export class Story {
     return wanted === 'all' || this.scenario.branches[wanted - 1]?.name === branch.name;
   }
 
-  /** The title, the cast, and the variants that are worth a word. */
+  /** The title, the data-flow diagram, and a note on each variant that is wrong on purpose or chosen by the user. */
   head(world: WorldState): string {
     const { scenario, options, look } = this;
     const variants = runningVariants(scenario, options.variant)
@@ -81,7 +84,7 @@ export class Story {
     );
   }
 
-  /** Begins a branch and returns its heading; nothing in a scenario without branches. */
+  /** Returns the branch's heading, or '' in a scenario without branches. */
   branch(branch: BranchSpec): string {
     const { look, scenario } = this;
     if (branch.name === null) return '';
@@ -94,7 +97,7 @@ export class Story {
     return block(look.prose(heading, 0).map(look.paint.heading));
   }
 
-  /** Takes an event in, after `world` has. Returns the text of a step with its last event, and nothing before. */
+  /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
   see(event: TraceEvent, world: WorldState): StepText {
     if (event.kind === 'world-began') this.#isRetold = this.#hasFailed = this.#wasBrief = false;
     this.#isRetold ||= event.kind === 'operation' && this.#changed.has(event.actor);
@@ -108,7 +111,7 @@ export class Story {
     return this.#stepText({ ...step, began: { ...began, action, ask: null, say: null } }, world);
   }
 
-  /** Takes in an event of a branch that is not shown, so that {@link brokenOff} can name its step. */
+  /** Tracks an event of a hidden branch, so that {@link abortText} can name its step. */
   skip(event: TraceEvent): void {
     this.#steps.see(event);
   }
@@ -131,17 +134,17 @@ export class Story {
     return [block(folded > 0 ? look.prose(words.sharedSteps(folded)).map(paint.quiet) : []), block(question), text];
   }
 
-  /** How the invariants of a run came out. */
+  /** The verdicts of a run's invariants. */
   verdicts(run: Run): string {
     return block(invariantLines(run, this.look));
   }
 
-  /** The end of one of several branches. A single branch has its verdicts in the closing. */
+  /** The verdicts after a branch. If there is only one branch, {@link closing} prints them instead. */
   branchEnd(run: Run): string {
     return this.scenario.branches.length > 1 ? this.verdicts(run) : '';
   }
 
-  /** The end of a report whose run cannot go on. */
+  /** The end of the report if the run is aborted. */
   brokenOff(reason: string): string {
     const { look } = this;
     const step = this.#steps.open;
@@ -150,14 +153,14 @@ export class Story {
     return block([...heading, ...[...look.prose(reason), '', ...look.prose(last, 0)].map(look.paint.bad)]);
   }
 
-  /** The branches side by side; nothing where one was played. */
+  /** The table that compares the branches, or '' for a single run. */
   comparison(runs: readonly Run[]): string {
     return runs.length > 1
       ? this.#section(this.look.words.allBranches, branchTable(this.scenario, runs, this.look))
       : '';
   }
 
-  /** The conclusion and what to try next. A run that did not end as its scenario says ends with the reason. */
+  /** The conclusion and suggested commands, followed by the reasons if a run did not end as expected. */
   closing(runs: readonly Run[]): string {
     const { scenario, options, look } = this;
     const { words, wording, paint } = look;
@@ -169,7 +172,7 @@ export class Story {
       ...(isGood ? look.prose(wording.run[verdict]).map(paint.quiet) : []),
     ];
     const shown = runs.filter(({ branch }) => this.shows(branch));
-    // A command stays in one line, so that it can be copied.
+    // Do not wrap a command, so that the user can copy it.
     const next = suggestionsFor({ scenario, runs, options }, shown, look).flatMap(({ command, why }) => [
       paint.code(
         `${' '.repeat(indent)}inbox-sim ${command}${look.options.namesLanguage ? ` --lang ${options.lang}` : ''}`,

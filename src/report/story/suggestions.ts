@@ -9,12 +9,12 @@ import { branchNumber, branchTitle } from './branches.js';
 import type { Look } from './look.js';
 
 export interface Suggestion {
-  /** Without the name of the program. */
+  /** Without the leading `inbox-sim`. */
   readonly command: string;
   readonly why: string;
 }
 
-/** What to try after a report that has shown the runs `shown` in full. */
+/** The commands to suggest after a report. `shown` holds the runs that it printed in full. */
 export function suggestionsFor({ scenario, runs, options }: Report, shown: readonly Run[], look: Look): Suggestion[] {
   const { tryIt } = look.words;
   const target = shellWord(options.target);
@@ -34,7 +34,10 @@ export function suggestionsFor({ scenario, runs, options }: Report, shown: reado
   return all.length > 0 ? all : [stepping];
 }
 
-/** A wrong variant beside a right one: the one that runs, else the first that the scenario announces to break something. */
+/**
+ * Suggests comparing a wrong variant with a correct one. If a wrong variant runs, pairs it with the program's default.
+ * If a correct one runs, pairs it with the first variant that is expected to violate an invariant.
+ */
 function comparison(
   scenario: Scenario,
   target: string,
@@ -47,7 +50,7 @@ function comparison(
   const running = runningVariants(scenario, override).sort(
     (one, other) => Number(one.variant.correct) - Number(other.variant.correct),
   );
-  // Branches may be built round the operations of their own variants, and make no sense with another.
+  // Branches may depend on the operations of their variants, and make no sense with another variant.
   const isWholeLesson = override !== null || scenario.branches.length === 1;
   for (const { program, variant } of running) {
     const { variants, defaultVariant } = programOf({ program });

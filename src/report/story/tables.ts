@@ -5,11 +5,11 @@ import type { WorldState } from '../../trace/world-state.js';
 export interface NamedTable {
   readonly database: string;
   readonly table: TableRows;
-  /** With its database only where another of the tables has the same name. */
+  /** Qualified with the database only if another listed table has the same name. */
   readonly name: string;
 }
 
-/** The databases of those that act in a branch. */
+/** The databases of the participants that take a step in the branch. */
 export function databasesOf({ processes, actors }: Scenario, { steps }: BranchSpec): ReadonlySet<string> {
   const acting = new Set(steps.flatMap((step) => ('actor' in step ? [step.actor] : [])));
   return new Set([
@@ -18,7 +18,7 @@ export function databasesOf({ processes, actors }: Scenario, { steps }: BranchSp
   ]);
 }
 
-/** The tables of some databases; null stands for all. */
+/** The tables of the given databases, or of all databases for null. */
 export function namedTables(world: WorldState, databases: ReadonlySet<string> | null): NamedTable[] {
   const chosen = [...world.databases].filter(([database]) => databases?.has(database) ?? true);
   return chosen.flatMap(([database, tables]) =>

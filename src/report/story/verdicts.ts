@@ -8,7 +8,7 @@ import { indent, type Look } from './look.js';
 
 const most = limits.report;
 
-/** Each violated invariant with its evidence, and how many hold. With `--tables all` each one is named. */
+/** Lists violated invariants with their evidence, and counts those that hold. `--tables all` names these too. */
 export function invariantLines({ invariants, trace }: Run, look: Look): string[] {
   const { wording, words, paint } = look;
   const blocked = eventsOf(trace, 'run-ended').flatMap((ended) => ended.blocked);
@@ -42,7 +42,7 @@ function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, look: Lo
   return left > 0 ? [...texts, wording.furtherRows(left)] : texts;
 }
 
-/** Why a run did not end as its scenario says: the step, what was expected, what was found. */
+/** Explains why a run did not end as expected. */
 export function reasonLines(run: Run, look: Look): string[] {
   const { wording, columns } = look;
   const { name } = run.branch;
@@ -72,7 +72,7 @@ export function reasonLines(run: Run, look: Look): string[] {
 
 function invariantReasons({ invariants, trace }: Run, look: Look): string[] {
   const { wording, words } = look;
-  // What a stopped run has not judged says nothing about the scenario.
+  // The unexercised invariants of a stopped run say nothing about the scenario.
   const isStopped = trace.some(({ kind }) => kind === 'run-stopped');
   const untried = invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed && !isStopped);
   const surprises = invariants.flatMap((invariant) => {

@@ -4,15 +4,15 @@ import { visible } from './visible.js';
 /** Latin, Greek and Cyrillic letters, dashes, quotes and lines: each takes one column. */
 const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○▶→]*$/;
 
-/** Letters that never join their neighbours, kana and CJK ideographs among them. */
+/** Characters that never combine with their neighbours, including kana and CJK ideographs. */
 const oneGraphemeEach = /^[\x20-\x7e\xc0-\u02ff\u0370-\u0482\u2010-\u2027\u3041-\u3096\u30a1-\u30fa\u4e00-\u9fff]*$/;
 
 const graphemes = new Intl.Segmenter('en', { granularity: 'grapheme' });
 
-/** How many characters the segmenter gets at a time: it copies all of them for each grapheme. */
+/** `Intl.Segmenter` copies its whole input for each grapheme, so it gets the text in chunks of this length. */
 const segmented = 500;
 
-/** The columns that `text` takes on a terminal. Most texts need no look into the tables of Unicode. */
+/** The width of `text` in terminal columns. Most texts take the fast path, without Unicode lookups. */
 export function widthOf(text: string): number {
   if (oneColumnEach.test(text)) return text.length;
   let width = 0;
@@ -22,19 +22,20 @@ export function widthOf(text: string): number {
 
 const knownWidths = new Map<string, number>();
 
-/** string-width takes some microseconds for each grapheme, and a table measures its cells several times. */
+/** Cached, because string-width takes microseconds per grapheme and a table measures its cells several times. */
 function graphemeWidth(grapheme: string): number {
   const width = knownWidths.get(grapheme) ?? stringWidth(grapheme);
   if (knownWidths.size < 100_000) knownWidths.set(grapheme, width);
   return width;
 }
 
-/** `text` in parts that end with a grapheme, so that long texts take a time that grows with their length alone. */
+/** Splits `text` into chunks at grapheme boundaries, so that segmenting takes linear time. */
 function* partsOf(text: string): Generator<string> {
   for (let from = 0; from < text.length; ) {
     let end = from + segmented;
     if (end < text.length) {
-      // The last grapheme may go on behind the part; half of a pair of surrogates would look like one of its own.
+      // The last grapheme may be incomplete, so it moves to the next chunk. Keep a surrogate pair together, because
+      // half of one would count as a separate grapheme.
       const isInPair = /[\udc00-\udfff]/.test(text.charAt(end));
       const part = text.slice(from, isInPair ? end + 1 : end);
       const last = graphemes.segment(part).containing(part.length - 1)?.index ?? 0;
@@ -50,18 +51,18 @@ export function* graphemesOf(text: string): Generator<string> {
   else for (const part of partsOf(text)) for (const { segment } of graphemes.segment(part)) yield segment;
 }
 
-/** Breaks `text` into lines of at most `columns`, at spaces where there are any, else behind commas as in JSON, else anywhere. */
+/** Wraps `text` to `columns`. Breaks at spaces if possible, then after commas (for JSON), then anywhere. */
 export function wrap(text: string, columns: number): string[] {
   return wrapWords(text.split(/ +|\n/), columns);
 }
 
-/** The same for a value, which keeps its blanks: the plan of EXPLAIN is told by them. */
+/** Like {@link wrap}, but keeps spaces and line breaks. An EXPLAIN plan needs its indentation. */
 export function wrapValue(text: string, columns: number): string[] {
   if (text.includes('\n')) return text.split('\n').flatMap((line) => wrapValue(line, columns));
   const value = text.trimStart();
   const indent = text.slice(0, text.length - value.length);
   if (widthOf(text) <= columns) return [text];
-  // A value with more blanks than text at its beginning would have no room left.
+  // Drop an indent that would take more than half of the line.
   const kept = indent.length <= columns / 2 ? indent : '';
   return wrapWords(value.split(' '), columns - kept.length).map((line) => kept + line);
 }
@@ -105,12 +106,12 @@ function wrapWords(words: readonly string[], columns: number): string[] {
   return lines;
 }
 
-/** `text` in lines that each begin with `indent` spaces and end before `columns`. */
+/** Escapes, wraps and indents `text`. `columns` includes the indent. */
 export function paragraph(text: string, indent: number, columns: number): string[] {
   return wrap(visible(text), Math.max(10, columns - indent)).map((line) => (' '.repeat(indent) + line).trimEnd());
 }
 
-/** Further lines stand deeper than the first, so that it is seen where the next begins. */
+/** Like {@link paragraph}, but indents continuation lines by two more spaces. */
 export function hanging(text: string, indent: number, columns: number): string[] {
   const whole = paragraph(text, indent, columns);
   if (whole.length === 1) return whole;
@@ -118,7 +119,7 @@ export function hanging(text: string, indent: number, columns: number): string[]
   return [' '.repeat(indent) + first.trimStart(), ...rest];
 }
 
-/** Items with `separator` between them, as many in a line as fit; an item is broken only where it is longer than a line. */
+/** Joins items with `separator`, as many per line as fit. Breaks an item only if it is longer than a line. */
 export function packed(items: readonly string[], separator: string, indent: number, columns: number): string[] {
   const lines: string[] = [];
   for (const [index, item] of items.entries()) {
@@ -132,8 +133,8 @@ export function packed(items: readonly string[], separator: string, indent: numb
 }
 
 /**
- * A line of a difference, told by the sign or the two blanks that it begins with: as it is, blank for blank, what does
- * not fit below itself. Any other line is a paragraph.
+ * Wraps a diff line and keeps all its spaces. A diff line starts with `- `, `+ ` or two spaces; any other line is
+ * wrapped as a paragraph.
  */
 export function differenceLine(line: string, indent: number, columns: number): string[] {
   const [sign] = /^(?:[-+] | {2})/.exec(line) ?? [];

@@ -4,19 +4,19 @@ import { eventsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { ReportWords } from '../stored-words/words.js';
 
-/** The members of a group, with their partitions once these have been given out. */
+/** Lists a group's members, with their partitions if the group is stable. */
 export function memberNames({ state, members }: GroupChanged): string {
   const twice = (name: string) => members.filter(({ process }) => process === name).length > 1;
   return members
     .map(({ memberId, process, partitions }) => {
-      // A member of an earlier life is there until its session is over.
+      // After a restart, the old member stays until its session times out. Only the member id distinguishes the two.
       const name = process === null || twice(process) ? memberId : process;
       return state === 'Stable' ? `${name} [${partitions.join(', ')}]` : name;
     })
     .join(', ');
 }
 
-/** What brokers and clients did of their own accord, as a sentence; null for everything else. */
+/** Describes a background event, such as a rebalance, retention or an auto-commit. Returns null for other events. */
 export function newsOf(event: TraceEvent, { news }: ReportWords): string | null {
   switch (event.kind) {
     case 'record-queued':
@@ -52,7 +52,7 @@ export function newsOf(event: TraceEvent, { news }: ReportWords): string | null 
   }
 }
 
-/** The members of each group of which `events` have not told. */
+/** Describes the members of each live group that has no `group-changed` event in `events`. */
 export function membershipTexts(world: WorldState, events: readonly TraceEvent[], wording: ReportWords): string[] {
   const told = new Set(eventsOf(events, 'group-changed').map(({ group }) => group));
   const others = [...world.memberships.values()].filter(({ group, state }) => !told.has(group) && state !== 'Dead');

@@ -2,7 +2,7 @@ import { Chalk, type ColorSupportLevel } from 'chalk';
 
 type Colour = (text: string) => string;
 
-/** What colours stand for. Whatever a colour says, a sign or a word says too. */
+/** Colours by meaning. Output must stay clear without them, so always print a sign or a word too. */
 export interface Paint {
   readonly heading: Colour;
   readonly quiet: Colour;
@@ -15,11 +15,11 @@ export interface Paint {
   readonly good: Colour;
   readonly bad: Colour;
   readonly doubtful: Colour;
-  /** What the client knows beside what the server has: the most visible thing on the screen. */
+  /** The strongest highlight, for the line that contrasts the client's view with the server's state. */
   readonly alarm: Colour;
 }
 
-/** `level` 0 paints nothing. */
+/** Level 0 disables colours. */
 export function paintFor(level: ColorSupportLevel): Paint {
   const chalk = new Chalk({ level });
   return {

@@ -1,6 +1,6 @@
 import type { WorldState } from '../../trace/world-state.js';
 
-/** How much each store holds, by its name: a table rows, a partition records, a group committed offsets and what there is. */
+/** The row count of each table, and `committed offset/high watermark` for each partition of each group. */
 export type Holdings = ReadonlyMap<string, string>;
 
 export function holdingsOf(world: WorldState): Holdings {
@@ -17,7 +17,7 @@ export function holdingsOf(world: WorldState): Holdings {
   return holdings;
 }
 
-/** The same in a line or two; what is not as it was in `before` is marked. */
+/** Lists the counts, and marks with `~` those that differ from `before`. */
 export function summaryText(now: Holdings, before: Holdings): string {
   return [...now]
     .map(([name, held]) => `${before.size > 0 && before.get(name) !== held ? '~' : ''}${name} ${held}`)

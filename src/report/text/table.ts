@@ -2,17 +2,17 @@ import Table from 'cli-table3';
 import { widthOf, wrapValue } from './layout.js';
 
 export interface GridRow {
-  /** One character before the row: what has changed about it. */
+  /** A one-character marker before the row, such as `+` for an insert. */
   readonly sign?: string;
   readonly cells: readonly string[];
-  /** Colours a whole row; lines of cells are laid out before. */
+  /** Colours the whole row. Applied to each line after layout. */
   readonly paint?: (text: string) => string;
 }
 
 const gap = 2;
 const signWidth = 2;
 
-/** No borders: five columns fit into 80 where boxes would not. */
+/** Tables have no borders, so that five columns fit on an 80-column terminal. */
 const borders = [
   ...['top', 'top-mid', 'top-left', 'top-right', 'bottom', 'bottom-mid', 'bottom-left', 'bottom-right'],
   ...['left', 'left-mid', 'mid', 'mid-mid', 'right', 'right-mid'],
@@ -23,8 +23,8 @@ const chars = { ...Object.fromEntries(borders.map((name) => [name, ''])), middle
 const style = { head: [], border: [], 'padding-left': 0, 'padding-right': 0, compact: true };
 
 /**
- * A table whose first row is its header. Cells wrap at blanks; where a word would break, each row becomes a list of its
- * cells with their headers. Nothing is cut off.
+ * Renders a table whose first row is the header. Cells wrap at spaces and are never truncated. If a word would have to
+ * break, each row becomes a list of header and value pairs instead.
  */
 export function grid(rows: readonly GridRow[], indent: number, columns: number): string[] {
   const natural = columnWidths(rows, longestLine);
@@ -34,7 +34,7 @@ export function grid(rows: readonly GridRow[], indent: number, columns: number):
   return widths ? draw(rows, widths, indent) : asList(rows, indent, columns);
 }
 
-/** Whether a table needs no cell wrapped. */
+/** Whether the table fits without wrapping any cell. */
 export function fits(rows: readonly GridRow[], indent: number, columns: number): boolean {
   const natural = columnWidths(rows, longestLine);
   return sum(natural) <= roomFor(natural.length, indent, columns);
@@ -60,7 +60,7 @@ function asList([header, ...rows]: readonly GridRow[], indent: number, columns: 
   const room = roomFor(2, indent, columns);
   const width = Math.min(Math.max(1, ...names.map(widthOf)), Math.floor(room / 2));
   return rows.flatMap((row) => {
-    // Each row begins with a sign, so that the reader sees where the next one begins.
+    // A sign marks the start of each row.
     const sign = row.sign || (rows.length > 1 ? '·' : '');
     const pairs = row.cells.map((cell, column) => ({
       ...row,
@@ -82,7 +82,7 @@ function longestLine(cell: string): number {
   return Math.max(...cell.split('\n').map(widthOf));
 }
 
-/** JSON has no blanks, and wraps behind its commas. */
+/** A comma also ends a word, because compact JSON has no spaces. */
 function longestWord(cell: string): number {
   return cell.split(/[ \n]|(?<=,)/).reduce((longest, word) => Math.max(longest, widthOf(word)), 0);
 }
@@ -91,7 +91,7 @@ function roomFor(cells: number, indent: number, columns: number): number {
   return columns - indent - signWidth - gap * (cells - 1);
 }
 
-/** Takes width from the widest columns until all fit; null where a column would be narrower than its `least`. */
+/** Shrinks the widest columns until the table fits. Returns null if even `minWidths` do not fit. */
 function narrowed(natural: readonly number[], least: readonly number[], room: number): number[] | null {
   if (sum(least) > room) return null;
   const widths = natural.map((width) => Math.min(width, room));

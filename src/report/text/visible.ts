@@ -1,15 +1,15 @@
-/** What steers a terminal, turns the reading direction, or is not seen at all. */
+/** Characters that control a terminal, change the text direction or are invisible. */
 const hidden = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Default_Ignorable_Code_Point}]/gu;
 
-/** Behind a part of an emoji, where a joiner or a variation selector goes on with it. */
+/** Matches a text that ends in an emoji. A joiner or variation selector after it is part of that emoji. */
 const emoji = /(?:\p{Extended_Pictographic}|\p{Emoji_Modifier}|\ufe0f)$/u;
 
-/** The same characters as one blank each, where a caret below has to stay in its place. */
+/** Replaces each unsafe character with a space, so that a caret under the text stays aligned. */
 export function blanked(text: string): string {
   return text.replace(hidden, ' ');
 }
 
-/** Characters that could steer a terminal, turn the reading direction or hide are written out as `\u{...}`. */
+/** Escapes control, text-direction and invisible characters as `\u{...}`, so that the text is safe to print. */
 export function visible(text: string): string {
   return text.replace(hidden, (character, at: number) =>
     (character === '\u200d' || character === '\ufe0f') && emoji.test(text.slice(Math.max(0, at - 2), at))
@@ -18,20 +18,20 @@ export function visible(text: string): string {
   );
 }
 
-/** A name as a shell takes it for one word. */
+/** Quotes a name as one shell argument, if necessary. */
 export function shellWord(name: string): string {
   const shown = visible(name);
   return /^[\w./:@%+=,-]+$/.test(shown) ? shown : `'${shown.replaceAll("'", "'\\''")}'`;
 }
 
-/** The same of a text that may have several lines. */
+/** Like {@link visible}, but keeps line breaks. */
 export function visibleLines(text: string): string {
   return text.split('\n').map(visible).join('\n');
 }
 
 /**
- * In the log of a CI job a line that begins like `::error::`, and `##[error]` anywhere, is a command to the runner
- * (https://github.com/actions/runner, `ActionCommand.cs`). What comes from users is none.
+ * Escapes text that the GitHub Actions runner would execute as a command: the form `::error::` at the start of a line,
+ * and `##[error]` anywhere (https://github.com/actions/runner, `ActionCommand.cs`).
  */
 export function withoutCommands(text: string): string {
   return text
