@@ -4,7 +4,12 @@ import type { CatalogueEntry } from './catalogue.js';
 
 /** Creates a lesson's entry for the index that the build writes. */
 export function catalogueEntry({ id, title, teaches, processes }: Scenario): CatalogueEntry {
-  const own = processes.map(({ variant }) => variant);
+  const defaults = processes.map(({ variant }) => variant);
   const all = processes.flatMap(({ program }) => programs.find(({ name }) => name === program)?.variants ?? []);
-  return { id, title, teaches: teaches ?? title, variants: [...new Set([...own, ...all.map(({ name }) => name)])] };
+  return {
+    id,
+    title,
+    teaches: teaches ?? title,
+    variants: [...new Set([...defaults, ...all.map(({ name }) => name)])],
+  };
 }

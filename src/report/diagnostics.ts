@@ -16,7 +16,7 @@ export interface DiagnosticPlace {
   readonly wraps: boolean;
 }
 
-const elsewhere: DiagnosticPlace = { columns: limits.frameColumns, wraps: false };
+const defaultLayout: DiagnosticPlace = { columns: limits.frameColumns, wraps: false };
 
 /**
  * Renders each diagnostic as `file:line:column error code: message` with a code frame, then one hint about `explain`.
@@ -27,16 +27,16 @@ export function renderDiagnostics(
   text: string,
   diagnostics: readonly Diagnostic[],
   language: Language,
-  place: DiagnosticPlace = elsewhere,
+  layout: DiagnosticPlace = defaultLayout,
 ): string {
-  const worst = worstOf(diagnostics);
-  if (!worst) return '';
-  const blocks = diagnosticBlocks(file, text, diagnostics, language, place);
-  return `${blocks.join('\n\n')}\n\n${diagnosticWordings[language].explain(worst.code)}\n`;
+  const primary = primaryDiagnostic(diagnostics);
+  if (!primary) return '';
+  const blocks = diagnosticBlocks(file, text, diagnostics, language, layout);
+  return `${blocks.join('\n\n')}\n\n${diagnosticWordings[language].explain(primary.code)}\n`;
 }
 
 /** The diagnostic to suggest for `explain`: the first error, or else the first warning. */
-export function worstOf(diagnostics: readonly Diagnostic[]): Diagnostic | undefined {
+export function primaryDiagnostic(diagnostics: readonly Diagnostic[]): Diagnostic | undefined {
   return diagnostics.find(({ code }) => !isWarning(code)) ?? diagnostics[0];
 }
 
@@ -46,32 +46,32 @@ export function diagnosticBlocks(
   text: string,
   diagnostics: readonly Diagnostic[],
   language: Language,
-  place: DiagnosticPlace = elsewhere,
+  layout: DiagnosticPlace = defaultLayout,
 ): string[] {
   const wording = diagnosticWordings[language];
-  const places = new Places(text);
+  const lineIndex = new Places(text);
   const blocks = diagnostics.slice(0, limits.shownDiagnostics).map((diagnostic) => {
     const { code, span } = diagnostic;
-    const { line, column } = places.at(span.start);
+    const { line, column } = lineIndex.at(span.start);
     const kind = isWarning(code) ? wording.warning : wording.error;
     const sentence = `${visible(file)}:${line}:${column} ${kind} ${code}: ${diagnosticSentence(diagnostic, language)}`;
     return [
-      ...(place.wraps ? hanging(sentence, 0, place.columns) : [sentence]),
-      ...spanFrame(places, span, place.columns),
+      ...(layout.wraps ? hanging(sentence, 0, layout.columns) : [sentence]),
+      ...spanFrame(lineIndex, span, layout.columns),
     ].join('\n');
   });
-  const left = diagnostics.length - blocks.length;
-  return left > 0 ? [...blocks, wording.further(left)] : blocks;
+  const omitted = diagnostics.length - blocks.length;
+  return omitted > 0 ? [...blocks, wording.further(omitted)] : blocks;
 }
 
 /** The source line in which a span starts, with carets under the span. */
-export function spanFrame(places: Places, span: Span, columns: number): string[] {
-  const { line, column } = places.at(span.start);
-  const source = places.line(line);
+export function spanFrame(lineIndex: Places, span: Span, columns: number): string[] {
+  const { line, column } = lineIndex.at(span.start);
+  const source = lineIndex.line(line);
   const length = Math.max(1, Math.min(span.end, span.start + source.length - column + 1) - span.start);
   const number = ` ${line} | `;
   // Tabs and invisible characters become spaces, to keep the caret aligned.
-  const frame = windowAround(blanked(source), column, length, Math.max(20, columns - number.length));
+  const frame = cropLine(blanked(source), column, length, Math.max(20, columns - number.length));
   const margin = number.replace(/\d/g, ' ');
   return [number + frame.text, `${margin}${' '.repeat(frame.column - 1)}${'^'.repeat(frame.length)}`];
 }
@@ -80,12 +80,12 @@ export function spanFrame(places: Places, span: Span, columns: number): string[]
 export function diagnosticSentence({ code, args }: Diagnostic, language: Language): string {
   const { sentences } = diagnosticWordings[language];
   // The args always match the code, but TypeScript cannot prove it after the lookup.
-  const sentence = (sentences[code] as (args: unknown) => string)(shortened(args));
+  const sentence = (sentences[code] as (args: unknown) => string)(truncateArgs(args));
   return visible(sentence.length > limits.sentenceChars ? `${sentence.slice(0, limits.sentenceChars)}...` : sentence);
 }
 
 /** Truncates the offending text that a message quotes. It can be as long as the whole file. */
-function shortened(args: unknown): unknown {
+function truncateArgs(args: unknown): unknown {
   const { found } = args as { readonly found?: string | { readonly text: string } };
   if (typeof found !== 'object' || found === null || found.text.length <= limits.foundChars) return args;
   return { ...(args as object), found: { ...found, text: `${found.text.slice(0, limits.foundChars - 1)}…` } };
@@ -98,18 +98,18 @@ interface Frame {
   readonly length: number;
 }
 
-const cut = '…';
+const ellipsis = '…';
 
 /** Crops a line to `width` columns around `column`, and marks each cut with an ellipsis. */
-function windowAround(line: string, column: number, length: number, width: number): Frame {
+function cropLine(line: string, column: number, length: number, width: number): Frame {
   const text = line.trimEnd();
   if (text.length <= width && column <= width) return { text, column, length: Math.min(length, width - column + 1) };
   // Keep some context to the left of the caret.
   const before = Math.min(20, width >> 2);
   const start = column > width - before ? column - 1 - before : 0;
-  const left = start > 0 ? cut : '';
-  const right = text.length - start > width ? cut : '';
+  const left = start > 0 ? ellipsis : '';
+  const right = text.length - start > width ? ellipsis : '';
   const shown = text.slice(start + left.length, start + width - right.length);
-  const place = column - start;
-  return { text: left + shown + right, column: place, length: Math.max(1, Math.min(length, width - place + 1)) };
+  const caret = column - start;
+  return { text: left + shown + right, column: caret, length: Math.max(1, Math.min(length, width - caret + 1)) };
 }

@@ -11,8 +11,8 @@ export function differenceLines(
   shown: ShownCounts = limits.report,
 ): string[] {
   const { line } = expectation;
-  const expected = expectation.expected.map(shownLine);
-  const found = expectation.found.map(shownLine);
+  const expected = expectation.expected.map(formatNulls);
+  const found = expectation.found.map(formatNulls);
   if (expected.length <= 1 && found.length <= 1) {
     return [wording.line(line, unmetText(expectation, expected[0] ?? '-', found[0] ?? '-', wording))];
   }
@@ -23,8 +23,8 @@ export function differenceLines(
 }
 
 /** Describes an unmet expectation on one line. Long values are truncated. */
-export function unmetInShort(expectation: Expectation, wording: TraceWords, { unmetChars }: ShownCounts): string {
-  const short = (lines: readonly string[]) => inShort(lines.map(shownLine), unmetChars);
+export function summarizeUnmet(expectation: Expectation, wording: TraceWords, { unmetChars }: ShownCounts): string {
+  const short = (lines: readonly string[]) => joinAndTruncate(lines.map(formatNulls), unmetChars);
   return unmetText(expectation, short(expectation.expected), short(expectation.found), wording);
 }
 
@@ -44,14 +44,14 @@ function subjectText(subject: string, { subjects }: TraceWords): string {
 }
 
 /** Expectations encode a missing value as JSON `null` and a missing event as `~`. Prints both as NULL. */
-function shownLine(line: string): string {
+function formatNulls(line: string): string {
   if (line === '~') return 'NULL';
   return /^[[{]/.test(line)
     ? line.replace(/("(?:[^"\\]|\\.)*")|\bnull\b/g, (_, text?: string) => text ?? 'NULL')
     : line;
 }
 
-function inShort(lines: readonly string[], most: number): string {
+function joinAndTruncate(lines: readonly string[], maxChars: number): string {
   const characters = Array.from(lines.join(', ') || '-');
-  return characters.length <= most ? characters.join('') : `${characters.slice(0, most - 1).join('')}…`;
+  return characters.length <= maxChars ? characters.join('') : `${characters.slice(0, maxChars - 1).join('')}…`;
 }

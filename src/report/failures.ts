@@ -55,7 +55,7 @@ export function stopText(
   { failure }: Pick<TraceWords, 'failure'>,
 ): string {
   const flag = flags[why];
-  return failure.stopped[why](limit === null ? '' : shownLimit(why, limit)) + (flag ? failure.raise(flag) : '');
+  return failure.stopped[why](limit === null ? '' : formatLimit(why, limit)) + (flag ? failure.raise(flag) : '');
 }
 
 /** The flag that raises each limit. */
@@ -66,7 +66,7 @@ const flags: Readonly<Partial<Record<StopReason, string>>> = {
   'answer-rows': '--max-rows',
 };
 
-function shownLimit(why: StopReason, limit: number): string {
+function formatLimit(why: StopReason, limit: number): string {
   if (why === 'statement-time' || why === 'scenario-time') return formatDuration(limit);
   return why === 'answer-rows' ? String(limit) : `${Math.round(limit / 1024 / 1024)} MiB`;
 }

@@ -19,7 +19,7 @@ import { eventsOf, type StepEvents, stepsOf } from '../trace/steps.js';
 import type { WorldState } from '../trace/world-state.js';
 import { escapedJson } from './escaped-json.js';
 import { faultText } from './fault-text.js';
-import { problemsOf } from './problems.js';
+import { problemsOf } from './findings/problems.js';
 import type { Report } from './report.js';
 import { traceEn } from './stored-words/trace-en.js';
 import { traceRu } from './stored-words/trace-ru.js';
@@ -175,10 +175,10 @@ function rowDocument({ columns }: TableInfo, row: Row): RowDocument {
 }
 
 function finalDocument({ world, trace }: Run): FinalDocument {
-  const tables = [...world.databases].map(([database, ofDatabase]) => [
+  const tables = [...world.databases].map(([database, tablesByName]) => [
     database,
     Object.fromEntries(
-      [...ofDatabase].map(([name, table]) => [
+      [...tablesByName].map(([name, table]) => [
         name,
         [...table.rows()].map(({ values }) => rowDocument(table.info, values)),
       ]),

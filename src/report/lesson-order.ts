@@ -94,7 +94,7 @@ const others: Theme = { id: 'others', title: { en: 'Other scenarios', ru: 'Др�
 export function chaptersOf<Entry extends { readonly id: string }>(entries: readonly Entry[]): Chapter<Entry>[] {
   const byId = new Map(entries.map((entry) => [entry.id, entry]));
   const chapters = course.map((theme) => ({ theme, entries: theme.scenarios.flatMap((id) => byId.get(id) ?? []) }));
-  const placed = new Set(course.flatMap(({ scenarios }) => scenarios));
-  const left = entries.filter(({ id }) => !placed.has(id));
-  return [...chapters, { theme: others, entries: left }].filter((chapter) => chapter.entries.length > 0);
+  const listed = new Set(course.flatMap(({ scenarios }) => scenarios));
+  const unlisted = entries.filter(({ id }) => !listed.has(id));
+  return [...chapters, { theme: others, entries: unlisted }].filter((chapter) => chapter.entries.length > 0);
 }

@@ -11,16 +11,16 @@ export function lineDifference(
   wording: Pick<TraceWords, 'furtherRows'>,
   shown: ShownCounts,
 ): string[] {
-  const lines = withoutLongStretches(compare(expected, found, shown.comparedPairs), shown.alike);
-  const left = lines.length - shown.differences;
-  return [...lines.slice(0, shown.differences), ...(left > 0 ? [wording.furtherRows(left)] : [])];
+  const lines = collapseUnchanged(compare(expected, found, shown.comparedPairs), shown.alike);
+  const omitted = lines.length - shown.differences;
+  return [...lines.slice(0, shown.differences), ...(omitted > 0 ? [wording.furtherRows(omitted)] : [])];
 }
 
 /** Replaces unchanged lines with `...`, except for `contextLines` lines around each change. */
-function withoutLongStretches(lines: readonly string[], shownAlike: number): string[] {
+function collapseUnchanged(lines: readonly string[], contextLines: number): string[] {
   const differs = (index: number) => /^[-+]/.test(lines[index] ?? '');
   const near = lines.map((_, index) => {
-    for (let other = index - shownAlike; other <= index + shownAlike; other++) if (differs(other)) return true;
+    for (let other = index - contextLines; other <= index + contextLines; other++) if (differs(other)) return true;
     return false;
   });
   return lines.flatMap((line, index) => (near[index] ? [line] : near[index - 1] || index === 0 ? ['  ...'] : []));
@@ -29,9 +29,11 @@ function withoutLongStretches(lines: readonly string[], shownAlike: number): str
 /**
  * Diffs by the longest common subsequence. That is quadratic, so long inputs use only their common prefix and suffix.
  */
-function compare(expected: readonly string[], found: readonly string[], mostPairs: number): string[] {
+function compare(expected: readonly string[], found: readonly string[], maxPairs: number): string[] {
   const common =
-    expected.length * found.length > mostPairs ? bothEnds(expected, found) : longestCommon(expected, found);
+    expected.length * found.length > maxPairs
+      ? commonPrefixAndSuffix(expected, found)
+      : longestCommonSubsequence(expected, found);
   const lines: string[] = [];
   let [left, right] = [0, 0];
   for (const line of [...common, null]) {
@@ -45,16 +47,16 @@ function compare(expected: readonly string[], found: readonly string[], mostPair
   return lines;
 }
 
-function bothEnds(first: readonly string[], second: readonly string[]): string[] {
-  const most = Math.min(first.length, second.length);
+function commonPrefixAndSuffix(first: readonly string[], second: readonly string[]): string[] {
+  const maxLength = Math.min(first.length, second.length);
   let start = 0;
-  while (start < most && first[start] === second[start]) start++;
+  while (start < maxLength && first[start] === second[start]) start++;
   let end = 0;
-  while (end < most - start && first.at(-1 - end) === second.at(-1 - end)) end++;
+  while (end < maxLength - start && first.at(-1 - end) === second.at(-1 - end)) end++;
   return [...first.slice(0, start), ...first.slice(first.length - end)];
 }
 
-function longestCommon(first: readonly string[], second: readonly string[]): string[] {
+function longestCommonSubsequence(first: readonly string[], second: readonly string[]): string[] {
   // lengths[i][j] is the length of the longest common subsequence of first.slice(i) and second.slice(j).
   const lengths = Array.from({ length: first.length + 1 }, () => new Array<number>(second.length + 1).fill(0));
   const at = (i: number, j: number) => lengths[i]?.[j] ?? 0;

@@ -1,5 +1,5 @@
 /** A position as editors count it: 1-based, with columns in UTF-16 code units. */
-export interface Place {
+export interface LineAndColumn {
   readonly line: number;
   readonly column: number;
 }
@@ -14,7 +14,7 @@ export class Places {
     this.#starts = starts;
   }
 
-  at(offset: number): Place {
+  at(offset: number): LineAndColumn {
     let [low, high] = [0, this.#starts.length];
     while (high - low > 1) {
       const middle = (low + high) >> 1;

@@ -11,7 +11,7 @@ export interface Reply {
 }
 
 /** Describes an operation as the client saw it: a short reply and a note, which may be empty. */
-export function replyOf(event: OperationDone, wording: ReportWords, mostRecords: number): Reply {
+export function replyOf(event: OperationDone, wording: ReportWords, maxRecords: number): Reply {
   const { reply, note } = wording;
   const server =
     event.result?.kind === 'offset'
@@ -21,7 +21,7 @@ export function replyOf(event: OperationDone, wording: ReportWords, mostRecords:
     event.error?.constraint ?? (event.error?.exception === event.error?.code ? '' : (event.error?.exception ?? ''));
   switch (event.client) {
     case 'ok': {
-      const shown = seen(event, wording, mostRecords);
+      const shown = successReply(event, wording, maxRecords);
       return event.error?.exception === null ? { ...shown, note: note.unseenError } : shown;
     }
     case 'error':
@@ -44,21 +44,21 @@ export function replyOf(event: OperationDone, wording: ReportWords, mostRecords:
 }
 
 /** Describes a successful reply. Lists at most `limit` records. */
-function seen({ name, result, subject }: OperationDone, { reply, note }: ReportWords, most: number): Reply {
+function successReply({ name, result, subject }: OperationDone, { reply, note }: ReportWords, limit: number): Reply {
   if (result?.kind === 'record') {
     if (!result.record) return { reply: reply.nothingNew, note: '' };
-    const place = recordName(result.record);
-    if (name === 'produce') return { reply: `${reply.acked} ${place}`, note: '' };
-    return { reply: result.record.event === null ? place : `${place} ${result.record.event}`, note: '' };
+    const position = recordName(result.record);
+    if (name === 'produce') return { reply: `${reply.acked} ${position}`, note: '' };
+    return { reply: result.record.event === null ? position : `${position} ${result.record.event}`, note: '' };
   }
   if (result?.kind === 'records') {
-    const places = result.records.map(
+    const labels = result.records.map(
       (record) => recordName(record) + (record.event === null ? '' : ` ${record.event}`),
     );
-    const shown = places.slice(0, most);
-    const left = places.length - shown.length;
+    const shown = labels.slice(0, limit);
+    const omitted = labels.length - shown.length;
     return {
-      reply: places.length === 0 ? reply.nothingNew : shown.join(', ') + (left > 0 ? ` ... ${left}` : ''),
+      reply: labels.length === 0 ? reply.nothingNew : shown.join(', ') + (omitted > 0 ? ` ... ${omitted}` : ''),
       note: '',
     };
   }

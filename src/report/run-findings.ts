@@ -3,7 +3,7 @@ import type { CheckedInvariant, Run } from '../engine/run.js';
 import { INVARIANTS } from '../model/names.js';
 import type { ProblemDocument } from '../trace/document.js';
 import { eventsOf } from '../trace/steps.js';
-import { problemsOf } from './problems.js';
+import { problemsOf } from './findings/problems.js';
 import type { ShownCounts } from './report.js';
 import type { ReportWords } from './stored-words/words.js';
 import { visibleLines } from './text/visible.js';
@@ -39,20 +39,22 @@ export function runFindings(
 
 function invariantFindings(run: Run, wording: ReportWords, shown: ShownCounts): RunFinding[] {
   // A stopped run is already reported as a problem. Its unexercised invariants say nothing about the scenario.
-  const isCutShort = run.trace.some(({ kind }) => kind === 'run-stopped');
+  const isStopped = run.trace.some(({ kind }) => kind === 'run-stopped');
   return run.invariants.flatMap((invariant): RunFinding[] => {
     const { name, verdict, announced, needed } = invariant;
-    const said = (text: string) => [{ code: 'invariant', line: null, text: `${name}: ${text}` }] as const;
+    const finding = (text: string) => [{ code: 'invariant', line: null, text: `${name}: ${text}` }] as const;
     if (verdict === 'not-exercised')
-      return needed && !isCutShort ? [...said(`${wording.verdict[verdict]}. ${whyNot(invariant, wording)}`)] : [];
+      return needed && !isStopped
+        ? [...finding(`${wording.verdict[verdict]}. ${notExercisedReason(invariant, wording)}`)]
+        : [];
     if ((verdict === 'violated') === announced) return [];
-    return verdict === 'holds' ? [...said(wording.announcedButHolds)] : [violation(invariant, run, wording, shown)];
+    return verdict === 'holds' ? [...finding(wording.announcedButHolds)] : [violation(invariant, run, wording, shown)];
   });
 }
 
-export function whyNot({ name }: CheckedInvariant, { atEnd }: ReportWords): string {
-  const known = INVARIANTS.find((each) => each === name);
-  return known ? atEnd.notExercised[known] : atEnd.notAsked;
+export function notExercisedReason({ name }: CheckedInvariant, { atEnd }: ReportWords): string {
+  const builtIn = INVARIANTS.find((each) => each === name);
+  return builtIn ? atEnd.notExercised[builtIn] : atEnd.notAsked;
 }
 
 function violation(
@@ -61,10 +63,10 @@ function violation(
   wording: ReportWords,
   shown: ShownCounts,
 ): RunFinding {
-  const pieces = evidence.slice(0, shown.evidence);
-  const sentences = pieces.map(({ code, step, args }) => wording.evidence[code](args) + wording.atStep(step));
-  const left = evidence.length - pieces.length + furtherEvidence;
-  const further = left > 0 ? wording.atEnd.furtherEvidence(left) : null;
+  const shownEvidence = evidence.slice(0, shown.evidence);
+  const sentences = shownEvidence.map(({ code, step, args }) => wording.evidence[code](args) + wording.atStep(step));
+  const omitted = evidence.length - shownEvidence.length + furtherEvidence;
+  const further = omitted > 0 ? wording.atEnd.furtherEvidence(omitted) : null;
   const began = eventsOf(trace, 'step-began').find(({ step }) => step === evidence[0]?.step);
   const line = began?.line ?? null;
   const text = `${name}: ${wording.verdict.violated}, ${wording.notAnnounced}. ${[...sentences, ...(further === null ? [] : [further])].join(' ')}`;

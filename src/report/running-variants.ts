@@ -21,7 +21,7 @@ export function runningVariants({ processes }: Scenario, override: string | null
 }
 
 /** Whether the scenario runs this variant by default or lists it under `violates`. */
-export function isAnnounced({ processes, branches }: Scenario, variant: string): boolean {
+export function hasExpectationsFor({ processes, branches }: Scenario, variant: string): boolean {
   if (processes.some((process) => process.variant === variant)) return true;
   return branches.some(({ end }) => Object.hasOwn(end.violates?.byVariant ?? {}, variant));
 }

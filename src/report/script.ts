@@ -4,8 +4,8 @@ import { knobText } from '../programs/knob.js';
 import { programs } from '../programs/registry.js';
 import { announcedFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
-import { expectationTexts, stateTexts } from './expectation-text.js';
-import { setupLines } from './script-setup.js';
+import { expectationTexts, stateTexts } from './show/expectation-text.js';
+import { setupLines } from './show/script-setup.js';
 import { stepText } from './step-text.js';
 import { excerpt } from './text/excerpt.js';
 import { padEnd, paragraph } from './text/layout.js';
@@ -36,13 +36,13 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
 function variantLines({ processes }: Scenario, language: Language, columns: number): string[] {
   const wording = wordings[language];
   // A process can combine several variants, as in `a+b`.
-  const own = new Set(processes.flatMap(({ variant }) => variant.split('+')));
+  const active = new Set(processes.flatMap(({ variant }) => variant.split('+')));
   const used = programs.filter(({ name }) => processes.some(({ program }) => program === name));
-  return used.flatMap(({ name: program, summary: does, variants }) => {
-    const heading = used.length > 1 ? paragraph(`${program}: ${does[language]}`, 0, columns) : [];
+  return used.flatMap(({ name: program, summary: description, variants }) => {
+    const heading = used.length > 1 ? paragraph(`${program}: ${description[language]}`, 0, columns) : [];
     const lines = variants.flatMap(({ name, correct, summary }) => {
       const text = `${summary[language]}${correct ? '' : ` (${wording.wrongOnPurpose})`}`;
-      return labelledLines(`${own.has(name) ? ' * ' : '   '}${name}`, text, columns);
+      return labelledLines(`${active.has(name) ? ' * ' : '   '}${name}`, text, columns);
     });
     return [...heading, ...lines];
   });
@@ -78,8 +78,8 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
   const wording = wordings[language];
   const { script, subjects } = wording;
   const groups = branch.groups.flatMap(({ name, topic, reset, committed }) => {
-    const known = committed.map(({ partition, offset }) => `${partition}:${offset}`).join(' ');
-    const rest = known === '' ? '' : `, ${script.committed} ${known}`;
+    const offsets = committed.map(({ partition, offset }) => `${partition}:${offset}`).join(' ');
+    const rest = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
     return paragraph(`${name} <- ${topic}, auto.offset.reset=${reset}${rest}`, 3, columns);
   });
   const lines = [...(groups.length > 0 ? [script.groups, ...groups, ''] : []), script.steps];
@@ -87,9 +87,9 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
     const [first = '', ...rest] = stepLines(step, scenario, language, columns);
     lines.push(padEnd(`  ${index + 1}`, 5) + first.trimStart(), ...rest);
   }
-  const announced = announcedFor(branch.end.violates, undefined);
+  const expectedViolations = announcedFor(branch.end.violates, undefined);
   const names = [...branch.invariants, ...branch.ownInvariants.map(({ name }) => name)];
-  const invariants = names.map((name) => (announced.includes(name) ? `${name} (${script.violated})` : name));
+  const invariants = names.map((name) => (expectedViolations.includes(name) ? `${name} (${script.violated})` : name));
   const end = stateTexts(branch.end, subjects);
   if (invariants.length + end.length > 0) lines.push('');
   if (invariants.length > 0) lines.push(...paragraph(`${script.invariants}: ${invariants.join(', ')}`, 3, columns));
@@ -105,13 +105,13 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
 function stepLines(step: Step, { events }: Scenario, language: Language, columns: number): string[] {
   const wording = wordings[language];
   const { script, subjects, question } = wording;
-  const short = (text: string) => excerpt(text, limits.report.passageChars, wording);
-  const asked = step.ask ? paragraph(question(step.ask[language]), 5, columns) : [];
-  const said = step.say ? paragraph(step.say[language], 5, columns) : [];
+  const truncate = (text: string) => excerpt(text, limits.report.passageChars, wording);
+  const questionLines = step.ask ? paragraph(question(step.ask[language]), 5, columns) : [];
+  const narration = step.say ? paragraph(step.say[language], 5, columns) : [];
   const expected = [
     ...(step.action === 'check' ? stateTexts(step.state, subjects) : []),
     ...(step.expect ? expectationTexts(step.expect, subjects) : []),
-  ].flatMap((text) => paragraph(`${script.expect} ${short(text)}`, 7, columns));
-  if (step.action === 'say') return [...asked, ...said, ...expected];
-  return [...asked, ...paragraph(short(stepText(step, events)), 5, columns), ...expected, ...said];
+  ].flatMap((text) => paragraph(`${script.expect} ${truncate(text)}`, 7, columns));
+  if (step.action === 'say') return [...questionLines, ...narration, ...expected];
+  return [...questionLines, ...paragraph(truncate(stepText(step, events)), 5, columns), ...expected, ...narration];
 }

@@ -31,11 +31,11 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
 function paramsText(step: Step): string {
   if (step.action !== 'sql') return '';
   const { source, parameters } = step.statement;
-  const given = parameters.slice(0, parameters.length - expressionsIn(source));
+  const given = parameters.slice(0, parameters.length - countExpressions(source));
   return given.length === 0 ? '' : `params [${given.map(templateText).join(', ')}]`;
 }
 
-function expressionsIn(source: string): number {
+function countExpressions(source: string): number {
   return tokensOf(source).filter(({ kind }) => kind === 'expression').length;
 }
 

@@ -5,7 +5,7 @@ import {
   diagnosticBlocks,
   diagnosticSentence,
   diagnosticWordings,
-  worstOf,
+  primaryDiagnostic,
 } from './diagnostics.js';
 import { Places } from './places.js';
 
@@ -32,7 +32,7 @@ interface DiagnosticDocument {
 }
 
 /** A validated file in JSON. */
-interface CheckedDocument {
+interface FileDocument {
   readonly file: string;
   readonly valid: boolean;
   readonly problem: string | null;
@@ -49,35 +49,35 @@ export function warningCount(files: readonly CheckedFile[]): number {
 }
 
 /** The output of `validate`: each file's diagnostics, one hint about `explain`, and the totals. */
-export function renderValidation(files: readonly CheckedFile[], language: Language, place: DiagnosticPlace): string {
+export function renderValidation(files: readonly CheckedFile[], language: Language, layout: DiagnosticPlace): string {
   const wording = diagnosticWordings[language];
   const blocks = files.flatMap(({ file, text, diagnostics, problem }) =>
-    problem === null ? diagnosticBlocks(file, text, diagnostics, language, place) : [problem],
+    problem === null ? diagnosticBlocks(file, text, diagnostics, language, layout) : [problem],
   );
-  const worst = worstOf(files.flatMap(({ diagnostics }) => diagnostics));
-  const wrong = files.filter((file) => !isRight(file)).length;
-  const totals = wording.totals(files.length, wrong, warningCount(files));
-  return `${[...blocks, ...(worst ? [wording.explain(worst.code)] : []), totals].join('\n\n')}\n`;
+  const primary = primaryDiagnostic(files.flatMap(({ diagnostics }) => diagnostics));
+  const invalid = files.filter((file) => !isRight(file)).length;
+  const totals = wording.totals(files.length, invalid, warningCount(files));
+  return `${[...blocks, ...(primary ? [wording.explain(primary.code)] : []), totals].join('\n\n')}\n`;
 }
 
 export function renderValidationJson(files: readonly CheckedFile[], language: Language): string {
   return `${JSON.stringify(
-    files.map((file) => checkedDocument(file, language)),
+    files.map((file) => fileDocument(file, language)),
     null,
     2,
   )}\n`;
 }
 
-function checkedDocument(checked: CheckedFile, language: Language): CheckedDocument {
-  const { file, text, diagnostics, problem } = checked;
-  const places = new Places(text);
+function fileDocument(validated: CheckedFile, language: Language): FileDocument {
+  const { file, text, diagnostics, problem } = validated;
+  const lineIndex = new Places(text);
   return {
     file,
-    valid: isRight(checked),
+    valid: isRight(validated),
     problem,
     diagnostics: diagnostics.map((diagnostic) => {
       const { code, span } = diagnostic;
-      const [start, end] = [places.at(span.start), places.at(span.end)];
+      const [start, end] = [lineIndex.at(span.start), lineIndex.at(span.end)];
       return {
         code,
         severity: isWarning(code) ? 'warning' : 'error',

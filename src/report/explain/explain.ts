@@ -8,18 +8,18 @@ import { explainWordings, termsIn } from './terms.js';
 export function renderTerms(terms: readonly Term[], language: Language, columns: number): string {
   const wording = explainWordings[language];
   const blocks = terms.map((term) => {
-    const { kind, name, called, paragraphs, wrong, right, shownBy } = term;
-    const title = isTranslated(term) ? `${called} (${name})` : called;
+    const { kind, name, called: displayName, paragraphs, wrong, right, shownBy } = term;
+    const title = isTranslated(term) ? `${displayName} (${name})` : displayName;
     const example = (label: string, text: string | null) =>
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
     // Only YAML examples have a `right` version. The example of a refusal is bare SQL.
-    const isPart = right !== null;
+    const isYaml = right !== null;
     return [
       `${title} · ${wording.kinds[kind].one}`,
       ...paragraphs.flatMap((text) => ['', ...paragraph(text, 0, columns)]),
       ...example(wording.wrong, wrong),
       ...example(wrong === null ? wording.example : wording.right, right),
-      ...(isPart ? ['', wording.restLeftOut] : []),
+      ...(isYaml ? ['', wording.restLeftOut] : []),
       ...(shownBy === null ? [] : ['', wording.shownBy(shownBy)]),
     ].join('\n');
   });
@@ -34,13 +34,13 @@ export function renderTermList(language: Language, columns: number): string {
   const isNarrow = terms.some((term) => isTranslated(term) && 2 + width + widthOf(term.called) > columns);
   const blocks = TERM_KINDS.map((kind) => {
     const ofKind = terms.filter((term) => term.kind === kind);
-    const untranslated = ofKind.filter((term) => !isTranslated(term)).map(({ called }) => called);
+    const untranslated = ofKind.filter((term) => !isTranslated(term)).map(({ called: displayName }) => displayName);
     const lines = [
       ...paragraph(untranslated.join(', '), 2, columns),
       ...ofKind
         .filter(isTranslated)
-        .flatMap(({ name, called }) =>
-          isNarrow ? [`  ${name}`, ...paragraph(called, 4, columns)] : [`  ${padEnd(name, width)}${called}`],
+        .flatMap(({ name, called: displayName }) =>
+          isNarrow ? [`  ${name}`, ...paragraph(displayName, 4, columns)] : [`  ${padEnd(name, width)}${displayName}`],
         ),
     ];
     return [`${wording.kinds[kind].many}:`, ...lines].join('\n');
@@ -48,6 +48,6 @@ export function renderTermList(language: Language, columns: number): string {
   return `${paragraph(wording.heading, 0, columns).join('\n')}\n\n${blocks.join('\n\n')}\n`;
 }
 
-function isTranslated({ name, called }: Term): boolean {
-  return called !== name && called.toLowerCase().replaceAll(' ', '-') !== name;
+function isTranslated({ name, called: displayName }: Term): boolean {
+  return displayName !== name && displayName.toLowerCase().replaceAll(' ', '-') !== name;
 }

@@ -11,9 +11,9 @@ import { WORDS } from '../wording/en/explain-words.js';
 import { ru } from '../wording/ru/explain.js';
 import { aliases } from './aliases.js';
 import { diagnosticExamples } from './diagnostic-examples.js';
+import { lessonByTerm } from './lesson-by-term.js';
 import { programTerms } from './program-terms.js';
 import { refusalExamples } from './refusal-examples.js';
-import { shownBy } from './shown-by.js';
 import type { Term, TermKind } from './term.js';
 
 export const explainWordings: Readonly<Record<Language, ExplainWording>> = { en, ru };
@@ -21,7 +21,7 @@ export const explainWordings: Readonly<Record<Language, ExplainWording>> = { en,
 /** Every term, in the order in which they are listed. */
 export function termsIn(language: Language): readonly Term[] {
   const wording = explainWordings[language];
-  const plain = (kind: TermKind, name: string, text: string, right: string | null = null): Term => ({
+  const basicTerm = (kind: TermKind, name: string, text: string, right: string | null = null): Term => ({
     kind,
     name,
     called: name,
@@ -31,38 +31,44 @@ export function termsIn(language: Language): readonly Term[] {
     right,
     shownBy: null,
   });
-  const watched = (name: keyof typeof shownBy) => ({ also: aliases[name] ?? [], shownBy: shownBy[name] ?? null });
+  const aliasesAndLesson = (name: keyof typeof lessonByTerm) => ({
+    also: aliases[name] ?? [],
+    shownBy: lessonByTerm[name] ?? null,
+  });
   return [
     ...WORDS.map((word) => ({
-      ...plain('word', word.replaceAll(' ', '-'), wording.words[word].text),
+      ...basicTerm('word', word.replaceAll(' ', '-'), wording.words[word].text),
       called: wording.words[word].name,
-      ...watched(word),
+      ...aliasesAndLesson(word),
     })),
-    ...IDENTIFIERS.map((name) => ({ ...plain('identifier', name, wording.identifiers[name]), ...watched(name) })),
-    ...OUTCOMES.map((name) => ({ ...plain('outcome', name, wording.outcomes[name]), ...watched(name) })),
+    ...IDENTIFIERS.map((name) => ({
+      ...basicTerm('identifier', name, wording.identifiers[name]),
+      ...aliasesAndLesson(name),
+    })),
+    ...OUTCOMES.map((name) => ({ ...basicTerm('outcome', name, wording.outcomes[name]), ...aliasesAndLesson(name) })),
     ...programTerms(language),
     ...FAULT_KINDS.map((name) =>
-      plain('fault', name, faultTexts[name].explanation[language], faultTexts[name].example),
+      basicTerm('fault', name, faultTexts[name].explanation[language], faultTexts[name].example),
     ),
     ...INVARIANTS.map((name) => {
       const { explanation, lesson } = invariantTexts(name);
-      return { ...plain('invariant', name, explanation[language]), also: aliases[name] ?? [], shownBy: lesson };
+      return { ...basicTerm('invariant', name, explanation[language]), also: aliases[name] ?? [], shownBy: lesson };
     }),
     ...DIAGNOSTIC_CODES.map((name): Term => {
       const { means, why } = wording.diagnostics[name];
       const kind = isWarning(name) ? 'warning' : 'diagnostic';
-      return { ...plain(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name] };
+      return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name] };
     }),
     ...REFUSAL_CODES.map((name): Term => {
       const { why, instead } = diagnosticWordings[language].refusals[name];
-      return { ...plain('refusal', name, wording.refused(why, instead)), wrong: refusalExamples[name] };
+      return { ...basicTerm('refusal', name, wording.refused(why, instead)), wrong: refusalExamples[name] };
     }),
   ];
 }
 
 /** Finds terms by name, display name or alias, in any language. Returns their texts in `language`. */
-export function findTerms(typed: string, language: Language): readonly Term[] {
-  const wanted = plainName(typed);
+export function findTerms(input: string, language: Language): readonly Term[] {
+  const wanted = normalizeName(input);
   const names = new Set(
     LANGUAGES.flatMap((each) => termsIn(each).flatMap((term) => (namesOf(term).includes(wanted) ? [term.name] : []))),
   );
@@ -74,10 +80,10 @@ export function knownNames(language: Language): readonly string[] {
   return [...new Set(termsIn(language).flatMap(namesOf))];
 }
 
-function namesOf({ name, called, also }: Term): readonly string[] {
-  return [name, called, ...also].map(plainName);
+function namesOf({ name, called: displayName, also: otherNames }: Term): readonly string[] {
+  return [name, displayName, ...otherNames].map(normalizeName);
 }
 
-function plainName(text: string): string {
+function normalizeName(text: string): string {
   return text.trim().toLowerCase().replace(/\(\)$/, '').replace(/\s+/g, '-').replaceAll('ё', 'е');
 }

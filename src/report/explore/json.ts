@@ -13,7 +13,7 @@ interface CellDocument {
 }
 
 /** The exploration result of one variant. Counts are integers and may exceed the exact range of a double. */
-interface FoundDocument {
+interface VariantDocument {
   /** The requested variant, or null if each process ran the one from the scenario. */
   readonly variant: string | null;
   /** Whether the search covered every schedule within the bound. */
@@ -43,7 +43,7 @@ interface FoundDocument {
 }
 
 /** The JSON output of `explore`. As in a trace, `version` increases if an existing key changes or is removed. */
-export interface ExplorationDocument extends FoundDocument {
+export interface ExplorationDocument extends VariantDocument {
   readonly format: 'inbox-sim/exploration';
   readonly version: 1;
   readonly scenario: { readonly id: string; readonly hash: string; readonly branch: string | null };
@@ -54,7 +54,7 @@ export interface ExplorationDocument extends FoundDocument {
     readonly processes: number;
   };
   /** The result of the second variant, if two were compared. */
-  readonly against: FoundDocument | null;
+  readonly against: VariantDocument | null;
 }
 
 export interface TokenedExploration extends NamedExploration {
@@ -66,17 +66,17 @@ export function renderExplorationJson([first, second]: readonly [TokenedExplorat
   const { id, hash } = world.scenario;
   const document: ExplorationDocument = {
     ...{ format: 'inbox-sim/exploration', version: 1, scenario: { id, hash, branch: world.branch } },
-    ...foundDocument(first),
+    ...variantDocument(first),
     bound: { ...bound, processes: world.processes },
-    against: second ? foundDocument(second) : null,
+    against: second ? variantDocument(second) : null,
   };
-  return `${withLongNumbers(document)}\n`;
+  return `${stringifyWithBigints(document)}\n`;
 }
 
-function foundDocument({ exploration, token }: TokenedExploration): FoundDocument {
-  const { world, complete, schedules, states, played, queries: questions, ends, cells, counterexample } = exploration;
+function variantDocument({ exploration, token }: TokenedExploration): VariantDocument {
+  const { world, complete, schedules, states, played, queries, ends, cells, counterexample } = exploration;
   return {
-    ...{ variant: world.variant, complete, schedules, states, played, misses: questions, ends, matrix: cells },
+    ...{ variant: world.variant, complete, schedules, states, played, misses: queries, ends, matrix: cells },
     callSites: exploration.callSites,
     counterexample: counterexample && {
       violated: counterexample.violated,
@@ -92,12 +92,12 @@ function stepsOf({ scenario }: NonNullable<Exploration['counterexample']>): stri
   return scenario.branches.flatMap(({ steps }) => steps.map((step) => stepText(step, scenario.events)));
 }
 
-const longNumber = /"whole number (\d+)"/g;
+const bigintMarker = /"whole number (\d+)"/g;
 
 /** Writes each `bigint` as a JSON number. `JSON.stringify` rejects them, so they pass through as marked strings. */
-function withLongNumbers(document: ExplorationDocument): string {
+function stringifyWithBigints(document: ExplorationDocument): string {
   const plain: unknown = JSON.parse(
     JSON.stringify(document, (_, value) => (typeof value === 'bigint' ? `whole number ${value}` : value)),
   );
-  return escapedJson(plain, 2).replaceAll(longNumber, '$1');
+  return escapedJson(plain, 2).replaceAll(bigintMarker, '$1');
 }

@@ -1,9 +1,9 @@
 import type { Language } from '../../model/text.js';
 import { visible } from '../text/visible.js';
 import { wordings } from '../wording/wordings.js';
+import { summarizeSteps, violationTexts } from './counterexample.js';
 import { matrixOf } from './matrix.js';
-import { explanation, toldSteps } from './story.js';
-import { coverage, grouped, headingOf, verdictText } from './summary.js';
+import { coverageTexts, grouped, headingOf, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
 
 /** The exploration report as Markdown, for a page or a pull request comment. */
@@ -13,32 +13,34 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
   const { heading, rows, invariants, notes } = matrixOf(explorations, wording);
   const parts = [
     ...explorations.flatMap(({ name, exploration }) => [
-      `## ${text(headingOf(exploration, name, lang))}`,
-      text(verdictText(exploration, wording)),
+      `## ${escapeMarkdown(headingOf(exploration, name, lang))}`,
+      escapeMarkdown(verdictText(exploration, wording)),
     ]),
     ...explorations.flatMap(({ name, exploration: { counterexample, callSites, ends }, replay }) => {
       if (!counterexample)
-        return ends.some(({ violated }) => violated.length > 0) ? [text(`${name}: ${texts.notFound}`)] : [];
+        return ends.some(({ violated }) => violated.length > 0) ? [escapeMarkdown(`${name}: ${texts.notFound}`)] : [];
       const { faults, schedule } = counterexample;
-      const steps = toldSteps(counterexample, callSites, wording, lang).map((step, index) => {
-        const more = [step.operations, ...step.faults].filter((each) => each !== '').join(' — ');
-        return `${index + 1}. ${text(step.heading)}${more === '' ? '' : `: ${text(more)}`}`;
+      const steps = summarizeSteps(counterexample, callSites, wording, lang).map((step, index) => {
+        const details = [step.operations, ...step.faults].filter((each) => each !== '').join(' — ');
+        return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
       });
       return [
-        `### ${text(`${name}: ${texts.shortest(faults, schedule.steps.length)}`)}`,
+        `### ${escapeMarkdown(`${name}: ${texts.shortest(faults, schedule.steps.length)}`)}`,
         steps.join('\n'),
-        ...[texts.drained, ...explanation(counterexample, wording)].map(text),
+        ...[texts.drained, ...violationTexts(counterexample, wording)].map(escapeMarkdown),
         ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
       ];
     }),
-    ...(rows.length === 0 ? [] : [`### ${text(texts.oneFault)}`, table([heading, ...rows.map(({ cells }) => cells)])]),
+    ...(rows.length === 0
+      ? []
+      : [`### ${escapeMarkdown(texts.oneFault)}`, table([heading, ...rows.map(({ cells }) => cells)])]),
     ...(invariants.length === 0
       ? []
-      : [`✗ ${texts.violated}: ${invariants.map((name, index) => `${index + 1} ${text(name)}`).join(', ')}`]),
-    ...notes.map(text),
+      : [`✗ ${texts.violated}: ${invariants.map((name, index) => `${index + 1} ${escapeMarkdown(name)}`).join(', ')}`]),
+    ...notes.map(escapeMarkdown),
     ...explorations.flatMap(({ name, exploration }) => [
-      `### ${text(`${name}: ${texts.statistics}`)}`,
-      coverage(exploration, wording, lang).map(text).join('\n'),
+      `### ${escapeMarkdown(`${name}: ${texts.statistics}`)}`,
+      coverageTexts(exploration, wording, lang).map(escapeMarkdown).join('\n'),
       ...(exploration.ends.length === 0
         ? []
         : [
@@ -55,11 +57,11 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-function text(plain: string): string {
+function escapeMarkdown(plain: string): string {
   return visible(plain).replaceAll(/[\\`*_[\]<>|#]/g, '\\$&');
 }
 
 function table([heading = [], ...rows]: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]) => `| ${cells.map(text).join(' | ')} |`;
+  const line = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(' | ')} |`;
   return [line(heading), `| ${heading.map(() => '---').join(' | ')} |`, ...rows.map(line)].join('\n');
 }

@@ -8,33 +8,34 @@ import type { Wording } from '../wording/wordings.js';
 export type ExplorationVerdict = 'as-meant' | 'not-as-meant' | 'inconclusive';
 
 export function verdictOf(exploration: Exploration): ExplorationVerdict {
-  const { ends, expected: meant } = exploration;
+  const { ends, expected } = exploration;
   if (ends.length === 0) return 'inconclusive';
-  const breaks = violatedIn(exploration).length > 0;
-  return meant === null || breaks === (meant === 'breaks') ? 'as-meant' : 'not-as-meant';
+  const breaks = violatedInvariants(exploration).length > 0;
+  return expected === null || breaks === (expected === 'breaks') ? 'as-meant' : 'not-as-meant';
 }
 
 /** The invariants that any schedule violates. For correct variants, ignores those that they do not guarantee. */
-function violatedIn({ ends, expected: meant, notGuaranteed: beyond }: Exploration): string[] {
+function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): string[] {
   const all = [...new Set(ends.flatMap(({ violated }) => violated))];
-  return meant === 'holds' ? all.filter((name) => !beyond.some((each) => each === name)) : all;
+  return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((each) => each === name)) : all;
 }
 
 /** Describes the result. Also mentions an incomplete search, because the statistics are printed far below. */
 export function verdictText(exploration: Exploration, { exploration: wording }: Wording): string {
-  const { ends, complete, expected: meant, notGuaranteed: beyond } = exploration;
+  const { ends, complete, expected, notGuaranteed } = exploration;
   if (ends.length === 0) return wording.nothingExplored;
-  const violated = violatedIn(exploration).join(', ');
+  const violated = violatedInvariants(exploration).join(', ');
   const { outcome } = wording;
   if (violated !== '') {
-    const result = meant === null ? outcome.actorsBreak : meant === 'holds' ? outcome.breaks : outcome.breaksAsMeant;
+    const result =
+      expected === null ? outcome.actorsBreak : expected === 'holds' ? outcome.breaks : outcome.breaksAsMeant;
     return `${result} ${outcome.violated(violated)}`;
   }
   if (ends.some((end) => end.violated.length > 0)) {
-    return [outcome.holdsBut(beyond.join(', ')), ...(complete ? [] : [outcome.incomplete])].join(' ');
+    return [outcome.holdsBut(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])].join(' ');
   }
-  if (!complete) return `${meant === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar} ${outcome.incomplete}`;
-  return meant === null ? outcome.actorsHold : meant === 'holds' ? outcome.holds : outcome.holdsThoughWrong;
+  if (!complete) return `${expected === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar} ${outcome.incomplete}`;
+  return expected === null ? outcome.actorsHold : expected === 'holds' ? outcome.holds : outcome.holdsThoughWrong;
 }
 
 /** Adds thousands separators, regardless of the machine's locale. */
@@ -50,32 +51,21 @@ export function headingOf({ world, branch }: Exploration, name: string, language
 }
 
 /** Describes the bound of the search and how much of it was covered. */
-export function coverage(exploration: Exploration, wording: Wording, language: Language): string[] {
-  const {
-    bound,
-    complete,
-    isFull,
-    schedules,
-    states,
-    played,
-    queries: questions,
-    refused,
-    omittedSteps: leftOut,
-    fired,
-    scenario,
-  } = exploration;
+export function coverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
+  const { bound, complete, isFull, schedules, states, played, queries, refused, omittedSteps, fired, scenario } =
+    exploration;
   const texts = wording.exploration;
-  const [all, through, really, asked] = [schedules, states, played, questions].map((each) => grouped(each, language));
-  const counts = [all ?? '', through ?? '', really ?? '', asked ?? ''] as const;
+  const format = (count: bigint | number) => grouped(count, language);
+  const counts = [format(schedules), format(states), format(played), format(queries)] as const;
   const crashes = bound.crashes < bound.maxFaults ? bound.crashes : null;
   // The explorer injects faults only into processes. Actors follow their script.
   const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && scenario.processes.length > 0;
-  const idle = bound.faults.filter((kind) => !fired.includes(kind));
+  const unfired = bound.faults.filter((kind) => !fired.includes(kind));
   return [
     hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults,
     complete ? texts.complete(...counts) : texts.incomplete(...counts),
     ...(isFull ? [texts.full(grouped(limits.explore.states, language))] : []),
-    ...(complete && hasFaults && idle.length > 0 ? [texts.neverStruck(idle.join(', '))] : []),
+    ...(complete && hasFaults && unfired.length > 0 ? [texts.neverStruck(unfired.join(', '))] : []),
     ...(refused.size > 0
       ? [
           texts.refused(
@@ -85,6 +75,8 @@ export function coverage(exploration: Exploration, wording: Wording, language: L
         ]
       : []),
     ...(exploration.endless > 0 ? [texts.endless(exploration.endless)] : []),
-    ...(leftOut.length > 0 ? [texts.leftOut(leftOut.map((step) => stepText(step, scenario.events)).join('; '))] : []),
+    ...(omittedSteps.length > 0
+      ? [texts.leftOut(omittedSteps.map((step) => stepText(step, scenario.events)).join('; '))]
+      : []),
   ];
 }

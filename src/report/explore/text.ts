@@ -7,9 +7,9 @@ import { type Paint, paintFor } from '../text/paint.js';
 import { fits, type GridRow, grid } from '../text/table.js';
 import type { Wording } from '../wording/wordings.js';
 import { wordings } from '../wording/wordings.js';
+import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { type Matrix, matrixOf } from './matrix.js';
-import { explanation, type ToldStep, toldSteps } from './story.js';
-import { coverage, grouped, headingOf, verdictOf, verdictText } from './summary.js';
+import { coverageTexts, grouped, headingOf, verdictOf, verdictText } from './summary.js';
 
 /** An exploration, named after its variant or else its scenario. */
 export interface NamedExploration {
@@ -42,7 +42,7 @@ export function renderExploration(
   const several = explorations.length > 1;
   const lines = [
     ...explorations.flatMap((each, index) => [...(index === 0 ? [] : ['']), ...resultLines(each, context)]),
-    ...explorations.flatMap((each) => brokenLines(each, several, context)),
+    ...explorations.flatMap((each) => counterexampleLines(each, several, context)),
     ...matrixLines(explorations, context),
     ...explorations.flatMap((each) => statisticsLines(each, several, context)),
   ];
@@ -64,7 +64,7 @@ function statisticsLines({ name, exploration }: NamedExploration, several: boole
   return [
     '',
     ...paragraph(several ? `${name}: ${statistics}` : statistics, 0, columns).map(paint.heading),
-    ...coverage(exploration, wording, lang).flatMap((text) => paragraph(text, 3, columns)),
+    ...coverageTexts(exploration, wording, lang).flatMap((text) => paragraph(text, 3, columns)),
     ...(ends.length === 0 ? [] : ['']),
     ...(ends.length === 0
       ? []
@@ -91,8 +91,8 @@ function matrixLines(explorations: readonly NamedExploration[], context: Context
       paint: isViolated === null ? context.paint.heading : isViolated ? context.paint.bad : context.paint.good,
     })),
   ];
-  const together = matrixOf(explorations, context.wording);
-  const isWide = explorations.length > 1 && !fits(rowsOf(together), 1, context.columns);
+  const combined = matrixOf(explorations, context.wording);
+  const isWide = explorations.length > 1 && !fits(rowsOf(combined), 1, context.columns);
   const all = isWide ? explorations.map((each) => [each]) : [explorations];
   return all.flatMap((shown) => {
     const matrix = matrixOf(shown, context.wording);
@@ -119,14 +119,18 @@ function tableLines(
   ];
 }
 
-function brokenLines({ name, exploration, replay }: NamedExploration, several: boolean, context: Context): string[] {
+function counterexampleLines(
+  { name, exploration, replay }: NamedExploration,
+  several: boolean,
+  context: Context,
+): string[] {
   const { wording, paint, columns } = context;
   const { counterexample, ends } = exploration;
   if (!counterexample) {
-    const isBroken = ends.some(({ violated }) => violated.length > 0);
-    return isBroken ? ['', ...paragraph(wording.exploration.notFound, 0, columns).map(paint.doubtful)] : [];
+    const hasViolation = ends.some(({ violated }) => violated.length > 0);
+    return hasViolation ? ['', ...paragraph(wording.exploration.notFound, 0, columns).map(paint.doubtful)] : [];
   }
-  const steps = storyLines(toldSteps(counterexample, exploration.callSites, wording, context.lang), context);
+  const steps = stepLines(summarizeSteps(counterexample, exploration.callSites, wording, context.lang), context);
   const { shortest } = wording.exploration;
   const heading = shortest(counterexample.faults, counterexample.schedule.steps.length);
   return [
@@ -134,12 +138,12 @@ function brokenLines({ name, exploration, replay }: NamedExploration, several: b
     ...paragraph(several ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
     ...paragraph(wording.exploration.drained, 3, columns),
-    ...explanation(counterexample, wording).flatMap((text) => hanging(text, 3, columns).map(paint.bad)),
+    ...violationTexts(counterexample, wording).flatMap((text) => hanging(text, 3, columns).map(paint.bad)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];
 }
 
-function storyLines(steps: readonly ToldStep[], { paint, columns }: Context): string[] {
+function stepLines(steps: readonly StepSummary[], { paint, columns }: Context): string[] {
   const indent = Math.max(3, String(steps.length).length + 1);
   return steps.flatMap(({ heading, operations, faults }, index) => {
     const [first = '', ...rest] = paragraph(heading, indent, columns);

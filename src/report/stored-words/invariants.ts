@@ -23,9 +23,9 @@ export const notExercised: Readonly<Record<InvariantName, string>> = {
 export const evidenceEn: EvidenceSentences = {
   'rows-of-one-event': ({ event, table, count }) => `${event} has ${count} rows in ${table}.`,
   'marker-without-row': ({ event, table, others }) =>
-    `${event} has a marker in ${table} and no row${withinEn(others)}.`,
+    `${event} has a marker in ${table} and no row${inTablesEn(others)}.`,
   'row-without-marker': ({ event, table, others }) =>
-    `${event} has a row in ${table} and no marker${withinEn(others)}.`,
+    `${event} has a row in ${table} and no marker${inTablesEn(others)}.`,
   'lost-behind-offset': ({ event, record, group, committed }) =>
     `${event} is applied nowhere, and group ${group} reads on at offset ${committed}, past ${record}.`,
   'lost-behind-reset': ({ event, record, group, committed, reset }) =>
@@ -44,9 +44,9 @@ export const evidenceEn: EvidenceSentences = {
   'later-before-earlier': ({ event, later, key, where }) =>
     `${event} comes after ${later} in ${where}, although it came to be before it; both have the key ${key}.`,
   'own-write-unseen': ({ client, item, wrote, saw }) =>
-    `${client} has written ${item}${shownAsEn(wrote)} and then reads ${seenAsEn(saw)}.`,
+    `${client} has written ${item}${valueSuffixEn(wrote)} and then reads ${readResultEn(saw)}.`,
   'read-went-back': ({ client, item, before, saw }) =>
-    `${client} has read ${item}${shownAsEn(before)} and then reads ${seenAsEn(saw)}.`,
+    `${client} has read ${item}${valueSuffixEn(before)} and then reads ${readResultEn(saw)}.`,
   'query-found-rows': ({ en: message, row }) => `${message} (${row})`,
   'offset-over-unresolved': ({ process, group, offset, record }) =>
     `${process} committed offset ${offset} for group ${group} while ${record} was not resolved.`,
@@ -72,9 +72,9 @@ export const evidenceEn: EvidenceSentences = {
 export const evidenceRu: EvidenceSentences = {
   'rows-of-one-event': ({ event, table, count }) => `У ${event} строк в ${table}: ${count}.`,
   'marker-without-row': ({ event, table, others }) =>
-    `У ${event} есть маркер в ${table}, а строки${withinRu(others)} нет.`,
+    `У ${event} есть маркер в ${table}, а строки${inTablesRu(others)} нет.`,
   'row-without-marker': ({ event, table, others }) =>
-    `У ${event} есть строка в ${table}, а маркера${withinRu(others)} нет.`,
+    `У ${event} есть строка в ${table}, а маркера${inTablesRu(others)} нет.`,
   'lost-behind-offset': ({ event, record, group, committed }) =>
     `${event} нигде не применено, а группа ${group} читает дальше с offset ${committed}, мимо ${record}.`,
   'lost-behind-reset': ({ event, record, group, committed, reset }) =>
@@ -93,9 +93,9 @@ export const evidenceRu: EvidenceSentences = {
   'later-before-earlier': ({ event, later, key, where }) =>
     `${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
   'own-write-unseen': ({ client, item, wrote, saw }) =>
-    `клиент ${client} записал ${item}${shownAsRu(wrote)}, а потом ${seenAsRu(saw)}.`,
+    `клиент ${client} записал ${item}${valueSuffixRu(wrote)}, а потом ${readResultRu(saw)}.`,
   'read-went-back': ({ client, item, before, saw }) =>
-    `клиент ${client} прочитал ${item}${shownAsRu(before)}, а потом ${seenAsRu(saw)}.`,
+    `клиент ${client} прочитал ${item}${valueSuffixRu(before)}, а потом ${readResultRu(saw)}.`,
   'query-found-rows': ({ ru: message, row }) => `${message} (${row})`,
   'offset-over-unresolved': ({ process, group, offset, record }) =>
     `${process} подтвердил offset ${offset} группы ${group}, хотя запись ${record} ещё не разрешена.`,
@@ -119,30 +119,30 @@ export const evidenceRu: EvidenceSentences = {
 };
 
 /** An item's value in parentheses. `-` means absent, and `+` means present without a known value. */
-function shownAsEn(text: string | undefined): string {
+function valueSuffixEn(text: string | undefined): string {
   if (text === '-') return ' (no more)';
   return text === '+' ? '' : ` (${text})`;
 }
 
-function seenAsEn(text: string | undefined): string {
+function readResultEn(text: string | undefined): string {
   if (text === '-') return 'nothing of it';
   return text === '+' ? 'that it is there' : `${text}`;
 }
 
-function withinEn(tables: string | undefined): string {
+function inTablesEn(tables: string | undefined): string {
   return tables ? ` in ${tables}` : '';
 }
 
-function shownAsRu(text: string | undefined): string {
+function valueSuffixRu(text: string | undefined): string {
   if (text === '-') return ' (больше нет)';
   return text === '+' ? '' : ` (${text})`;
 }
 
-function seenAsRu(text: string | undefined): string {
+function readResultRu(text: string | undefined): string {
   if (text === '-') return 'не находит его';
   return text === '+' ? 'видит, что он есть' : `видит ${text}`;
 }
 
-function withinRu(tables: string | undefined): string {
+function inTablesRu(tables: string | undefined): string {
   return tables ? ` в ${tables}` : '';
 }

@@ -9,7 +9,7 @@ export const skipped: ReportWords['step']['skipped'] = {
   'not-frozen': (subject) => `not taken: ${subject} does not stand still`,
   endless: (subject) => `stopped: ${subject} still finds work and would go on for ever`,
   'never-came': (subject) => `stopped at the end of the unit of work: it never came to ${subject}`,
-  'no-value': (subject, holds) => `not taken: ${subject} has no value here${holds ? held(holds) : ''}`,
+  'no-value': (subject, holds) => `not taken: ${subject} has no value here${holds ? describeAvailable(holds) : ''}`,
   'transaction-open': (subject) =>
     `the scenario's own invariants cannot be asked while ${subject} has a transaction open; end it before`,
   'no-session': (subject) => `not taken: ${subject} has no session open`,
@@ -22,9 +22,9 @@ export const skipped: ReportWords['step']['skipped'] = {
 };
 
 /** For an expression without a value: describes the rows or records that exist, and how to refer to them. */
-function held({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
-  const one = what === 'rows' ? 'row' : 'record';
+function describeAvailable({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
+  const singular = what === 'rows' ? 'row' : 'record';
   if (count === 0) return `: there are no ${what}`;
   const parts = `${what === 'rows' ? 'the columns' : 'the parts'} ${columns.join(', ')}`;
-  return `: there ${count === 1 ? `is 1 ${one}` : `are ${count} ${what}`} with ${parts}; write first, last or a number from 0, then one of these`;
+  return `: there ${count === 1 ? `is 1 ${singular}` : `are ${count} ${what}`} with ${parts}; write first, last or a number from 0, then one of these`;
 }

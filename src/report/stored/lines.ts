@@ -3,12 +3,12 @@ import { padEnd, widthOf } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 
 /** Escapes a text, collapses repeated spaces and drops a leading one. */
-export function spaced(text: string): string {
+export function collapseSpaces(text: string): string {
   return visible(text).replace(/ +/g, ' ').replace(/^ /, '');
 }
 
 export function line(indent: number, text: string): string {
-  return (' '.repeat(indent) + spaced(text)).trimEnd();
+  return (' '.repeat(indent) + collapseSpaces(text)).trimEnd();
 }
 
 /** Keeps the spaces of a diff line, which starts with `- `, `+ ` or two spaces. */
@@ -20,15 +20,15 @@ export function cell(value: string | null): string {
   return value === null ? 'NULL' : visible(value);
 }
 
-export interface SignedRow {
+export interface MarkedRow {
   /** The change marker: `+`, `~` or `-`. */
   readonly sign?: string;
   readonly cells: readonly string[];
 }
 
 /** Renders a table with two spaces between columns. */
-export function columns(indent: number, header: readonly string[], body: readonly SignedRow[]): string[] {
-  const rows: SignedRow[] = [{ cells: header.map(visible) }, ...body];
+export function columns(indent: number, header: readonly string[], body: readonly MarkedRow[]): string[] {
+  const rows: MarkedRow[] = [{ cells: header.map(visible) }, ...body];
   const count = Math.max(...rows.map(({ cells }) => cells.length));
   if (count === 0) return [];
   const widths = Array.from({ length: count }, (_, column) =>

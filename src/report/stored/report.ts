@@ -6,10 +6,10 @@ import type { SuiteCase } from '../../suite/cases.js';
 import { overallVerdict } from '../../suite/play.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
-import { problemsOf, unmetInStepText } from '../problems.js';
-import { whyNot } from '../run-findings.js';
-import { isAnnounced, runningVariants } from '../running-variants.js';
-import { StepCollector } from '../step-collector.js';
+import { problemsOf, unmetInStepText } from '../findings/problems.js';
+import { StepCollector } from '../run-facts/step-collector.js';
+import { notExercisedReason } from '../run-findings.js';
+import { hasExpectationsFor, runningVariants } from '../running-variants.js';
 import { storedWords as wording } from '../stored-words/en.js';
 import { storedSummary } from '../stored-words/summaries.js';
 import { padEnd, widthOf } from '../text/layout.js';
@@ -25,14 +25,14 @@ export interface TextPiece {
 
 /** Yields the header, then each branch's heading, steps and end, then the overall verdict. */
 export function* snapshotPieces(suiteCase: SuiteCase, runs: readonly Run[]): Generator<TextPiece> {
-  yield { text: `${headLines(suiteCase).join('\n')}\n`, line: null };
+  yield { text: `${headerLines(suiteCase).join('\n')}\n`, line: null };
   for (const run of runs) {
     const world = new WorldState();
     const steps = new StepCollector();
     yield piece(branchLines(suiteCase.scenario, run.branch), null);
     for (const event of run.trace) {
       world.apply(event);
-      const step = steps.see(event);
+      const step = steps.add(event);
       if (step && !isEmptyDrain(step)) yield piece(stepLines(step, world), step.began.line);
     }
     yield piece(endLines(run), run.branch.end.violates?.line ?? null);
@@ -44,11 +44,11 @@ function piece(lines: readonly string[], at: number | null): TextPiece {
   return { text: lines.length === 0 ? '' : `\n${lines.join('\n')}\n`, line: at };
 }
 
-function headLines({ scenario, variant: override }: SuiteCase): string[] {
+function headerLines({ scenario, variant: override }: SuiteCase): string[] {
   const variants = runningVariants(scenario, override).map(({ program, variant, processes }, _, all) => {
-    const who = all.length > 1 ? wording.ofProcesses(processes.join(', ')) : '';
+    const processNames = all.length > 1 ? wording.ofProcesses(processes.join(', ')) : '';
     const wrong = variant.correct ? '' : ` (${wording.wrongOnPurpose})`;
-    return `${wording.variant} ${variant.name}${who}${wrong}: ${storedSummary(program, variant)}`;
+    return `${wording.variant} ${variant.name}${processNames}${wrong}: ${storedSummary(program, variant)}`;
   });
   return [`${scenario.id} · ${scenario.title.en}`, ...(scenario.teaches ? [scenario.teaches.en] : []), ...variants].map(
     (text) => line(0, text),
@@ -71,16 +71,16 @@ const invariantColumns = 23;
 function endLines(run: Run): string[] {
   const nameColumns = Math.max(invariantColumns, ...run.invariants.map(({ name }) => widthOf(name) + 2));
   // The unexercised invariants of a stopped run say nothing about the scenario.
-  const isCutShort = run.trace.some(({ kind }) => kind === 'run-stopped');
-  const isUntried = ({ verdict, needed }: CheckedInvariant) => !isCutShort && verdict === 'not-exercised' && needed;
+  const isStopped = run.trace.some(({ kind }) => kind === 'run-stopped');
+  const isUnexercised = ({ verdict, needed }: CheckedInvariant) => !isStopped && verdict === 'not-exercised' && needed;
   const blocked = eventsOf(run.trace, 'run-ended').flatMap((ended) => ended.blocked);
   const lines = [
     ...(blocked.length > 0 ? [line(3, wording.atEnd.stillBlocked(blocked.join(', ')))] : []),
     ...run.invariants.flatMap((invariant) => [
       ...invariantLines(invariant, nameColumns),
-      ...(isUntried(invariant) ? [line(5, whyNot(invariant, wording))] : []),
+      ...(isUnexercised(invariant) ? [line(5, notExercisedReason(invariant, wording))] : []),
     ]),
-    ...(run.invariants.some(isUntried) ? [line(3, wording.atEnd.exerciseThem)] : []),
+    ...(run.invariants.some(isUnexercised) ? [line(3, wording.atEnd.exerciseThem)] : []),
     ...problemLines(run),
   ];
   return lines.length === 0 ? [] : [wording.end, ...lines];
@@ -104,15 +104,15 @@ function invariantLines(
 
 /** The run's problems. An unmet expectation that was already printed at its step gets only a one-line summary. */
 function problemLines(run: Run): string[] {
-  const most = limits.stored;
-  const problems = problemsOf(run, wording, most);
-  const short = problems.flatMap(({ unmetInStep }) =>
-    unmetInStep ? [unmetInStepText(unmetInStep, run.branch.name, wording, most)] : [],
+  const shownCounts = limits.stored;
+  const problems = problemsOf(run, wording, shownCounts);
+  const summaries = problems.flatMap(({ unmetInStep }) =>
+    unmetInStep ? [unmetInStepText(unmetInStep, run.branch.name, wording, shownCounts)] : [],
   );
-  const left = short.length - most.unmet;
+  const omitted = summaries.length - shownCounts.unmet;
   return [
-    ...[...short.slice(0, most.unmet), ...(left > 0 ? [wording.atEnd.furtherUnmet(left)] : [])].map((text) =>
-      line(3, text),
+    ...[...summaries.slice(0, shownCounts.unmet), ...(omitted > 0 ? [wording.atEnd.furtherUnmet(omitted)] : [])].map(
+      (text) => line(3, text),
     ),
     ...problems
       .filter(({ unmetInStep }) => unmetInStep === null)
@@ -123,8 +123,8 @@ function problemLines(run: Run): string[] {
 
 /** The overall verdict. If the runs did not end as expected, adds the command that repeats them. */
 function closingLines({ scenario, variant }: SuiteCase, runs: readonly Run[]): string[] {
-  const whole = overallVerdict(runs);
-  if (whole === 'as-announced') return [wording.run[whole]];
+  const overall = overallVerdict(runs);
+  if (overall === 'as-announced') return [wording.run[overall]];
   const branches = (['not-as-announced', 'inconclusive'] as const).flatMap((verdict) => {
     const names = runs.filter((run) => run.verdict === verdict).map(({ branch }) => branch.name ?? '');
     return scenario.branches.length < 2 || names.length === 0
@@ -132,8 +132,8 @@ function closingLines({ scenario, variant }: SuiteCase, runs: readonly Run[]): s
       : [wording.atEnd.inBranches(verdict, names.join(', '))];
   });
   return [
-    wording.run[whole],
-    ...(variant === null || isAnnounced(scenario, variant) ? [] : [wording.notNamed(variant)]),
+    wording.run[overall],
+    ...(variant === null || hasExpectationsFor(scenario, variant) ? [] : [wording.notNamed(variant)]),
     ...branches.map((text) => line(0, text)),
     `${wording.again} inbox-sim run ${shellWord(scenario.id)}${variant === null ? '' : ` --variant ${variant}`}`,
   ];

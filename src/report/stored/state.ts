@@ -5,34 +5,36 @@ import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf } from '../../trace/steps.js';
 import type { TableRows } from '../../trace/table-rows.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { removedRows, touchedPartitions, touches } from '../step-facts.js';
+import { changedPartitions, changesTable, removedRows } from '../run-facts/step-facts.js';
 import {
-  changedFirst,
   changedRow,
   groupRows,
   headers,
   ledgerRows,
+  limitRows,
   logRows,
   replicaRows,
   type StoreRow,
   tableRows,
-} from '../store-rows.js';
+} from '../run-facts/store-rows.js';
 import { storedWords as wording } from '../stored-words/en.js';
 import { membershipTexts } from '../text/news.js';
 import { cell, columns, line } from './lines.js';
 
-const most = limits.stored;
+const shownCounts = limits.stored;
 
 /** The logs, tables, effects, replicas and groups that a step changed. Signs mark the changed rows. */
 export function stateLines(world: WorldState, events: readonly TraceEvent[]): string[] {
   const committed = eventsOf(events, 'rows-committed');
-  const touched = touchedPartitions(world, events);
-  const lines = touched.slice(0, most.partitions).flatMap((partition) => ['', ...logLines(partition, world.step)]);
-  if (touched.length > most.partitions)
-    lines.push('', line(3, wording.furtherPartitions(touched.length - most.partitions)));
+  const touched = changedPartitions(world, events);
+  const lines = touched
+    .slice(0, shownCounts.partitions)
+    .flatMap((partition) => ['', ...logLines(partition, world.step)]);
+  if (touched.length > shownCounts.partitions)
+    lines.push('', line(3, wording.furtherPartitions(touched.length - shownCounts.partitions)));
   for (const [database, tables] of world.databases) {
     for (const [name, table] of tables) {
-      if (!touches(committed, database, name)) continue;
+      if (!changesTable(committed, database, name)) continue;
       const shown = tableLines(`${database}.${name}`, table, removedRows(committed, database, name), world.step);
       // An empty table takes one line. Consecutive ones get no empty line between them.
       lines.push(...(shown.length === 1 && lines.at(-1)?.endsWith(wording.noRows) ? shown : ['', ...shown]));
@@ -42,8 +44,8 @@ export function stateLines(world: WorldState, events: readonly TraceEvent[]): st
   if (eventsOf(events, 'effect-done').length > 0) {
     lines.push(
       '',
-      ...titled(wording.ledger, world.ledger.length - most.rows),
-      ...grid(headers.ledger, ledgerRows(world, most.rows)),
+      ...titleLines(wording.ledger, world.ledger.length - shownCounts.rows),
+      ...grid(headers.ledger, ledgerRows(world, shownCounts.rows)),
     );
   }
   if (world.replicas.size > 0 && committed.some(({ position }) => position !== undefined)) {
@@ -66,8 +68,8 @@ function touchesGroups(events: readonly TraceEvent[]): boolean {
   return events.some(({ kind }) => kinds.includes(kind));
 }
 
-function titled(title: string, leftOut: number): string[] {
-  return [`   ${title}`, ...(leftOut > 0 ? [line(5, wording.rowsAbove(leftOut))] : [])];
+function titleLines(title: string, omitted: number): string[] {
+  return [`   ${title}`, ...(omitted > 0 ? [line(5, wording.rowsAbove(omitted))] : [])];
 }
 
 function grid(header: readonly string[], rows: readonly StoreRow[]): string[] {
@@ -78,9 +80,9 @@ function grid(header: readonly string[], rows: readonly StoreRow[]): string[] {
 
 function tableLines(name: string, table: TableRows, removed: readonly Row[], step: number): string[] {
   if (table.size === 0 && removed.length === 0) return [`   ${name}  ${wording.noRows}`];
-  const gone = removed.slice(-most.rows).map((values): StoreRow => ({ sign: '-', values }));
-  const rows = [...tableRows(table, step).slice(-most.rows), ...gone];
-  return [...titled(name, table.size - most.rows), ...grid(table.info.columns, rows)];
+  const deleted = removed.slice(-shownCounts.rows).map((values): StoreRow => ({ sign: '-', values }));
+  const rows = [...tableRows(table, step).slice(-shownCounts.rows), ...deleted];
+  return [...titleLines(name, table.size - shownCounts.rows), ...grid(table.info.columns, rows)];
 }
 
 /** Each session's uncommitted rows, listed separately from the committed tables. */
@@ -91,22 +93,28 @@ function uncommittedLines({ uncommitted }: StepEnded, world: WorldState): string
       '',
       line(3, wording.uncommitted(session)),
       ...[...new Set(changes.map(({ table }) => table))].flatMap((table) => {
-        const own = changes.filter((change) => change.table === table).slice(-most.rows);
-        return [`   ${database}.${table}`, ...grid(world.table(database, table).info.columns, own.map(changedRow))];
+        const tableChanges = changes.filter((change) => change.table === table).slice(-shownCounts.rows);
+        return [
+          `   ${database}.${table}`,
+          ...grid(world.table(database, table).info.columns, tableChanges.map(changedRow)),
+        ];
       }),
     ]);
 }
 
 function logLines(log: PartitionState, step: number): string[] {
-  const rows = logRows(log, step, most.records);
-  return [...titled(`${log.topic}-${log.partition}`, log.records.length - rows.length), ...grid(headers.log, rows)];
+  const rows = logRows(log, step, shownCounts.records);
+  return [...titleLines(`${log.topic}-${log.partition}`, log.records.length - rows.length), ...grid(headers.log, rows)];
 }
 
 function groupLines(world: WorldState, events: readonly TraceEvent[]): string[] {
   const rows = groupRows(world, events, ({ partitions }) => partitions);
   if (rows.length === 0) return world.groups.size > 0 ? [line(3, wording.nothingCommitted)] : [];
-  const shown = changedFirst(rows, most.rows);
-  const left = rows.length - shown.length;
-  const notes = [...(left > 0 ? [wording.furtherPartitions(left)] : []), ...membershipTexts(world, events, wording)];
+  const shown = limitRows(rows, shownCounts.rows);
+  const omitted = rows.length - shown.length;
+  const notes = [
+    ...(omitted > 0 ? [wording.furtherPartitions(omitted)] : []),
+    ...membershipTexts(world, events, wording),
+  ];
   return [...grid(headers.groups, shown), ...notes.map((text) => line(5, text))];
 }

@@ -4,19 +4,19 @@ import { eventsOf } from '../../trace/steps.js';
 import type { Look } from './look.js';
 import { databasesOf, namedTables } from './tables.js';
 
-const mostFacts = 4;
-const longestValue = 16;
+const maxFacts = 4;
+const maxValueLength = 16;
 
 /** Short descriptions of a run's final state, keyed by subject. */
 type Facts = ReadonlyMap<string, string>;
 
 /** For each run, the facts that distinguish its final state. If all states are equal, compares the last outcomes. */
-export function differingEnds(scenario: Scenario, runs: readonly Run[], look: Look): string[][] {
+export function differingEnds(scenario: Scenario, runs: readonly Run[], format: Look): string[][] {
   const updated = updatedColumns(runs);
   const stores = differences(
-    runs.map((run) => new Map([...tableFacts(scenario, run, updated, look), ...kafkaFacts(run, look)])),
+    runs.map((run) => new Map([...tableFacts(scenario, run, updated, format), ...kafkaFacts(run, format)])),
   );
-  return stores.flat().length > 0 ? stores : differences(runs.map((run) => lastOutcome(run, look)));
+  return stores.flat().length > 0 ? stores : differences(runs.map((run) => lastOutcome(run, format)));
 }
 
 function differences(ends: readonly Facts[]): string[][] {
@@ -24,7 +24,7 @@ function differences(ends: readonly Facts[]): string[][] {
   const keys = new Set([...new Set(ends.flatMap((end) => [...end.keys()]))].filter(differs));
   return ends.map((end) => {
     const facts = [...end].filter(([key]) => keys.has(key)).map(([, fact]) => fact);
-    return facts.length > mostFacts + 1 ? [...facts.slice(0, mostFacts), '…'] : facts;
+    return facts.length > maxFacts + 1 ? [...facts.slice(0, maxFacts), '…'] : facts;
   });
 }
 
@@ -44,14 +44,14 @@ function updatedColumns(runs: readonly Run[]): ReadonlySet<string> {
 }
 
 /** The number of effects, each table's row count, and the updated values of one-row tables such as counters. */
-function tableFacts(scenario: Scenario, { world, branch }: Run, updated: ReadonlySet<string>, look: Look): Facts {
-  const facts = new Map([['effects', look.words.effects(world.ledger.length)]]);
+function tableFacts(scenario: Scenario, { world, branch }: Run, updated: ReadonlySet<string>, format: Look): Facts {
+  const facts = new Map([['effects', format.words.effects(world.ledger.length)]]);
   for (const { name, table } of namedTables(world, databasesOf(scenario, branch))) {
-    facts.set(`table ${name}`, look.words.size(name, table.size));
+    facts.set(`table ${name}`, format.words.size(name, table.size));
     const [row] = table.size === 1 ? table.rows() : [];
     for (const [index, column] of table.info.columns.entries()) {
-      const value = look.value(row?.values[index] ?? null);
-      if (row && updated.has(`${table.info.name}.${column}`) && value.length <= longestValue)
+      const value = format.value(row?.values[index] ?? null);
+      if (row && updated.has(`${table.info.name}.${column}`) && value.length <= maxValueLength)
         facts.set(`column ${name} ${column}`, `${name}.${column} = ${value}`);
     }
   }

@@ -6,7 +6,7 @@ import { differingEnds } from './branch-ends.js';
 import type { Look } from './look.js';
 
 /** Table cells do not wrap at this space. */
-const unbroken = '\u00a0';
+const noBreakSpace = '\u00a0';
 
 /** 1-based. */
 export function branchNumber({ branches }: Scenario, { name }: BranchSpec): number {
@@ -18,24 +18,24 @@ export function branchTitle({ title, name }: BranchSpec, { language }: Look): st
 }
 
 /** A row for each branch: its title, what differs at the end, and the invariants that it violates. */
-export function branchTable(scenario: Scenario, runs: readonly Run[], look: Look): string[] {
-  const { words, paint, columns } = look;
-  const ends = differingEnds(scenario, runs, look);
+export function branchTable(scenario: Scenario, runs: readonly Run[], format: Look): string[] {
+  const { words, paint, columns } = format;
+  const ends = differingEnds(scenario, runs, format);
   const rows = runs.map((run, index) => {
-    const facts = (ends[index] ?? []).map((fact) => visible(fact).replace(/ (?!=)/g, unbroken)).join('\n');
-    const cells = [String(index + 1), visible(branchTitle(run.branch, look)), facts, verdictCell(run, look)];
+    const facts = (ends[index] ?? []).map((fact) => visible(fact).replace(/ (?!=)/g, noBreakSpace)).join('\n');
+    const cells = [String(index + 1), visible(branchTitle(run.branch, format)), facts, verdictCell(run, format)];
     return run.verdict === 'as-announced' ? { cells } : { cells, paint: paint.bad };
   });
   const all = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];
   const shown = ends.flat().length > 0 ? all : all.map((row) => ({ ...row, cells: row.cells.toSpliced(2, 1) }));
-  return grid(shown, 1, columns).map((line) => line.replaceAll(unbroken, ' '));
+  return grid(shown, 1, columns).map((line) => line.replaceAll(noBreakSpace, ' '));
 }
 
 function verdictCell({ invariants, verdict }: Run, { words }: Look): string {
   const violated = invariants
     .filter((invariant) => invariant.verdict === 'violated')
-    .map(({ name }) => `✗${unbroken}${visible(name)}`);
-  const holds = invariants.some((invariant) => invariant.verdict === 'holds') ? `✓${unbroken}${words.hold}` : '';
+    .map(({ name }) => `✗${noBreakSpace}${visible(name)}`);
+  const holds = invariants.some((invariant) => invariant.verdict === 'holds') ? `✓${noBreakSpace}${words.hold}` : '';
   const lines = [violated.join('\n') || holds, verdict === 'as-announced' ? '' : words.branchVerdict[verdict]];
   return lines.filter(Boolean).join('\n') || '-';
 }

@@ -2,7 +2,7 @@ import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
 import type { Language } from '../../model/text.js';
 import { excerpt } from '../text/excerpt.js';
-import { hanging, packed, paragraph } from '../text/layout.js';
+import { hanging, packItems, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { type GridRow, grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
@@ -56,12 +56,12 @@ export class Look {
 
   /** Wraps a text with a hanging indent, and truncates it if it is very long. */
   fact(text: string, depth = indent): string[] {
-    return hanging(this.short(text), depth, this.columns);
+    return hanging(this.truncate(text), depth, this.columns);
   }
 
   /** Wraps a statement, preferably between clauses. */
   sql(text: string, depth = indent): string[] {
-    return packed(this.short(text).split(beforeClause), '', depth, this.columns).map(this.paint.code);
+    return packItems(this.truncate(text).split(beforeClause), '', depth, this.columns).map(this.paint.code);
   }
 
   /** Renders a data table. Omits the remaining columns once the cells reach `limits.tableChars`. */
@@ -79,7 +79,7 @@ export class Look {
     ];
   }
 
-  short(text: string): string {
+  truncate(text: string): string {
     return excerpt(text, limits.report.passageChars, this.wording);
   }
 

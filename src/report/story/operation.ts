@@ -16,7 +16,7 @@ import { conditionNames } from './sql.js';
 type SqlResult = OperationResult & { readonly kind: 'sql' };
 
 /** Whether the client got a successful reply without delay. */
-export function wentWell({ client, error, arrived, name, result }: OperationDone): boolean {
+export function isImmediateSuccess({ client, error, arrived, name, result }: OperationDone): boolean {
   const isRolledBack = name === 'commit' && result?.kind === 'sql' && result.tag === 'ROLLBACK';
   return client === 'ok' && error === null && !arrived && !isRolledBack;
 }
@@ -33,38 +33,41 @@ export function operationName({ name, sql, subject }: OperationDone): string {
 }
 
 /** Renders a single operation while its step is still in progress. */
-export function operationLines(operation: OperationDone, world: WorldState, look: Look): string[] {
-  return wentWell(operation)
-    ? look.fact(successText(operation, world, look))
-    : troubleLines(operation, operationName(operation), world, look);
+export function operationLines(operation: OperationDone, world: WorldState, format: Look): string[] {
+  return isImmediateSuccess(operation)
+    ? format.fact(successText(operation, world, format))
+    : abnormalOperationLines(operation, operationName(operation), world, format);
 }
 
 /** A successful operation and its reply, short enough to share a line with others. */
-export function successText(operation: OperationDone, world: WorldState, look: Look): string {
+export function successText(operation: OperationDone, world: WorldState, format: Look): string {
   const { name, result } = operation;
-  if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, look)}`;
-  const answer = name === 'effect' ? '' : answerText(operation, world, look);
-  return answer === ''
+  if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, format)}`;
+  const summary = name === 'effect' ? '' : replyText(operation, world, format);
+  return summary === ''
     ? operationName(operation)
-    : `${operationName(operation)}${statementKindOf(name) === 'marker' ? '' : ':'} ${answer}`;
+    : `${operationName(operation)}${statementKindOf(name) === 'marker' ? '' : ':'} ${summary}`;
 }
 
 /** A short summary of the server's reply. Empty if the reply has nothing to show. */
-export function answerText(operation: OperationDone, world: WorldState, look: Look): string {
+export function replyText(operation: OperationDone, world: WorldState, format: Look): string {
   const { name, result } = operation;
-  const { reply } = look.wording;
-  const place = (record: RecordRef) => reply.offset(record.offset) + partitionNote(record, world, look);
+  const { reply } = format.wording;
+  const position = (record: RecordRef) => reply.offset(record.offset) + partitionNote(record, world, format);
   if (name === 'fetch') {
     return (
-      listed(fetchedRecords(operation), (record) => look.words.recordAt(record.event, place(record)), look) ||
-      reply.nothingNew
+      truncatedList(
+        fetchedRecords(operation),
+        (record) => format.words.recordAt(record.event, position(record)),
+        format,
+      ) || reply.nothingNew
     );
   }
   switch (result?.kind) {
     case 'record':
-      return result.record ? placeOfSent(result.record, world, look) : '';
+      return result.record ? sentRecordPosition(result.record, world, format) : '';
     case 'offset':
-      return partitionNote(result, world, look).trim();
+      return partitionNote(result, world, format).trim();
     case 'changes':
       return result.transactions === 0 ? reply.nothingNew : reply.changes(result.transactions);
     case 'effect':
@@ -72,17 +75,17 @@ export function answerText(operation: OperationDone, world: WorldState, look: Lo
     case 'position':
       return reply.confirmed(result.position);
     case 'sql':
-      return sqlAnswer(operation, result, look);
+      return sqlReplyText(operation, result, format);
     default:
       return '';
   }
 }
 
-function placeOfSent(record: RecordRef, world: WorldState, look: Look): string {
+function sentRecordPosition(record: RecordRef, world: WorldState, format: Look): string {
   const isPartitioned = (world.partitions.get(record.topic)?.length ?? 0) > 1;
   const note =
-    partitionNote(record, world, look) || (isPartitioned ? ` ${look.words.inPartition(record.partition)}` : '');
-  return look.wording.reply.offset(record.offset) + note;
+    partitionNote(record, world, format) || (isPartitioned ? ` ${format.words.inPartition(record.partition)}` : '');
+  return format.wording.reply.offset(record.offset) + note;
 }
 
 /** Names the partition, but only if another partition has records too. */
@@ -98,8 +101,8 @@ export function partitionNote(
   return ` ${others.some((log) => log.topic !== topic) ? words.inLog(`${topic}-${partition}`) : words.inPartition(partition)}`;
 }
 
-function sqlAnswer({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, look: Look): string {
-  const { words } = look;
+function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Look): string {
+  const { words } = format;
   if (statementKindOf(name) === 'marker') return rows.length > 0 ? words.markerNew : words.markerKnown;
   const count = rowCountOf(tag);
   if (count === null) return '';
@@ -108,60 +111,66 @@ function sqlAnswer({ name, subject }: OperationDone, { tag, columns, rows }: Sql
   if (columns.length === 0) return count === 1 ? '' : words.rows(count);
   // List the rows of a program's query by id, if there is an id column.
   const id = columns.indexOf(columns.includes('event_id') ? 'event_id' : 'id');
-  const tuple = (row: Row) => `(${row.map((value) => look.value(value)).join(', ')})`;
-  if (id < 0) return `${words.rows(count)} ${listed(rows, tuple, look)}`;
-  return listed(rows, (row) => look.value(row[id] ?? null), look);
+  const tuple = (row: Row) => `(${row.map((value) => format.value(value)).join(', ')})`;
+  if (id < 0) return `${words.rows(count)} ${truncatedList(rows, tuple, format)}`;
+  return truncatedList(rows, (row) => format.value(row[id] ?? null), format);
 }
 
-function listed<T>(items: readonly T[], textOf: (item: T) => string, { wording }: Look): string {
-  const left = items.length - limits.report.records;
+function truncatedList<T>(items: readonly T[], textOf: (item: T) => string, { wording }: Look): string {
+  const omitted = items.length - limits.report.records;
   return (
-    items.slice(0, limits.report.records).map(textOf).join(', ') + (left > 0 ? ` ${wording.furtherRows(left)}` : '')
+    items.slice(0, limits.report.records).map(textOf).join(', ') +
+    (omitted > 0 ? ` ${wording.furtherRows(omitted)}` : '')
   );
 }
 
 /** A table of the rows that an actor's statement returned. */
-export function answeredRows({ result, subject, client }: OperationDone, look: Look): string[] {
+export function returnedRowLines({ result, subject, client }: OperationDone, format: Look): string[] {
   if (subject === null || client !== 'ok' || result?.kind !== 'sql' || result.rows.length === 0) return [];
-  const { paint, wording } = look;
+  const { paint, wording } = format;
   const rows = result.rows
     .slice(0, limits.report.rows)
-    .map((row) => ({ cells: row.map((value) => look.value(value)) }));
-  const left = result.rows.length - rows.length;
+    .map((row) => ({ cells: row.map((value) => format.value(value)) }));
+  const omitted = result.rows.length - rows.length;
   return [
-    ...look.table([{ sign: '→', cells: result.columns.map(visible), paint: paint.quiet }, ...rows]),
-    ...(left > 0 ? look.fact(wording.furtherRows(left), indent + 2).map(paint.quiet) : []),
+    ...format.table([{ sign: '→', cells: result.columns.map(visible), paint: paint.quiet }, ...rows]),
+    ...(omitted > 0 ? format.fact(wording.furtherRows(omitted), indent + 2).map(paint.quiet) : []),
   ];
 }
 
 /** Renders a failed, waiting or late operation: the cause, then the client's view and the server's state. */
-export function troubleLines(operation: OperationDone, name: string, world: WorldState, look: Look): string[] {
-  const { words, paint } = look;
+export function abnormalOperationLines(
+  operation: OperationDone,
+  name: string,
+  world: WorldState,
+  format: Look,
+): string[] {
+  const { words, paint } = format;
   const { client, arrived, blockedBy, error, resumed } = operation;
   if (client === 'waiting' && blockedBy)
-    return look.fact(`… ${words.waitsFor(name, blockedBy.join(', '))}`).map(paint.doubtful);
+    return format.fact(`… ${words.waitsFor(name, blockedBy.join(', '))}`).map(paint.doubtful);
   if (client === 'not-sent') {
     const why = isSqlOperation(operation.name) ? words.connectionGone : errorText(operation);
-    return look.fact(`✗ ${words.notSent(name, why)}`).map(paint.doubtful);
+    return format.fact(`✗ ${words.notSent(name, why)}`).map(paint.doubtful);
   }
-  const lateness = resumed === undefined ? words.endsLate(name) : words.resumes(name);
-  if (arrived && wentWell({ ...operation, arrived: false })) {
-    return look.fact([lateness, answerText(operation, world, look)].filter(Boolean).join(' → '));
+  const lateLabel = resumed === undefined ? words.endsLate(name) : words.resumes(name);
+  if (arrived && isImmediateSuccess({ ...operation, arrived: false })) {
+    return format.fact([lateLabel, replyText(operation, world, format)].filter(Boolean).join(' → '));
   }
-  const cause = causeOf(operation, look);
-  const first = `${client === 'waiting' ? '…' : '✗'} ${arrived ? lateness : name}${cause === '' ? '' : `: ${cause}`}`;
+  const cause = causeOf(operation, format);
+  const first = `${client === 'waiting' ? '…' : '✗'} ${arrived ? lateLabel : name}${cause === '' ? '' : `: ${cause}`}`;
   const frame =
     operation.subject !== null && error?.position != null
-      ? statementFrame(operation.subject, error.position, look.columns - indent - 2)
+      ? statementFrame(operation.subject, error.position, format.columns - indent - 2)
       : [];
   // The client library throws these itself, so there is no server state to show.
-  if (error?.code.endsWith('Exception')) return look.fact(first).map(paint.bad);
-  const sides = `${clientSide(operation, look)}; ${serverSide(operation, look)}`;
+  if (error?.code.endsWith('Exception')) return format.fact(first).map(paint.bad);
+  const sides = `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
   const margin = ' '.repeat(indent);
   return [
-    ...look.fact(first).map(paint.bad),
+    ...format.fact(first).map(paint.bad),
     ...frame.map((line) => `${margin}  ${paint.quiet(line)}`),
-    ...wrap(visible(sides), look.columns - indent - 2).map(
+    ...wrap(visible(sides), format.columns - indent - 2).map(
       (line, index) => margin + paint.alarm(`${index === 0 ? '▶' : ' '} ${line}`),
     ),
   ];
@@ -198,9 +207,11 @@ function clientSide({ actor, client, error, name, server }: OperationDone, { wor
 }
 
 function serverSide({ name, server, result }: OperationDone, { words }: Look): string {
-  const who = KAFKA_OPERATIONS.some((each) => each === name) ? words.broker : words.server.name;
+  const serverName = KAFKA_OPERATIONS.some((each) => each === name) ? words.broker : words.server.name;
   if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
-    return words.server.done(who, 'rollback');
-  if (server !== 'done') return words.server[server](who);
-  return result?.kind === 'offset' ? words.server.offset(who, result.offset) : words.server.done(who, name);
+    return words.server.done(serverName, 'rollback');
+  if (server !== 'done') return words.server[server](serverName);
+  return result?.kind === 'offset'
+    ? words.server.offset(serverName, result.offset)
+    : words.server.done(serverName, name);
 }

@@ -5,27 +5,27 @@ import type { StepEnded, TraceEvent } from '../../trace/event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { removedRows, touchedPartitions, touches } from '../step-facts.js';
+import { changedPartitions, changesTable, removedRows } from '../run-facts/step-facts.js';
 import {
-  changedFirst,
   changedRow,
   groupRows,
   headers,
   ledgerRows,
+  limitRows,
   logRows,
   replicaRows,
   type StoreRow,
   tableRows,
-} from '../store-rows.js';
-import { packed } from '../text/layout.js';
+} from '../run-facts/store-rows.js';
+import { packItems } from '../text/layout.js';
 import { membershipTexts } from '../text/news.js';
 import { fits, type GridRow, grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
 import { indent, type Look } from './look.js';
 import { type NamedTable, namedTables } from './tables.js';
 
-const most = limits.report;
-const longestChange = 24;
+const shownCounts = limits.report;
+const maxChangeLength = 24;
 
 /** Qualifies the name only if there are several databases. */
 function tableName({ databases }: WorldState, database: string, table: string): string {
@@ -37,29 +37,29 @@ export function storeLines(
   step: StepEvents,
   world: WorldState,
   databases: ReadonlySet<string> | null,
-  look: Look,
+  format: Look,
 ): string[] {
   const { began, events } = step;
-  if (look.options.tables === 'none') return [];
-  if (look.options.tables === 'all') return allStoreLines(events, world, look);
+  if (format.options.tables === 'none') return [];
+  if (format.options.tables === 'all') return allStoreLines(events, world, format);
   const committed = eventsOf(events, 'rows-committed');
-  const isChanged = ({ database, table }: NamedTable) => touches(committed, database, table.info.name);
+  const isChanged = ({ database, table }: NamedTable) => changesTable(committed, database, table.info.name);
   const lines = namedTables(world, null)
     .filter(isChanged)
-    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, world, look));
+    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, world, format));
   const sizes = namedTables(world, databases)
     .filter((table) => !isChanged(table))
-    .map(({ name, table }) => look.words.size(name, table.size));
-  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, look));
+    .map(({ name, table }) => format.words.size(name, table.size));
+  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, format));
   const isCheck = began.action === 'check';
   const summaries = [
     ...(isCheck || lines.length > 0 || events.some(mayHaveWritten)
-      ? labelled(isCheck ? look.words.tables : look.words.unchanged, sizes, look)
+      ? labelledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format)
       : []),
-    ...(isCheck ? labelled('Kafka', kafkaFacts(world, look), look) : []),
-    ...(isCheck || committed.length > 0 ? lagTexts(world, look).flatMap((text) => look.fact(text)) : []),
+    ...(isCheck ? labelledList('Kafka', kafkaFacts(world, format), format) : []),
+    ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.fact(text)) : []),
   ];
-  return [...lines, ...openTransactionLines(step, world, look), ...summaries.map(look.paint.quiet)];
+  return [...lines, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
 }
 
 /** After such an operation, the report shows the row counts even if no table changed. */
@@ -68,10 +68,10 @@ function mayHaveWritten(event: TraceEvent): boolean {
   return event.unit > 0 || event.name === 'commit' || event.name === 'rollback' || event.fault !== null;
 }
 
-function labelled(label: string, all: readonly string[], { wording, columns }: Look): string[] {
-  const left = all.length - most.rows;
-  const [first, ...rest] = [...all.slice(0, most.rows), ...(left > 0 ? [wording.furtherRows(left)] : [])];
-  return first === undefined ? [] : packed([`${label}: ${first}`, ...rest], ',', indent, columns);
+function labelledList(label: string, all: readonly string[], { wording, columns }: Look): string[] {
+  const omitted = all.length - shownCounts.rows;
+  const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherRows(omitted)] : [])];
+  return first === undefined ? [] : packItems([`${label}: ${first}`, ...rest], ',', indent, columns);
 }
 
 function kafkaFacts(world: WorldState, { words }: Look): string[] {
@@ -86,9 +86,9 @@ function kafkaFacts(world: WorldState, { words }: Look): string[] {
   });
 }
 
-function lagTexts({ replicas, commitCounts: positions }: WorldState, { words }: Look): string[] {
+function lagTexts({ replicas, commitCounts }: WorldState, { words }: Look): string[] {
   return [...replicas].flatMap(([name, { of }]) => {
-    const lag = (positions.get(of) ?? 0) - (positions.get(name) ?? 0);
+    const lag = (commitCounts.get(of) ?? 0) - (commitCounts.get(name) ?? 0);
     return lag > 0 ? [words.lags(name, lag)] : [];
   });
 }
@@ -97,13 +97,13 @@ function lagTexts({ replicas, commitCounts: positions }: WorldState, { words }: 
  * The transactions that the step's processes left open; a `check` step lists all open transactions. Actors need no such
  * line elsewhere, because their BEGIN and COMMIT are steps.
  */
-function openTransactionLines({ began, events }: StepEvents, world: WorldState, look: Look): string[] {
+function openTransactionLines({ began, events }: StepEvents, world: WorldState, format: Look): string[] {
   const active = new Set(eventsOf(events, 'operation').flatMap(({ actor, unit }) => (unit > 0 ? [actor] : [])));
   return openTransactions(events)
     .filter(({ session }) => began.action === 'check' || active.has(session))
     .flatMap(({ database, session, changes }) => {
       const tables = [...new Set(changes.map(({ table }) => tableName(world, database, table)))];
-      return look.fact(look.words.openTransaction(session, tables.join(', '))).map(look.paint.doubtful);
+      return format.fact(format.words.openTransaction(session, tables.join(', '))).map(format.paint.doubtful);
     });
 }
 
@@ -112,22 +112,22 @@ function openTransactions(events: readonly TraceEvent[]): StepEnded['uncommitted
 }
 
 /** Every table, the logs that `events` have changed, uncommitted rows, effects, replicas and groups. */
-export function allStoreLines(events: readonly TraceEvent[], world: WorldState, look: Look): string[] {
-  const touched = touchedPartitions(world, events);
+export function allStoreLines(events: readonly TraceEvent[], world: WorldState, format: Look): string[] {
+  const touched = changedPartitions(world, events);
   const replicas = replicaRows(world, eventsOf(events, 'rows-committed'));
   return [
     ...eventsOf(events, 'clock-advanced')
       .slice(-1)
-      .flatMap(({ clock }) => look.fact(look.wording.step.clock(isoInstant(clock))).map(look.paint.quiet)),
-    ...touched.slice(0, most.partitions).flatMap((log) => logLines(log, world.step, look)),
-    ...countLines(touched.length - most.partitions, look.wording.furtherPartitions, look),
+      .flatMap(({ clock }) => format.fact(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
+    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world.step, format)),
+    ...omittedNote(touched.length - shownCounts.partitions, format.wording.furtherPartitions, format),
     ...[...world.databases].flatMap(([database, tables]) =>
-      [...tables.keys()].flatMap((table) => tableLines(database, table, events, world, look)),
+      [...tables.keys()].flatMap((table) => tableLines(database, table, events, world, format)),
     ),
-    ...openTransactions(events).flatMap((open) => uncommittedLines(open, world, look)),
-    ...(world.ledger.length > 0 ? ledgerLines(world, look) : []),
-    ...(replicas.length > 0 ? drawn(headers.replicas, replicas, look) : []),
-    ...groupLines(events, world, look),
+    ...openTransactions(events).flatMap((open) => uncommittedLines(open, world, format)),
+    ...(world.ledger.length > 0 ? ledgerLines(world, format) : []),
+    ...(replicas.length > 0 ? drawTable(headers.replicas, replicas, format) : []),
+    ...groupLines(events, world, format),
   ];
 }
 
@@ -136,40 +136,45 @@ function tableLines(
   name: string,
   events: readonly TraceEvent[],
   world: WorldState,
-  look: Look,
+  format: Look,
 ): string[] {
   const table = world.table(database, name);
   const title = tableName(world, database, name);
   const removed = removedRows(eventsOf(events, 'rows-committed'), database, name);
   const all = [...tableRows(table, world.step), ...removed.map((values): StoreRow => ({ sign: '-', values }))];
-  if (all.length === 0) return look.fact(`${title}: ${look.wording.noRows}`).map(look.paint.quiet);
-  const rows = withFoldedPayloads(table.info.columns, changedFirst(all, most.rows), look);
+  if (all.length === 0) return format.fact(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
+  const rows = withFoldedPayloads(table.info.columns, limitRows(all, shownCounts.rows), format);
   return [
-    ...look.fact(title + updateNote(database, table.info, events, look)),
-    ...drawn(table.info.columns, rows, look),
-    ...countLines(all.length - rows.length, look.wording.furtherRows, look),
+    ...format.fact(title + updateNote(database, table.info, events, format)),
+    ...drawTable(table.info.columns, rows, format),
+    ...omittedNote(all.length - rows.length, format.wording.furtherRows, format),
   ];
 }
 
 /** Names the columns that a step updated. A single short change also shows `old → new`. */
-function updateNote(database: string, { name, columns }: TableInfo, events: readonly TraceEvent[], look: Look): string {
+function updateNote(
+  database: string,
+  { name, columns }: TableInfo,
+  events: readonly TraceEvent[],
+  format: Look,
+): string {
   const updates = eventsOf(events, 'rows-committed')
     .flatMap((event) => (event.database === database ? event.changes : []))
     .filter(({ table, kind }) => table === name && kind === 'update');
   const notes = columns.flatMap((column, index) => {
     const [first, second] = updates.filter(({ before, after }) => before?.[index] !== after?.[index]);
     if (!first) return [];
-    const change = [first.before, first.after].map((row) => look.value(row?.[index] ?? null)).join(' → ');
-    return [second || change.length > longestChange ? column : `${column} ${change}`];
+    const change = [first.before, first.after].map((row) => format.value(row?.[index] ?? null)).join(' → ');
+    return [second || change.length > maxChangeLength ? column : `${column} ${change}`];
   });
-  return notes.length === 0 ? '' : ` (${look.words.updated(notes.join(', '))})`;
+  return notes.length === 0 ? '' : ` (${format.words.updated(notes.join(', '))})`;
 }
 
 /** Folds JSON in a `payload` column, which can take ten lines per row. `--payloads` and `--tables all` show it. */
-function withFoldedPayloads(header: readonly string[], rows: readonly StoreRow[], look: Look): readonly StoreRow[] {
+function withFoldedPayloads(header: readonly string[], rows: readonly StoreRow[], format: Look): readonly StoreRow[] {
   const column = header.indexOf('payload');
-  const { payloads, tables } = look.options;
-  if (column < 0 || payloads || tables === 'all' || fits(gridRows(header, rows, look), indent, look.columns))
+  const { payloads, tables } = format.options;
+  if (column < 0 || payloads || tables === 'all' || fits(gridRows(header, rows, format), indent, format.columns))
     return rows;
   return rows.map(({ sign, values }) => ({
     sign,
@@ -180,64 +185,64 @@ function withFoldedPayloads(header: readonly string[], rows: readonly StoreRow[]
 function uncommittedLines(
   { database, session, changes }: StepEnded['uncommitted'][number],
   world: WorldState,
-  look: Look,
+  format: Look,
 ): string[] {
-  const title = changes.length > 0 ? look.wording.uncommitted(session) : look.words.openTransaction(session, '');
+  const title = changes.length > 0 ? format.wording.uncommitted(session) : format.words.openTransaction(session, '');
   const tables = [...new Set(changes.map(({ table }) => table))].flatMap((table) => {
     const rows = changes.filter((change) => change.table === table).map(changedRow);
     return [
-      ...look.fact(tableName(world, database, table)),
-      ...countLines(rows.length - most.rows, look.wording.rowsAbove, look),
-      ...drawn(world.table(database, table).info.columns, rows.slice(-most.rows), look),
+      ...format.fact(tableName(world, database, table)),
+      ...omittedNote(rows.length - shownCounts.rows, format.wording.rowsAbove, format),
+      ...drawTable(world.table(database, table).info.columns, rows.slice(-shownCounts.rows), format),
     ];
   });
-  return [...look.fact(title).map(look.paint.doubtful), ...tables];
+  return [...format.fact(title).map(format.paint.doubtful), ...tables];
 }
 
-function ledgerLines(world: WorldState, look: Look): string[] {
+function ledgerLines(world: WorldState, format: Look): string[] {
   return [
-    ...look.fact(look.wording.ledger),
-    ...countLines(world.ledger.length - most.rows, look.wording.rowsAbove, look),
-    ...drawn(look.words.ledgerColumns, ledgerRows(world, most.rows), look),
+    ...format.fact(format.wording.ledger),
+    ...omittedNote(world.ledger.length - shownCounts.rows, format.wording.rowsAbove, format),
+    ...drawTable(format.words.ledgerColumns, ledgerRows(world, shownCounts.rows), format),
   ];
 }
 
-function logLines(log: PartitionState, step: number, look: Look): string[] {
+function logLines(log: PartitionState, step: number, format: Look): string[] {
   return [
-    ...look.fact(`${log.topic}-${log.partition}`),
-    ...countLines(log.records.length - most.records, look.wording.rowsAbove, look),
-    ...drawn(headers.log, logRows(log, step, most.records), look),
+    ...format.fact(`${log.topic}-${log.partition}`),
+    ...omittedNote(log.records.length - shownCounts.records, format.wording.rowsAbove, format),
+    ...drawTable(headers.log, logRows(log, step, shownCounts.records), format),
   ];
 }
 
-function groupLines(events: readonly TraceEvent[], world: WorldState, look: Look): string[] {
-  const { wording, paint, columns } = look;
+function groupLines(events: readonly TraceEvent[], world: WorldState, format: Look): string[] {
+  const { wording, paint, columns } = format;
   const all = groupRows(world, events, ({ partitions, formerPartitions }) => formerPartitions ?? partitions);
-  if (all.length === 0) return world.groups.size > 0 ? look.fact(wording.nothingCommitted).map(paint.quiet) : [];
-  const rows = gridRows(headers.groups, changedFirst(all, most.rows), look);
+  if (all.length === 0) return world.groups.size > 0 ? format.fact(wording.nothingCommitted).map(paint.quiet) : [];
+  const rows = gridRows(headers.groups, limitRows(all, shownCounts.rows), format);
   const withoutConsumer = rows.map((row) => ({ ...row, cells: row.cells.slice(0, -1) }));
   return [
-    ...look.fact(look.words.groups),
+    ...format.fact(format.words.groups),
     ...grid(fits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
-    ...countLines(all.length - (rows.length - 1), wording.furtherPartitions, look),
-    ...membershipTexts(world, events, wording).flatMap((text) => look.fact(text, indent + 2).map(paint.quiet)),
+    ...omittedNote(all.length - (rows.length - 1), wording.furtherPartitions, format),
+    ...membershipTexts(world, events, wording).flatMap((text) => format.fact(text, indent + 2).map(paint.quiet)),
   ];
 }
 
-function countLines(leftOut: number, text: (count: number) => string, look: Look): string[] {
-  return leftOut > 0 ? look.fact(text(leftOut), indent + 2).map(look.paint.quiet) : [];
+function omittedNote(omitted: number, text: (count: number) => string, format: Look): string[] {
+  return omitted > 0 ? format.fact(text(omitted), indent + 2).map(format.paint.quiet) : [];
 }
 
-function drawn(header: readonly string[], rows: readonly StoreRow[], look: Look): string[] {
-  return look.table(gridRows(header, rows, look));
+function drawTable(header: readonly string[], rows: readonly StoreRow[], format: Look): string[] {
+  return format.table(gridRows(header, rows, format));
 }
 
-function gridRows(header: readonly string[], rows: readonly StoreRow[], look: Look): GridRow[] {
-  const { added, changed, removed, quiet } = look.paint;
+function gridRows(header: readonly string[], rows: readonly StoreRow[], format: Look): GridRow[] {
+  const { added, changed, removed, quiet } = format.paint;
   const paints = { '+': added, '~': changed, '-': removed };
   const body = rows.map(({ sign, values }) => {
     // Keep a row without columns visible.
-    const cells = values.length === 0 ? ['()'] : values.map((value) => look.value(value));
+    const cells = values.length === 0 ? ['()'] : values.map((value) => format.value(value));
     return sign === '' ? { cells } : { sign, cells, paint: paints[sign] };
   });
   return [{ cells: header.map(visible), paint: quiet }, ...body];

@@ -6,12 +6,12 @@ import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { answerText } from '../predict/answer.js';
 import type { RunOptionsShown } from '../report.js';
-import { changedProcesses, isAnnounced, runningVariants } from '../running-variants.js';
-import { StepCollector } from '../step-collector.js';
+import { StepCollector } from '../run-facts/step-collector.js';
+import { changedProcesses, hasExpectationsFor, runningVariants } from '../running-variants.js';
 import { branchNumber, branchTable, branchTitle } from './branches.js';
-import { castLines } from './cast.js';
+import { dataFlowLines } from './data-flow.js';
 import { block, indent, Look, type TextOptions } from './look.js';
-import { wentWell } from './operation.js';
+import { isImmediateSuccess } from './operation.js';
 import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
 import { storeLines } from './stores.js';
@@ -22,7 +22,7 @@ import { invariantLines, reasonLines } from './verdicts.js';
 /** A step's text, split at the points where the output may pause. Any part may be empty. */
 export type StepText = readonly [sharedSteps: string, question: string, step: string];
 
-const nothing: StepText = ['', '', ''];
+const emptyStep: StepText = ['', '', ''];
 
 /**
  * The report that `run` prints. It is built incrementally, so that each step can be printed as soon as it ends. Call
@@ -32,13 +32,13 @@ export class Story {
   readonly look: Look;
   readonly #steps = new StepCollector();
   /** The processes whose variant `--variant` changed. The author's narration describes the original variant. */
-  readonly #changed: ReadonlySet<string>;
+  readonly #overridden: ReadonlySet<string>;
   /** Set once an overridden process has run, because the narration may no longer be true. */
-  #isRetold = false;
+  #hidesNarration = false;
   /** Set by an unmet expectation, a skipped step or a stop. Hides quiz answers, which may no longer be true. */
   #hasFailed = false;
   /** Whether the previous step was only a heading. Such steps get no empty line between them. */
-  #wasBrief = false;
+  #wasHeadingOnly = false;
   readonly #shared = new SharedSteps();
   /** The databases that the current branch uses; null in a scenario without branches. */
   #databases: ReadonlySet<string> | null = null;
@@ -49,7 +49,7 @@ export class Story {
     textOptions: TextOptions,
   ) {
     this.look = new Look(options.lang, textOptions);
-    this.#changed = changedProcesses(scenario, options.variant);
+    this.#overridden = changedProcesses(scenario, options.variant);
   }
 
   /** Whether a branch is shown in full; the others are rows of a table. */
@@ -60,78 +60,78 @@ export class Story {
 
   /** The title, the data-flow diagram, and a note on each variant that is wrong on purpose or chosen by the user. */
   head(world: WorldState): string {
-    const { scenario, options, look } = this;
+    const { scenario, options, look: format } = this;
     const variants = runningVariants(scenario, options.variant)
       .filter(
         ({ variant, processes }) =>
-          (!variant.correct || variant.name === options.variant) && processes.some((name) => this.#runs(name)),
+          (!variant.correct || variant.name === options.variant) && processes.some((name) => this.#hasShownStep(name)),
       )
       .map(({ variant, processes }) =>
-        look.words.variant(processes.join(', '), variant.name, variant.correct, variant.summary[options.lang]),
+        format.words.variant(processes.join(', '), variant.name, variant.correct, variant.summary[options.lang]),
       );
-    const notes = [...variants, ...(options.server ? [look.wording.atEnd.playedOn(options.server)] : [])];
-    const title = look.prose(`${scenario.id} · ${scenario.title[options.lang]}`, 0).map(look.paint.heading);
-    return `${[...title, ...this.cast(world), ...notes.flatMap((text) => look.fact(text, 0))].join('\n')}\n`;
+    const notes = [...variants, ...(options.server ? [format.wording.atEnd.playedOn(options.server)] : [])];
+    const title = format.prose(`${scenario.id} · ${scenario.title[options.lang]}`, 0).map(format.paint.heading);
+    return `${[...title, ...this.cast(world), ...notes.flatMap((text) => format.fact(text, 0))].join('\n')}\n`;
   }
 
   cast(world: WorldState): string[] {
-    const { scenario, look } = this;
-    return castLines(
+    const { scenario, look: format } = this;
+    return dataFlowLines(
       scenario,
       scenario.branches.filter((branch) => this.shows(branch)),
       world,
-      look,
+      format,
     );
   }
 
   /** Returns the branch's heading, or '' in a scenario without branches. */
   branch(branch: BranchSpec): string {
-    const { look, scenario } = this;
+    const { look: format, scenario } = this;
     if (branch.name === null) return '';
     this.#databases = databasesOf(scenario, branch);
-    const heading = look.wording.branch(
-      branchTitle(branch, look),
+    const heading = format.wording.branch(
+      branchTitle(branch, format),
       branchNumber(scenario, branch),
       scenario.branches.length,
     );
-    return block(look.prose(heading, 0).map(look.paint.heading));
+    return block(format.prose(heading, 0).map(format.paint.heading));
   }
 
   /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
   see(event: TraceEvent, world: WorldState): StepText {
-    if (event.kind === 'world-began') this.#isRetold = this.#hasFailed = this.#wasBrief = false;
-    this.#isRetold ||= event.kind === 'operation' && this.#changed.has(event.actor);
+    if (event.kind === 'world-began') this.#hidesNarration = this.#hasFailed = this.#wasHeadingOnly = false;
+    this.#hidesNarration ||= event.kind === 'operation' && this.#overridden.has(event.actor);
     this.#hasFailed ||=
       (event.kind === 'expectation' && !event.met) || event.kind === 'step-skipped' || event.kind === 'run-stopped';
-    const step = this.#steps.see(event);
-    if (!step || isIdleDrain(step)) return nothing;
-    if (!this.#isRetold) return this.#stepText(step, world);
+    const step = this.#steps.add(event);
+    if (!step || isIdleDrain(step)) return emptyStep;
+    if (!this.#hidesNarration) return this.#stepText(step, world);
     const { quiz, ...began } = step.began;
     const action = began.action === 'say' ? 'check' : began.action;
     return this.#stepText({ ...step, began: { ...began, action, ask: null, say: null } }, world);
   }
 
-  /** Tracks an event of a hidden branch, so that {@link abortText} can name its step. */
+  /** Tracks an event of a hidden branch, so that {@link abortedEnding} can name its step. */
   skip(event: TraceEvent): void {
-    this.#steps.see(event);
+    this.#steps.add(event);
   }
 
   #stepText(step: StepEvents, world: WorldState): StepText {
-    const { look } = this;
-    const { language, wording, words, paint } = look;
+    const { look: format } = this;
+    const { language, wording, words, paint } = format;
     const { ask, quiz } = step.began;
-    const { heading, body } = stepLines(step, world, look);
-    const question = ask ? look.prose(wording.question(ask[language])).map(paint.question) : [];
+    const { heading, body } = stepLines(step, world, format);
+    const question = ask ? format.prose(wording.question(ask[language])).map(paint.question) : [];
     const answer =
-      quiz && !this.#hasFailed ? look.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
-    const lines = [...heading, ...body, ...storeLines(step, world, this.#databases, look), ...answer];
-    const folds = look.options.branch === 'all' && look.options.tables !== 'all';
+      quiz && !this.#hasFailed ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
+    const lines = [...heading, ...body, ...storeLines(step, world, this.#databases, format), ...answer];
+    const folds = format.options.branch === 'all' && format.options.tables !== 'all';
     const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body].join('\n')) : 0;
-    if (folded === null) return nothing;
-    const isBrief = !ask && lines.length === heading.length;
-    const text = block(lines).slice(ask || (isBrief && this.#wasBrief) ? 1 : 0);
-    this.#wasBrief = isBrief;
-    return [block(folded > 0 ? look.prose(words.sharedSteps(folded)).map(paint.quiet) : []), block(question), text];
+    if (folded === null) return emptyStep;
+    const isHeadingOnly = !ask && lines.length === heading.length;
+    const text = block(lines).slice(ask || (isHeadingOnly && this.#wasHeadingOnly) ? 1 : 0);
+    this.#wasHeadingOnly = isHeadingOnly;
+    return [block(folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : []), block(question), text];
   }
 
   /** The verdicts of a run's invariants. */
@@ -146,11 +146,13 @@ export class Story {
 
   /** The end of the report if the run is aborted. */
   brokenOff(reason: string): string {
-    const { look } = this;
-    const step = this.#steps.open;
-    const heading = step ? [...headingLines(step, look).map(look.paint.heading), ...statementLines(step, look)] : [];
-    const last = look.wording.atEnd.brokenOff(step?.began.step ?? null);
-    return block([...heading, ...[...look.prose(reason), '', ...look.prose(last, 0)].map(look.paint.bad)]);
+    const { look: format } = this;
+    const step = this.#steps.current;
+    const heading = step
+      ? [...headingLines(step, format).map(format.paint.heading), ...statementLines(step, format)]
+      : [];
+    const last = format.wording.atEnd.brokenOff(step?.began.step ?? null);
+    return block([...heading, ...[...format.prose(reason), '', ...format.prose(last, 0)].map(format.paint.bad)]);
   }
 
   /** The table that compares the branches, or '' for a single run. */
@@ -162,32 +164,34 @@ export class Story {
 
   /** The conclusion and suggested commands, followed by the reasons if a run did not end as expected. */
   closing(runs: readonly Run[]): string {
-    const { scenario, options, look } = this;
-    const { words, wording, paint } = look;
+    const { scenario, options, look: format } = this;
+    const { words, wording, paint } = format;
     const verdict = overallVerdict(runs);
-    const isGood = verdict === 'as-announced';
-    const seen = [
-      ...(isGood && scenario.teaches && this.#changed.size === 0 ? look.prose(scenario.teaches[options.lang]) : []),
-      ...(scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, look))),
-      ...(isGood ? look.prose(wording.run[verdict]).map(paint.quiet) : []),
+    const isExpected = verdict === 'as-announced';
+    const conclusion = [
+      ...(isExpected && scenario.teaches && this.#overridden.size === 0
+        ? format.prose(scenario.teaches[options.lang])
+        : []),
+      ...(scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, format))),
+      ...(isExpected ? format.prose(wording.run[verdict]).map(paint.quiet) : []),
     ];
     const shown = runs.filter(({ branch }) => this.shows(branch));
     // Do not wrap a command, so that the user can copy it.
-    const next = suggestionsFor({ scenario, runs, options }, shown, look).flatMap(({ command, why }) => [
+    const next = suggestionsFor({ scenario, runs, options }, shown, format).flatMap(({ command, why }) => [
       paint.code(
-        `${' '.repeat(indent)}inbox-sim ${command}${look.options.namesLanguage ? ` --lang ${options.lang}` : ''}`,
+        `${' '.repeat(indent)}inbox-sim ${command}${format.options.namesLanguage ? ` --lang ${options.lang}` : ''}`,
       ),
-      ...look.prose(why, indent + 2).map(paint.quiet),
+      ...format.prose(why, indent + 2).map(paint.quiet),
     ]);
-    const text = this.#section(words.whatYouSaw, seen) + this.#section(words.tryNext, next);
-    if (isGood) return text;
+    const text = this.#section(words.whatYouSaw, conclusion) + this.#section(words.tryNext, next);
+    if (isExpected) return text;
     const { variant } = options;
     const reasons = [
-      ...look
+      ...format
         .prose(wording.run[verdict], 0)
         .map((line) => paint.heading(verdict === 'inconclusive' ? paint.doubtful(line) : paint.bad(line))),
-      ...(variant === null || isAnnounced(scenario, variant) ? [] : look.prose(wording.notNamed(variant))),
-      ...runs.flatMap((run) => reasonLines(run, look)),
+      ...(variant === null || hasExpectationsFor(scenario, variant) ? [] : format.prose(wording.notNamed(variant))),
+      ...runs.flatMap((run) => reasonLines(run, format)),
     ];
     return text + block(reasons);
   }
@@ -197,7 +201,7 @@ export class Story {
   }
 
   /** Whether a process takes a step in a branch that is shown. */
-  #runs(process: string): boolean {
+  #hasShownStep(process: string): boolean {
     return this.scenario.branches.some(
       (branch) => this.shows(branch) && branch.steps.some((step) => 'actor' in step && step.actor === process),
     );
@@ -207,7 +211,7 @@ export class Story {
 /** Whether the processes find nothing to do after the last step. */
 function isIdleDrain({ began, events }: StepEvents): boolean {
   if (began.action !== 'drain') return false;
-  const news = [
+  const activityKinds = [
     'rows-committed',
     'record-appended',
     'offset-committed',
@@ -216,5 +220,7 @@ function isIdleDrain({ began, events }: StepEvents): boolean {
     'step-skipped',
     'expectation',
   ];
-  return !events.some(({ kind }) => news.includes(kind)) && eventsOf(events, 'operation').every(wentWell);
+  return (
+    !events.some(({ kind }) => activityKinds.includes(kind)) && eventsOf(events, 'operation').every(isImmediateSuccess)
+  );
 }

@@ -15,21 +15,21 @@ export interface Suggestion {
 }
 
 /** The commands to suggest after a report. `shown` holds the runs that it printed in full. */
-export function suggestionsFor({ scenario, runs, options }: Report, shown: readonly Run[], look: Look): Suggestion[] {
-  const { tryIt } = look.words;
+export function suggestionsFor({ scenario, runs, options }: Report, shown: readonly Run[], format: Look): Suggestion[] {
+  const { tryIt } = format.words;
   const target = shellWord(options.target);
-  const again = `run ${target}${options.variant === null ? '' : ` --variant ${options.variant}`}`;
+  const rerun = `run ${target}${options.variant === null ? '' : ` --variant ${options.variant}`}`;
   const branch = (run: Run) => ({
-    command: `${again} --branch ${branchNumber(scenario, run.branch)}`,
-    why: branchTitle(run.branch, look),
+    command: `${rerun} --branch ${branchNumber(scenario, run.branch)}`,
+    why: branchTitle(run.branch, format),
   });
-  const stepping = { command: `${again} --step`, why: tryIt.step };
+  const stepping = { command: `${rerun} --step`, why: tryIt.step };
   const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
   if (failed) return [shown.includes(failed) ? stepping : branch(failed)];
   const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
   const all = [
-    ...(later ? [branch(later)] : comparison(scenario, target, options.variant, look)),
-    ...(options.target === scenario.id ? lessonsAfter(scenario.id, look) : []),
+    ...(later ? [branch(later)] : suggestComparison(scenario, target, options.variant, format)),
+    ...(options.target === scenario.id ? suggestLessons(scenario.id, format) : []),
   ];
   return all.length > 0 ? all : [stepping];
 }
@@ -38,7 +38,7 @@ export function suggestionsFor({ scenario, runs, options }: Report, shown: reado
  * Suggests comparing a wrong variant with a correct one. If a wrong variant runs, pairs it with the program's default.
  * If a correct one runs, pairs it with the first variant that is expected to violate an invariant.
  */
-function comparison(
+function suggestComparison(
   scenario: Scenario,
   target: string,
   override: string | null,
@@ -51,10 +51,10 @@ function comparison(
     (one, other) => Number(one.variant.correct) - Number(other.variant.correct),
   );
   // Branches may depend on the operations of their variants, and make no sense with another variant.
-  const isWholeLesson = override !== null || scenario.branches.length === 1;
+  const canSwitchVariant = override !== null || scenario.branches.length === 1;
   for (const { program, variant } of running) {
     const { variants, defaultVariant } = programOf({ program });
-    const wanted = variant.correct ? breaking : isWholeLesson ? [defaultVariant] : [];
+    const wanted = variant.correct ? breaking : canSwitchVariant ? [defaultVariant] : [];
     const [other] = wanted.flatMap((name) =>
       variants.filter((each) => each.name === name && each.correct !== variant.correct),
     );
@@ -69,7 +69,7 @@ function comparison(
   return [];
 }
 
-function lessonsAfter(id: string, { words: { tryIt } }: Look): Suggestion[] {
+function suggestLessons(id: string, { words: { tryIt } }: Look): Suggestion[] {
   const lessons = course.flatMap(({ scenarios }) => scenarios);
   if (!lessons.includes(id)) return [];
   const twin = twins.find((pair) => pair.includes(id))?.find((other) => other !== id);

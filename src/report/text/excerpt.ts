@@ -2,9 +2,9 @@ import type { ReportWords } from '../stored-words/words.js';
 import { graphemesOf } from './layout.js';
 
 /** Truncates a text to `limit` characters and says how many were omitted. */
-export function excerpt(text: string, most: number, { furtherCharacters }: Pick<ReportWords, 'furtherCharacters'>) {
-  if (text.length <= most) return text;
+export function excerpt(text: string, limit: number, { furtherCharacters }: Pick<ReportWords, 'furtherCharacters'>) {
+  if (text.length <= limit) return text;
   // Drop the last grapheme, because the cut may have split it.
-  const shown = [...graphemesOf(text.slice(0, most + 1))].slice(0, -1).join('');
+  const shown = [...graphemesOf(text.slice(0, limit + 1))].slice(0, -1).join('');
   return shown + furtherCharacters(Array.from(text.slice(shown.length)).length);
 }

@@ -7,10 +7,10 @@ const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f
 /** Characters that never combine with their neighbours, including kana and CJK ideographs. */
 const oneGraphemeEach = /^[\x20-\x7e\xc0-\u02ff\u0370-\u0482\u2010-\u2027\u3041-\u3096\u30a1-\u30fa\u4e00-\u9fff]*$/;
 
-const graphemes = new Intl.Segmenter('en', { granularity: 'grapheme' });
+const segmenter = new Intl.Segmenter('en', { granularity: 'grapheme' });
 
 /** `Intl.Segmenter` copies its whole input for each grapheme, so it gets the text in chunks of this length. */
-const segmented = 500;
+const chunkLength = 500;
 
 /** The width of `text` in terminal columns. Most texts take the fast path, without Unicode lookups. */
 export function widthOf(text: string): number {
@@ -20,26 +20,26 @@ export function widthOf(text: string): number {
   return width;
 }
 
-const knownWidths = new Map<string, number>();
+const widthCache = new Map<string, number>();
 
 /** Cached, because string-width takes microseconds per grapheme and a table measures its cells several times. */
 function graphemeWidth(grapheme: string): number {
-  const width = knownWidths.get(grapheme) ?? stringWidth(grapheme);
-  if (knownWidths.size < 100_000) knownWidths.set(grapheme, width);
+  const width = widthCache.get(grapheme) ?? stringWidth(grapheme);
+  if (widthCache.size < 100_000) widthCache.set(grapheme, width);
   return width;
 }
 
 /** Splits `text` into chunks at grapheme boundaries, so that segmenting takes linear time. */
-function* partsOf(text: string): Generator<string> {
+function* splitIntoChunks(text: string): Generator<string> {
   for (let from = 0; from < text.length; ) {
-    let end = from + segmented;
+    let end = from + chunkLength;
     if (end < text.length) {
       // The last grapheme may be incomplete, so it moves to the next chunk. Keep a surrogate pair together, because
       // half of one would count as a separate grapheme.
       const isInPair = /[\udc00-\udfff]/.test(text.charAt(end));
-      const part = text.slice(from, isInPair ? end + 1 : end);
-      const last = graphemes.segment(part).containing(part.length - 1)?.index ?? 0;
-      end = from + (last || part.length);
+      const chunk = text.slice(from, isInPair ? end + 1 : end);
+      const last = segmenter.segment(chunk).containing(chunk.length - 1)?.index ?? 0;
+      end = from + (last || chunk.length);
     }
     yield text.slice(from, end);
     from = end;
@@ -48,7 +48,7 @@ function* partsOf(text: string): Generator<string> {
 
 export function* graphemesOf(text: string): Generator<string> {
   if (oneGraphemeEach.test(text)) yield* text;
-  else for (const part of partsOf(text)) for (const { segment } of graphemes.segment(part)) yield segment;
+  else for (const chunk of splitIntoChunks(text)) for (const { segment } of segmenter.segment(chunk)) yield segment;
 }
 
 /** Wraps `text` to `columns`. Breaks at spaces if possible, then after commas (for JSON), then anywhere. */
@@ -70,7 +70,7 @@ export function wrapValue(text: string, columns: number): string[] {
 function wrapWords(words: readonly string[], columns: number): string[] {
   const lines: string[] = [];
   let line = '';
-  const add = (piece: string) => {
+  const addPiece = (piece: string) => {
     if (line !== '' && widthOf(line + piece) > columns) {
       lines.push(line);
       line = '';
@@ -81,17 +81,17 @@ function wrapWords(words: readonly string[], columns: number): string[] {
     }
     let width = widthOf(line);
     for (const segment of graphemesOf(piece)) {
-      const more = widthOf(segment);
-      if (line !== '' && width + more > columns) {
+      const segmentWidth = widthOf(segment);
+      if (line !== '' && width + segmentWidth > columns) {
         lines.push(line);
         line = '';
         width = 0;
       }
       line += segment;
-      width += more;
+      width += segmentWidth;
     }
   };
-  const put = (word: string) => {
+  const addWord = (word: string) => {
     const joined = line === '' ? word : `${line} ${word}`;
     if (widthOf(joined) <= columns) {
       line = joined;
@@ -99,9 +99,9 @@ function wrapWords(words: readonly string[], columns: number): string[] {
     }
     if (line !== '') lines.push(line);
     line = '';
-    for (const piece of word.split(/(?<=,)/)) add(piece);
+    for (const piece of word.split(/(?<=,)/)) addPiece(piece);
   };
-  for (const word of words) put(word);
+  for (const word of words) addWord(word);
   lines.push(line);
   return lines;
 }
@@ -120,7 +120,7 @@ export function hanging(text: string, indent: number, columns: number): string[]
 }
 
 /** Joins items with `separator`, as many per line as fit. Breaks an item only if it is longer than a line. */
-export function packed(items: readonly string[], separator: string, indent: number, columns: number): string[] {
+export function packItems(items: readonly string[], separator: string, indent: number, columns: number): string[] {
   const lines: string[] = [];
   for (const [index, item] of items.entries()) {
     const text = item + (index < items.length - 1 ? separator : '');
@@ -146,7 +146,7 @@ export function differenceLine(line: string, indent: number, columns: number): s
     if (widthOf(lines[last] + segment) > width) lines.push(segment);
     else lines[last] += segment;
   }
-  return lines.map((part, index) => ' '.repeat(indent) + (index === 0 ? sign : '  ') + part);
+  return lines.map((chunk, index) => ' '.repeat(indent) + (index === 0 ? sign : '  ') + chunk);
 }
 
 export function padEnd(text: string, width: number): string {

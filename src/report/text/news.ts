@@ -6,11 +6,11 @@ import type { ReportWords } from '../stored-words/words.js';
 
 /** Lists a group's members, with their partitions if the group is stable. */
 export function memberNames({ state, members }: GroupChanged): string {
-  const twice = (name: string) => members.filter(({ process }) => process === name).length > 1;
+  const hasSeveralMembers = (name: string) => members.filter(({ process }) => process === name).length > 1;
   return members
     .map(({ memberId, process, partitions }) => {
       // After a restart, the old member stays until its session times out. Only the member id distinguishes the two.
-      const name = process === null || twice(process) ? memberId : process;
+      const name = process === null || hasSeveralMembers(process) ? memberId : process;
       return state === 'Stable' ? `${name} [${partitions.join(', ')}]` : name;
     })
     .join(', ');
@@ -54,7 +54,7 @@ export function newsOf(event: TraceEvent, { news }: ReportWords): string | null 
 
 /** Describes the members of each live group that has no `group-changed` event in `events`. */
 export function membershipTexts(world: WorldState, events: readonly TraceEvent[], wording: ReportWords): string[] {
-  const told = new Set(eventsOf(events, 'group-changed').map(({ group }) => group));
-  const others = [...world.memberships.values()].filter(({ group, state }) => !told.has(group) && state !== 'Dead');
+  const reported = new Set(eventsOf(events, 'group-changed').map(({ group }) => group));
+  const others = [...world.memberships.values()].filter(({ group, state }) => !reported.has(group) && state !== 'Dead');
   return others.flatMap((group) => newsOf(group, wording) ?? []);
 }

@@ -29,15 +29,15 @@ const style = { head: [], border: [], 'padding-left': 0, 'padding-right': 0, com
 export function grid(rows: readonly GridRow[], indent: number, columns: number): string[] {
   const natural = columnWidths(rows, longestLine);
   if (natural.length === 0) return [];
-  const room = roomFor(natural.length, indent, columns);
-  const widths = natural.length === 1 ? [room] : narrowed(natural, columnWidths(rows, longestWord), room);
-  return widths ? draw(rows, widths, indent) : asList(rows, indent, columns);
+  const available = availableWidth(natural.length, indent, columns);
+  const widths = natural.length === 1 ? [available] : shrinkToFit(natural, columnWidths(rows, longestWord), available);
+  return widths ? draw(rows, widths, indent) : drawAsList(rows, indent, columns);
 }
 
 /** Whether the table fits without wrapping any cell. */
 export function fits(rows: readonly GridRow[], indent: number, columns: number): boolean {
   const natural = columnWidths(rows, longestLine);
-  return sum(natural) <= roomFor(natural.length, indent, columns);
+  return sum(natural) <= availableWidth(natural.length, indent, columns);
 }
 
 /** The cells are wrapped here, because cli-table3 cuts a word that is longer than its column. */
@@ -55,10 +55,10 @@ function draw(rows: readonly GridRow[], widths: readonly number[], indent: numbe
   });
 }
 
-function asList([header, ...rows]: readonly GridRow[], indent: number, columns: number): string[] {
+function drawAsList([header, ...rows]: readonly GridRow[], indent: number, columns: number): string[] {
   const names = header?.cells ?? [];
-  const room = roomFor(2, indent, columns);
-  const width = Math.min(Math.max(1, ...names.map(widthOf)), Math.floor(room / 2));
+  const available = availableWidth(2, indent, columns);
+  const width = Math.min(Math.max(1, ...names.map(widthOf)), Math.floor(available / 2));
   return rows.flatMap((row) => {
     // A sign marks the start of each row.
     const sign = row.sign || (rows.length > 1 ? '·' : '');
@@ -67,7 +67,7 @@ function asList([header, ...rows]: readonly GridRow[], indent: number, columns: 
       sign: column === 0 ? sign : '',
       cells: [names[column] ?? '', cell],
     }));
-    return draw(pairs, [width, room - width], indent);
+    return draw(pairs, [width, available - width], indent);
   });
 }
 
@@ -87,16 +87,16 @@ function longestWord(cell: string): number {
   return cell.split(/[ \n]|(?<=,)/).reduce((longest, word) => Math.max(longest, widthOf(word)), 0);
 }
 
-function roomFor(cells: number, indent: number, columns: number): number {
+function availableWidth(cells: number, indent: number, columns: number): number {
   return columns - indent - signWidth - gap * (cells - 1);
 }
 
 /** Shrinks the widest columns until the table fits. Returns null if even `minWidths` do not fit. */
-function narrowed(natural: readonly number[], least: readonly number[], room: number): number[] | null {
-  if (sum(least) > room) return null;
-  const widths = natural.map((width) => Math.min(width, room));
-  while (sum(widths) > room) {
-    const shrinkable = widths.map((width, column) => (width > (least[column] ?? 0) ? width : 0));
+function shrinkToFit(natural: readonly number[], minWidths: readonly number[], available: number): number[] | null {
+  if (sum(minWidths) > available) return null;
+  const widths = natural.map((width) => Math.min(width, available));
+  while (sum(widths) > available) {
+    const shrinkable = widths.map((width, column) => (width > (minWidths[column] ?? 0) ? width : 0));
     const widest = Math.max(...shrinkable);
     widths[shrinkable.indexOf(widest)] = widest - 1;
   }

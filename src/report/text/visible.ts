@@ -1,18 +1,18 @@
 /** Characters that control a terminal, change the text direction or are invisible. */
-const hidden = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Default_Ignorable_Code_Point}]/gu;
+const unsafeCharacters = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Default_Ignorable_Code_Point}]/gu;
 
 /** Matches a text that ends in an emoji. A joiner or variation selector after it is part of that emoji. */
-const emoji = /(?:\p{Extended_Pictographic}|\p{Emoji_Modifier}|\ufe0f)$/u;
+const endsInEmoji = /(?:\p{Extended_Pictographic}|\p{Emoji_Modifier}|\ufe0f)$/u;
 
 /** Replaces each unsafe character with a space, so that a caret under the text stays aligned. */
 export function blanked(text: string): string {
-  return text.replace(hidden, ' ');
+  return text.replace(unsafeCharacters, ' ');
 }
 
 /** Escapes control, text-direction and invisible characters as `\u{...}`, so that the text is safe to print. */
 export function visible(text: string): string {
-  return text.replace(hidden, (character, at: number) =>
-    (character === '\u200d' || character === '\ufe0f') && emoji.test(text.slice(Math.max(0, at - 2), at))
+  return text.replace(unsafeCharacters, (character, at: number) =>
+    (character === '\u200d' || character === '\ufe0f') && endsInEmoji.test(text.slice(Math.max(0, at - 2), at))
       ? character
       : `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`,
   );

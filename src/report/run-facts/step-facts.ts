@@ -1,19 +1,19 @@
 /** Facts derived from one step's events. Snapshots use them too, so a change here can change stored output. */
-import { present } from '../base/assert.js';
-import type { Row } from '../model/sql.js';
-import type { RecordConcluded, TraceEvent } from '../trace/event.js';
-import { fetchedRecords } from '../trace/fetched-records.js';
-import type { GroupChanged, PositionMoved } from '../trace/group-event.js';
-import type { PartitionState } from '../trace/partition-state.js';
-import { eventsOf } from '../trace/steps.js';
-import type { RowsCommitted } from '../trace/store-event.js';
-import type { WorldState } from '../trace/world-state.js';
-import type { ReportWords } from './stored-words/words.js';
+import { present } from '../../base/assert.js';
+import type { Row } from '../../model/sql.js';
+import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { GroupChanged, PositionMoved } from '../../trace/group-event.js';
+import type { PartitionState } from '../../trace/partition-state.js';
+import { eventsOf } from '../../trace/steps.js';
+import type { RowsCommitted } from '../../trace/store-event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import type { ReportWords } from '../stored-words/words.js';
 
 /**
  * Picks the first `limit` units of work, plus up to `limit` later ones with a fault, a failure or an unknown outcome.
  */
-export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitOf, most: number): ReadonlySet<string> {
+export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitOf, limit: number): ReadonlySet<string> {
   const all = new Set<string>();
   const notable = new Set<string>();
   for (const event of events) {
@@ -23,8 +23,8 @@ export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitOf, most:
     const failed = event.kind === 'operation' && (event.fault !== null || event.client !== 'ok');
     if (failed || (event.kind === 'concluded' && event.outcome === 'unknown')) notable.add(unit);
   }
-  const first = [...all].slice(0, most);
-  const others = [...notable].filter((unit) => !first.includes(unit)).slice(0, most);
+  const first = [...all].slice(0, limit);
+  const others = [...notable].filter((unit) => !first.includes(unit)).slice(0, limit);
   return new Set([...first, ...others]);
 }
 
@@ -36,7 +36,7 @@ export function isEmptyPoll(event: TraceEvent): boolean {
 }
 
 /** Whether the group changes again before the clock advances. */
-export function isPassing({ group }: GroupChanged, later: readonly TraceEvent[]): boolean {
+export function isTransientState({ group }: GroupChanged, later: readonly TraceEvent[]): boolean {
   const next = later.find((event) => event.kind === 'clock-advanced' || isChangeOf(group, event));
   return next?.kind === 'group-changed';
 }
@@ -74,13 +74,13 @@ export function unitsOf(events: readonly TraceEvent[]): UnitOf {
  * - `stays`: the unit attempted no commit, and the group is not past the record.
  * - `open`: not known yet, because an actor commits in a separate step.
  */
-export type CheckpointFate = { readonly past: number } | 'tried' | 'passed' | 'stays' | 'open';
+export type CheckpointStatus = { readonly past: number } | 'tried' | 'passed' | 'stays' | 'open';
 
-export function checkpointFate(
+export function checkpointStatus(
   { process, unit, record, outcome }: RecordConcluded,
   events: readonly TraceEvent[],
   world: WorldState,
-): CheckpointFate {
+): CheckpointStatus {
   const commits = eventsOf(events, 'operation').filter(
     (event) => event.actor === process && event.unit === unit && event.name === 'commit-offset',
   );
@@ -94,7 +94,7 @@ export function checkpointFate(
   return committed !== null && committed > record.offset ? 'passed' : 'stays';
 }
 
-export function touches(committed: readonly RowsCommitted[], database: string, table: string): boolean {
+export function changesTable(committed: readonly RowsCommitted[], database: string, table: string): boolean {
   return committed.some(
     (event) => event.database === database && event.changes.some((change) => change.table === table),
   );
@@ -108,7 +108,7 @@ export function removedRows(committed: readonly RowsCommitted[], database: strin
 }
 
 /** The partitions whose log has changed in this step. */
-export function touchedPartitions(world: WorldState, events: readonly TraceEvent[]): PartitionState[] {
+export function changedPartitions(world: WorldState, events: readonly TraceEvent[]): PartitionState[] {
   const changes = [
     ...eventsOf(events, 'record-appended').map(({ record }) => record),
     ...eventsOf(events, 'log-start-moved'),

@@ -3,37 +3,37 @@ import { programOf } from '../../programs/registry.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { packed } from '../text/layout.js';
+import { packItems } from '../text/layout.js';
 import type { Look } from './look.js';
 
 /** A directed graph: maps each node to the nodes it sends data to. A node is `actor X`, `database X` or `topic X`. */
 type Flows = Map<string, Set<string>>;
 
-const mostChains = 8;
-const mostNames = 4;
+const maxChains = 8;
+const maxNames = 4;
 
 /** The diagram under the report's title, such as `topic ──▶ consumer ──▶ database`. */
-export function castLines(
+export function dataFlowLines(
   scenario: Scenario,
   branches: readonly BranchSpec[],
   world: WorldState,
-  look: Look,
+  format: Look,
 ): string[] {
   const label = (node: string) => {
     const [kind, name = ''] = node.split(' ');
-    if (kind !== 'database') return kind === 'topic' ? look.words.topic(name) : name;
+    if (kind !== 'database') return kind === 'topic' ? format.words.topic(name) : name;
     const tables = [...(world.databases.get(name)?.keys() ?? [])];
-    if (world.replicas.has(name)) return look.words.replica(name);
-    return world.databases.size === 1 && tables.length > 0 && tables.length <= mostNames
+    if (world.replicas.has(name)) return format.words.replica(name);
+    return world.databases.size === 1 && tables.length > 0 && tables.length <= maxNames
       ? tables.join(', ')
-      : look.words.database(name);
+      : format.words.database(name);
   };
   const chains = chainsOf(flowsOf(scenario, branches));
   const names = (nodes: readonly string[]) =>
-    nodes.slice(0, mostNames).map(label).sort().join(', ') + (nodes.length > mostNames ? ', …' : '');
+    nodes.slice(0, maxNames).map(label).sort().join(', ') + (nodes.length > maxNames ? ', …' : '');
   return [
-    ...chains.slice(0, mostChains).flatMap((chain) => packed(chain.map(names), ' ──▶', 0, look.columns)),
-    ...(chains.length > mostChains ? [look.wording.furtherRows(chains.length - mostChains)] : []),
+    ...chains.slice(0, maxChains).flatMap((chain) => packItems(chain.map(names), ' ──▶', 0, format.columns)),
+    ...(chains.length > maxChains ? [format.wording.furtherRows(chains.length - maxChains)] : []),
   ];
 }
 
@@ -54,17 +54,17 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   for (const step of steps) {
     if (!('actor' in step)) continue;
     const [node, actor, process] = [`actor ${step.actor}`, byName.get(step.actor), programs.get(step.actor)];
-    const reader = (process ?? actor)?.reader;
-    if (reader) add(`topic ${topicOf.get(reader.group)}`, node);
+    const consumer = (process ?? actor)?.reader;
+    if (consumer) add(`topic ${topicOf.get(consumer.group)}`, node);
     if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
     if (process?.topic && variantOf(process, undefined).variant.sends?.produce !== 0)
       add(node, `topic ${process.topic}`);
     if (step.action === 'produce' || step.action === 'enqueue') add(node, `topic ${step.record.topic}`);
     if (step.action === 'sql' && step.operation === 'sql') {
       // A database counts as a source only if the actor consumes no topic and uses no other database.
-      const isFed = !reader && new Set(Object.values(actor?.sessions ?? {})).size === 1;
+      const canBeSource = !consumer && new Set(Object.values(actor?.sessions ?? {})).size === 1;
       const { verb } = summarizeSql(step.statement.text);
-      connect(step.actor, actor?.sessions[step.session] ?? '', isFed && (verb === 'select' || verb === 'lock'));
+      connect(step.actor, actor?.sessions[step.session] ?? '', canBeSource && (verb === 'select' || verb === 'lock'));
     }
   }
   for (const { name, replica } of databases) if (replica) add(`database ${replica.of}`, `database ${name}`);
@@ -93,9 +93,9 @@ function chainsOf(flows: Flows): string[][][] {
       [...new Set([...(flows.get(link[0] ?? '') ?? [])].map((to) => linkOf.get(to) ?? []))],
     ]),
   );
-  const isFed = ([node = '']: readonly string[]) => Number(sources.has(node));
+  const hasSource = ([node = '']: readonly string[]) => Number(sources.has(node));
   const chains: string[][][] = [];
-  for (const start of [...links.values()].sort((one, other) => isFed(one) - isFed(other))) {
+  for (const start of [...links.values()].sort((one, other) => hasSource(one) - hasSource(other))) {
     while (next.get(start)?.length) {
       const chain = [start];
       for (let link = next.get(start)?.shift(); link; link = next.get(link)?.shift()) chain.push(link);

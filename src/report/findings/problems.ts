@@ -1,10 +1,10 @@
-import { hasChecks, type Run } from '../engine/run.js';
-import type { ProblemDocument } from '../trace/document.js';
-import type { Expectation, StepBegan } from '../trace/event.js';
-import { differenceLines, unmetInShort } from './difference.js';
-import { stopText } from './failures.js';
-import type { ShownCounts } from './report.js';
-import type { ReportWords, TraceWords } from './stored-words/words.js';
+import { hasChecks, type Run } from '../../engine/run.js';
+import type { ProblemDocument } from '../../trace/document.js';
+import type { Expectation, StepBegan } from '../../trace/event.js';
+import { differenceLines, summarizeUnmet } from '../difference.js';
+import { stopText } from '../failures.js';
+import type { ShownCounts } from '../report.js';
+import type { ReportWords, TraceWords } from '../stored-words/words.js';
 
 export interface Problem extends ProblemDocument {
   /** Set for an unmet expectation of a step. A report prints it at the step and summarizes it at the end. */
@@ -18,44 +18,44 @@ interface UnmetInStep {
 
 /** The reasons why a run did not end as expected, in trace order. `runFindings` adds those about invariants. */
 export function problemsOf({ trace, invariants }: Run, wording: TraceWords, shown: ShownCounts): Problem[] {
-  const found: Problem[] = [];
+  const problems: Problem[] = [];
   let step: StepBegan | null = null;
   let withinStep = false;
-  const began: StepBegan[] = [];
+  const startedSteps: StepBegan[] = [];
   for (const event of trace) {
     if (event.kind === 'step-began') {
       step = event;
-      began.push(event);
+      startedSteps.push(event);
       withinStep = true;
     } else if (event.kind === 'step-ended') {
       withinStep = false;
     } else if (event.kind === 'expectation' && !event.met) {
       const text = differenceLines(event, wording, shown).join('\n');
-      const unmetInStep = withinStep ? { step: stepOf(event, began), expectation: event } : null;
-      found.push({ code: 'expectation', line: event.line, text, unmetInStep });
+      const unmetInStep = withinStep ? { step: stepOf(event, startedSteps), expectation: event } : null;
+      problems.push({ code: 'expectation', line: event.line, text, unmetInStep });
     } else if (event.kind === 'fault-unfired') {
       const { line, operation, fault, occurrence } = event;
       const text = wording.unfired(line, event.step, operation, fault, occurrence);
-      found.push({ code: 'fault-unfired', line, text, unmetInStep: null });
+      problems.push({ code: 'fault-unfired', line, text, unmetInStep: null });
     } else if (event.kind === 'step-skipped') {
       const line = event.of?.line ?? step?.line ?? null;
       const text = wording.skippedStep(String(line ?? '-'), event.of?.step ?? step?.step ?? 0, event.why);
-      found.push({ code: 'step-skipped', line, text, unmetInStep: null });
+      problems.push({ code: 'step-skipped', line, text, unmetInStep: null });
     } else if (event.kind === 'run-stopped') {
       const { line } = event;
       const text = wording.stoppedStep(String(line ?? '-'), event.step, stopText(event, wording));
-      found.push({ code: 'stopped', line, text, unmetInStep: null });
+      problems.push({ code: 'stopped', line, text, unmetInStep: null });
     }
   }
-  if (!hasChecks(trace, invariants) && !found.some(({ code }) => code === 'stopped')) {
-    found.push({ code: 'nothing-judged', line: null, text: wording.nothingJudged, unmetInStep: null });
+  if (!hasChecks(trace, invariants) && !problems.some(({ code }) => code === 'stopped')) {
+    problems.push({ code: 'nothing-judged', line: null, text: wording.nothingJudged, unmetInStep: null });
   }
-  return found;
+  return problems;
 }
 
 /** Finds an expectation's step by its source line, because a delayed reply is checked during a later step. */
-function stepOf({ line }: Expectation, began: readonly StepBegan[]): number {
-  const step = began.findLast((each) => each.line !== null && each.line <= line) ?? began.at(-1);
+function stepOf({ line }: Expectation, startedSteps: readonly StepBegan[]): number {
+  const step = startedSteps.findLast((each) => each.line !== null && each.line <= line) ?? startedSteps.at(-1);
   return step?.step ?? 0;
 }
 
@@ -66,5 +66,5 @@ export function unmetInStepText(
   wording: ReportWords,
   shown: ShownCounts,
 ): string {
-  return wording.atEnd.unmetInStep(branch, step, expectation.line, unmetInShort(expectation, wording, shown));
+  return wording.atEnd.unmetInStep(branch, step, expectation.line, summarizeUnmet(expectation, wording, shown));
 }

@@ -1,12 +1,12 @@
-import type { SqlValue } from '../model/sql.js';
+import type { SqlValue } from '../../model/sql.js';
 import type {
   ExpectedOfPartition,
   ExpectedRecord,
   ExpectedRow,
   StateExpectation,
   StepExpectation,
-} from '../scenario/expectation.js';
-import type { SubjectWording } from './wording/en/end.js';
+} from '../../scenario/expectation.js';
+import type { SubjectWording } from '../wording/en/end.js';
 
 /** Formats each part of a step's `expect` in the scenario language. */
 export function expectationTexts(expect: StepExpectation, subjects: SubjectWording): string[] {
@@ -35,8 +35,8 @@ export function stateTexts(
   return [
     ...tables.map(({ database, table, rows }) => `${database}.${table}: ${rowsText(rows)}`),
     ...log.map(({ topic, partition, records }) => `log ${topic}-${partition}: ${recordsText(records)}`),
-    ...offsets.map((expected) => ofPartitionText(subjects.offset, expected)),
-    ...lag.map((expected) => ofPartitionText(subjects.lag, expected)),
+    ...offsets.map((expected) => partitionValueText(subjects.offset, expected)),
+    ...lag.map((expected) => partitionValueText(subjects.lag, expected)),
     ...assignment.map(({ group, members }) => {
       const all = Object.entries(members).map(([member, partitions]) => `${member}: [${partitions.join(', ')}]`);
       return `assignment of ${group}: {${all.join(', ')}}`;
@@ -56,7 +56,7 @@ export function stateTexts(
   ];
 }
 
-function ofPartitionText(
+function partitionValueText(
   subject: SubjectWording['offset'],
   { group, topic, partition, value }: ExpectedOfPartition,
 ): string {
@@ -70,19 +70,19 @@ function rowsText(rows: readonly ExpectedRow[]): string {
 /** Formats a row as `[value, ...]` or `{column: value, ...}`. */
 export function rowText(row: ExpectedRow): string {
   if (Array.isArray(row)) return listText((row as readonly SqlValue[]).map(valueText));
-  return namedText(Object.entries(row as Readonly<Record<string, SqlValue>>));
+  return mappingText(Object.entries(row as Readonly<Record<string, SqlValue>>));
 }
 
 function recordsText(records: readonly ExpectedRecord[]): string {
   return listText(
     records.map((record) => {
       const parts = Object.entries(record) as [string, SqlValue][];
-      return parts.length === 1 && 'event' in record ? valueText(record.event ?? null) : namedText(parts);
+      return parts.length === 1 && 'event' in record ? valueText(record.event ?? null) : mappingText(parts);
     }),
   );
 }
 
-function namedText(parts: readonly (readonly [string, SqlValue])[]): string {
+function mappingText(parts: readonly (readonly [string, SqlValue])[]): string {
   return `{${parts.map(([name, value]) => `${name}: ${valueText(value)}`).join(', ')}}`;
 }
 

@@ -1,18 +1,18 @@
-import { limits } from '../base/limits.js';
-import { formatDuration } from '../base/time.js';
-import { variantOf } from '../engine/participants/variant.js';
-import { schemaOf } from '../engine/world/databases.js';
-import type { Language } from '../model/text.js';
-import { knobText } from '../programs/knob.js';
-import { programOf } from '../programs/registry.js';
-import { eventParts } from '../scenario/record-text.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { ActorSpec, ConfigValues, ConsumerSpec, DatabaseSpec, ProcessSpec } from '../scenario/setup.js';
+import { limits } from '../../base/limits.js';
+import { formatDuration } from '../../base/time.js';
+import { variantOf } from '../../engine/participants/variant.js';
+import { schemaOf } from '../../engine/world/databases.js';
+import type { Language } from '../../model/text.js';
+import { knobText } from '../../programs/knob.js';
+import { programOf } from '../../programs/registry.js';
+import { eventParts } from '../../scenario/record-text.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { ActorSpec, ConfigValues, ConsumerSpec, DatabaseSpec, ProcessSpec } from '../../scenario/setup.js';
+import { excerpt } from '../text/excerpt.js';
+import { paragraph, widthOf } from '../text/layout.js';
+import { visible } from '../text/visible.js';
+import type { Wording } from '../wording/wordings.js';
 import { rowText } from './expectation-text.js';
-import { excerpt } from './text/excerpt.js';
-import { paragraph, widthOf } from './text/layout.js';
-import { visible } from './text/visible.js';
-import type { Wording } from './wording/wordings.js';
 
 interface Entry {
   readonly text: string;
@@ -34,7 +34,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
     [
       script.topics,
       topics.map(({ name, partitions, config }) =>
-        entry(joinedParts([`${name}: ${script.partitions(partitions)}`, ...settings('', config)])),
+        entry(joinParts([`${name}: ${script.partitions(partitions)}`, ...settings('', config)])),
       ),
     ],
     [script.broker, Object.keys(broker).length === 0 ? [] : [entry(settings('', broker).join(', '))]],
@@ -61,25 +61,25 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
   return sections.flatMap(([heading, entries]) => {
     if (entries.length === 0) return [];
     const lines = entries.flatMap(({ text, sql = [], details }) => [
-      ...hanging(excerpt(text, limits.report.passageChars, wording), 3, columns),
+      ...wrapIndented(excerpt(text, limits.report.passageChars, wording), 3, columns),
       ...sql.flatMap((line) => sqlLines(excerpt(line, limits.report.passageChars, wording), 6, columns)),
-      ...details.flatMap((detail) => hanging(excerpt(detail, limits.report.passageChars, wording), 6, columns)),
+      ...details.flatMap((detail) => wrapIndented(excerpt(detail, limits.report.passageChars, wording), 6, columns)),
     ]);
     return ['', heading, ...lines];
   });
 }
 
 /** Wraps with a hanging indent, and keeps the author's indentation. */
-function hanging(text: string, indent: number, columns: number): string[] {
-  const own = Math.min(text.length - text.trimStart().length, columns >> 2);
-  const [first = '', ...rest] = paragraph(text.trim(), indent + own + 3, columns);
-  return [' '.repeat(indent + own) + first.trimStart(), ...rest];
+function wrapIndented(text: string, indent: number, columns: number): string[] {
+  const leading = Math.min(text.length - text.trimStart().length, columns >> 2);
+  const [first = '', ...rest] = paragraph(text.trim(), indent + leading + 3, columns);
+  return [' '.repeat(indent + leading) + first.trimStart(), ...rest];
 }
 
 /** A line that fits keeps its spaces, so the types and keys of a table stay aligned. */
 function sqlLines(line: string, indent: number, columns: number): string[] {
   const aligned = ' '.repeat(indent) + visible(line.trimEnd());
-  return widthOf(aligned) <= columns && !line.includes('\t') ? [aligned] : hanging(line, indent, columns);
+  return widthOf(aligned) <= columns && !line.includes('\t') ? [aligned] : wrapIndented(line, indent, columns);
 }
 
 /** An actor that only produces needs no definition, so there is nothing to show. */
@@ -97,11 +97,11 @@ function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[]
     schema.kind === 'built-in' ? script.builtIn(schema.name) : schema.from === null ? script.ownSql : schema.from;
   const { sql, changedBy } = shownSchema(database, processes);
   return {
-    text: joinedParts([`${name}: ${source}`, ...changedBy.map((variant) => `variant ${variant}`)]),
+    text: joinParts([`${name}: ${source}`, ...changedBy.map((variant) => `variant ${variant}`)]),
     sql: sql.split('\n').filter((line) => line.trim() !== ''),
     details: [
       ...(bindings ?? []).map(({ role, table, eventColumn, pendingColumns, group }) =>
-        joinedParts([
+        joinParts([
           `${role} ${table} (${eventColumn})`,
           ...(pendingColumns === undefined ? [] : [`pending ${pendingColumns.join(', ')}`]),
           ...(group === undefined ? [] : [`group ${group}`]),
@@ -133,7 +133,7 @@ function shownSchema(database: DatabaseSpec, processes: readonly ProcessSpec[]):
 
 function processText(spec: ProcessSpec, wording: Wording): string {
   const { name, program, variant, database, reader, topic, producer, knobs } = spec;
-  const set = programOf(spec).knobs.flatMap((knob) => {
+  const changedKnobs = programOf(spec).knobs.flatMap((knob) => {
     const value = knobs[knob.name];
     return value === undefined || value === knob.initial ? [] : [`${knob.name} ${knobText(knob, value)}`];
   });
@@ -141,38 +141,38 @@ function processText(spec: ProcessSpec, wording: Wording): string {
     `program ${program}`,
     `variant ${variant}`,
     ...(database === null ? [] : [`database ${database}`]),
-    ...(reader ? readerParts(reader, wording) : []),
+    ...(reader ? consumerParts(reader, wording) : []),
     ...(topic === null ? [] : [`topic ${topic}`]),
     ...settings('producer ', producer),
-    ...set,
+    ...changedKnobs,
   ];
-  return `${name}: ${joinedParts(parts)}`;
+  return `${name}: ${joinParts(parts)}`;
 }
 
 function actorText({ name, sessions, reader, producer, memory }: ActorSpec, wording: Wording): string {
   const databases = Object.entries(sessions).map(([session, database]) =>
     session === '' ? `database ${database}` : `session ${session}: ${database}`,
   );
-  const known = Object.entries(memory).map(([key, value]) => `${key}: ${value ?? 'NULL'}`);
+  const memoryEntries = Object.entries(memory).map(([key, value]) => `${key}: ${value ?? 'NULL'}`);
   const parts = [
     ...databases,
-    ...(reader ? readerParts(reader, wording) : []),
+    ...(reader ? consumerParts(reader, wording) : []),
     ...settings('producer ', producer),
-    ...(known.length > 0 ? [`memory {${known.join(', ')}}`] : []),
+    ...(memoryEntries.length > 0 ? [`memory {${memoryEntries.join(', ')}}`] : []),
   ];
-  return `${name}: ${joinedParts(parts)}`;
+  return `${name}: ${joinParts(parts)}`;
 }
 
-function readerParts({ group, partitions, config }: ConsumerSpec, { script }: Wording): string[] {
-  const how = partitions === null ? script.subscribes : `partitions [${partitions.join(', ')}]`;
-  return [`group ${group}`, how, ...settings('consumer ', config)];
+function consumerParts({ group, partitions, config }: ConsumerSpec, { script }: Wording): string[] {
+  const assignment = partitions === null ? script.subscribes : `partitions [${partitions.join(', ')}]`;
+  return [`group ${group}`, assignment, ...settings('consumer ', config)];
 }
 
 function settings(owner: string, config: ConfigValues): string[] {
   return Object.entries(config).map(([name, value]) => `${owner}${name}=${value}`);
 }
 
-function joinedParts(parts: readonly string[]): string {
+function joinParts(parts: readonly string[]): string {
   return parts.join(', ');
 }
 

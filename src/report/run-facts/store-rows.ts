@@ -2,16 +2,16 @@
  * Display rows for tables, logs, effects, replicas and groups. A sign marks the rows that the current step changed.
  * Snapshots use them too, so a change here can change stored output.
  */
-import { lsnText } from '../model/lsn.js';
-import { eventIdOf } from '../model/record.js';
-import type { Row, RowChange } from '../model/sql.js';
-import type { TraceEvent } from '../trace/event.js';
-import type { GroupMember } from '../trace/group-event.js';
-import type { PartitionState } from '../trace/partition-state.js';
-import { eventsOf } from '../trace/steps.js';
-import type { RowsCommitted } from '../trace/store-event.js';
-import type { TableRows } from '../trace/table-rows.js';
-import type { WorldState } from '../trace/world-state.js';
+import { lsnText } from '../../model/lsn.js';
+import { eventIdOf } from '../../model/record.js';
+import type { Row, RowChange } from '../../model/sql.js';
+import type { TraceEvent } from '../../trace/event.js';
+import type { GroupMember } from '../../trace/group-event.js';
+import type { PartitionState } from '../../trace/partition-state.js';
+import { eventsOf } from '../../trace/steps.js';
+import type { RowsCommitted } from '../../trace/store-event.js';
+import type { TableRows } from '../../trace/table-rows.js';
+import type { WorldState } from '../../trace/world-state.js';
 
 export interface StoreRow {
   readonly sign: '+' | '~' | '-' | '';
@@ -38,27 +38,24 @@ export function changedRow({ kind, before, after }: RowChange): StoreRow {
 }
 
 /** The last `limit` records of a partition. */
-export function logRows({ records }: PartitionState, step: number, most: number): StoreRow[] {
-  return records.slice(-most).map(({ record: { offset, key, value }, step: appended }) => ({
+export function logRows({ records }: PartitionState, step: number, limit: number): StoreRow[] {
+  return records.slice(-limit).map(({ record: { offset, key, value }, step: appended }) => ({
     sign: appended === step ? '+' : '',
     values: [String(offset), key, eventIdOf(value) ?? value],
   }));
 }
 
 /** The last `limit` effects. */
-export function ledgerRows({ ledger, step }: WorldState, most: number): StoreRow[] {
-  return ledger.slice(-most).map(({ effect, event, actor, step: at }) => ({
+export function ledgerRows({ ledger, step }: WorldState, limit: number): StoreRow[] {
+  return ledger.slice(-limit).map(({ effect, event, actor, step: at }) => ({
     sign: at === step ? '+' : '',
     values: [effect, event ?? '-', actor],
   }));
 }
 
 /** Each replica's replay LSN next to the current LSN of its primary. */
-export function replicaRows(
-  { replicas, commitCounts: positions }: WorldState,
-  committed: readonly RowsCommitted[],
-): StoreRow[] {
-  const lsn = (database: string) => lsnText(positions.get(database) ?? 0);
+export function replicaRows({ replicas, commitCounts }: WorldState, committed: readonly RowsCommitted[]): StoreRow[] {
+  const lsn = (database: string) => lsnText(commitCounts.get(database) ?? 0);
   return [...replicas].map(([name, { of }]) => {
     const moved = committed.some(({ database, position }) => position !== undefined && [name, of].includes(database));
     return { sign: moved ? '~' : '', values: [name, of, lsn(of), lsn(name)] };
@@ -89,8 +86,8 @@ export function groupRows(
 }
 
 /** Returns at most `limit` rows. If there are more and some have changed, keeps only changed rows. */
-export function changedFirst(rows: readonly StoreRow[], most: number): readonly StoreRow[] {
-  if (rows.length <= most) return rows;
+export function limitRows(rows: readonly StoreRow[], limit: number): readonly StoreRow[] {
+  if (rows.length <= limit) return rows;
   const changed = rows.filter(({ sign }) => sign !== '');
-  return (changed.length > 0 ? changed : rows).slice(0, most);
+  return (changed.length > 0 ? changed : rows).slice(0, limit);
 }

@@ -9,7 +9,7 @@ import type { Wording } from '../wording/wordings.js';
 import { numberedOperation } from './matrix.js';
 
 /** One step of a counterexample. */
-export interface ToldStep {
+export interface StepSummary {
   readonly heading: string;
   /** The names of its operations, comma-separated. */
   readonly operations: string;
@@ -18,12 +18,12 @@ export interface ToldStep {
 }
 
 /** Summarizes the schedule's steps. Omits those that the engine appends, such as the drain. */
-export function toldSteps(
+export function summarizeSteps(
   { run, scenario }: Counterexample,
   sites: readonly CallSite[],
   wording: Wording,
   language: Language,
-): ToldStep[] {
+): StepSummary[] {
   const sent = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
   // An operation has the same number here as in the matrix.
   const nameOf = ({ id, actor, unit, name }: OperationDone) => {
@@ -49,7 +49,7 @@ export function toldSteps(
 }
 
 /** One sentence of evidence per violated invariant, and a note if no fault was needed. */
-export function explanation({ run, schedule, faults }: Counterexample, wording: Wording): string[] {
+export function violationTexts({ run, schedule, faults }: Counterexample, wording: Wording): string[] {
   const { exploration } = wording;
   const at = (step: number) => (step > schedule.steps.length ? exploration.afterwards : wording.atStep(step));
   const findings = run.invariants
