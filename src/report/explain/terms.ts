@@ -31,16 +31,18 @@ export function termsIn(language: Language): readonly Term[] {
     right,
     shownBy: null,
   });
-  const aliasesAndLesson = (name: keyof typeof lessonByTerm) => ({
+  const aliasesAndLesson = (name: keyof typeof lessonByTerm): Partial<Term> => ({
     also: aliases[name] ?? [],
     shownBy: lessonByTerm[name] ?? null,
   });
   return [
-    ...WORDS.map((word) => ({
-      ...basicTerm('word', word.replaceAll(' ', '-'), wording.words[word].text),
-      called: wording.words[word].name,
-      ...aliasesAndLesson(word),
-    })),
+    ...WORDS.map(
+      (word): Term => ({
+        ...basicTerm('word', word.replaceAll(' ', '-'), wording.words[word].text),
+        called: wording.words[word].name,
+        ...aliasesAndLesson(word),
+      }),
+    ),
     ...IDENTIFIERS.map((name) => ({
       ...basicTerm('identifier', name, wording.identifiers[name]),
       ...aliasesAndLesson(name),
@@ -50,7 +52,7 @@ export function termsIn(language: Language): readonly Term[] {
     ...FAULT_KINDS.map((name) =>
       basicTerm('fault', name, faultTexts[name].explanation[language], faultTexts[name].example),
     ),
-    ...INVARIANTS.map((name) => {
+    ...INVARIANTS.map((name): Term => {
       const { explanation, lesson } = invariantTexts(name);
       return { ...basicTerm('invariant', name, explanation[language]), also: aliases[name] ?? [], shownBy: lesson };
     }),
