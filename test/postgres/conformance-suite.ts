@@ -17,6 +17,7 @@ import { describeTransactions } from './conformance/transactions.js';
 import { describeValues } from './conformance/values.js';
 import { describeWaitOrder } from './conformance/wait-order.js';
 import { describeWaiting } from './conformance/waiting.js';
+import { describeWaitsAcrossDatabases } from './conformance/waits-across-databases.js';
 
 /** In what engines may differ. */
 export interface EngineTraits {
@@ -49,6 +50,7 @@ const parts: readonly Part[] = [
     describeWaiting,
     describeFacts,
     describeWaitOrder,
+    describeWaitsAcrossDatabases,
     describeTableLocks,
     describeReplicas,
   ],

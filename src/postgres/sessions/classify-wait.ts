@@ -60,11 +60,12 @@ export function classifyWait(
   if (tag.kind !== lockKinds.transaction || !owner || form.kind === 'advisory' || !tuple) return null;
   const table = facts.byName.get(form.table);
   if (!table?.isPlain) return null;
+  const inDatabase = sessions.filter(({ database }) => database === owner.database);
   const waitForRow = (strength: LockStrength, isForeignKeyCheck = false): ClassifiedWait => {
     const request = { table: relation, ctid: `(${tuple})`, strength };
-    const isShared = sessions.some((session) => session !== owner && conflictingLocks(session, request).length > 0);
+    const isShared = inDatabase.some((session) => session !== owner && conflictingLocks(session, request).length > 0);
     const key = !isShared ? [] : keyAt(present(facts.byName.get(relation), 'table of the row'), request.ctid);
-    const holders = sessions.filter((session) => session === owner || holdsRowLock(session, request, key));
+    const holders = inDatabase.filter((session) => session === owner || holdsRowLock(session, request, key));
     return { form, request, ctid: request.ctid, relation, holders, isForeignKeyCheck };
   };
   if (form.kind !== 'insert') return classifyRowWait(form, action, relation, outer, waitForRow, table.uniqueColumns);

@@ -192,9 +192,9 @@ export class WaitQueue {
     const facts = parking.facts(session.database);
     const classified =
       form && classifyWait(form, wait, facts, [...sessions.values()], (table, ctid) => parking.keyAt(table, ctid));
-    const holders = classified?.holders ?? [...sessions.values()].filter(({ prepared }) => prepared);
     if (!classified) {
-      throw this.#refusal(session, call, holders[0]);
+      const holders = [...sessions.values()].filter(({ prepared }) => prepared);
+      throw this.#refusal(session, call, holders.find(({ database }) => database === session.database) ?? holders[0]);
     }
     const { request } = classified;
     // A session that already has a lock on the row skips the queue, whose members may be waiting for it.
@@ -212,9 +212,11 @@ export class WaitQueue {
           other !== session && blocked.order < order && queuesBehind(request, blocked.request),
       )
       .map(({ session: other }) => other);
+    // Databases are schemas, so they share advisory locks.
     if (request && 'key' in request) return [...new Set([...holders, ...ahead])];
     // A queued statement waits for those ahead of it. The head of the queue waits for the oldest holder.
-    if (ahead.length > 0) return ahead;
+    const rowQueue = ahead.filter(({ database }) => database === session.database);
+    if (rowQueue.length > 0) return rowQueue;
     const first = holders.toSorted((one, other) => rankOf(one) - rankOf(other))[0];
     return [present(first, 'holder')];
   }
