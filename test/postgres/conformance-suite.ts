@@ -10,6 +10,7 @@ import { describeOwnership } from './conformance/ownership.js';
 import { describeReplicas } from './conformance/replicas.js';
 import { describeReset } from './conformance/reset.js';
 import { describeSaving } from './conformance/saving.js';
+import { describeSecondWaits } from './conformance/second-waits.js';
 import { describeSessions } from './conformance/sessions.js';
 import { describeTableKinds } from './conformance/table-kinds.js';
 import { describeTableLocks } from './conformance/table-locks.js';
@@ -51,6 +52,7 @@ const parts: readonly Part[] = [
     describeFacts,
     describeWaitOrder,
     describeWaitsAcrossDatabases,
+    describeSecondWaits,
     describeTableLocks,
     describeReplicas,
   ],

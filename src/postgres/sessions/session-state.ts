@@ -31,10 +31,12 @@ export interface BlockedStatement {
   readonly call: SessionCall;
   /** Orders statements by when they first blocked. */
   readonly order: number;
+  /** Orders the queue for a row or an advisory lock. An earlier wait for a table lock does not count. */
+  readonly queueOrder: number;
   /** The value of `now()`. */
   readonly clock: Instant;
   readonly form: BlockedForm;
-  /** The sequences that it used, in their state before the first attempt. */
+  /** The sequences that it used, in their state before it first used them. */
   readonly sequencesBefore: readonly SequenceState[];
   /** See `RetryPlan.sequencesAfter`. */
   readonly sequencesAfter: readonly SequenceState[];

@@ -8,7 +8,7 @@ import { type HeldRows, holdRows, planRetry } from './held-rows.js';
 import { formIgnoringSubqueries, inlineSubqueries } from './inline-subqueries.js';
 import { queuesBehind } from './lock-request.js';
 import { retryStatement } from './retry.js';
-import { changedSequences, readSequences } from './sequences.js';
+import { changedSequences, readSequences, type SequenceState } from './sequences.js';
 import type { SessionScheduler, Wait } from './session-scheduler.js';
 import type { SessionServices } from './session-services.js';
 import type { BlockedStatement, SessionState } from './session-state.js';
@@ -117,19 +117,13 @@ export class WaitQueue {
     const form = previousForm ?? (call.kind === 'execute' ? parseWaitingForm(call.text) : null);
     const classified = this.#classify(session, form, wait, call);
     const order = previous?.order ?? ++this.#lastOrder;
-    const waitsFor = this.#directBlockers(session, classified, order);
+    const queueOrder = previous && previousForm ? previous.queueOrder : ++this.#lastOrder;
+    const waitsFor = this.#directBlockers(session, classified, queueOrder);
     if (waitsFor.some((other) => this.#reaches(other, session))) {
       const { executed, releases } = this.scheduler.raiseDeadlock(session, clock);
       return { result: { ...executed, answer: present(executed.answer, 'deadlock') }, releases };
     }
-    const { database } = session;
-    const facts = this.services.parking.facts(database);
-    const names = facts.sequences;
-    const sequencesBefore =
-      previous?.sequencesBefore ??
-      (wait.sequences.length === 0
-        ? []
-        : changedSequences(wait.sequences, readSequences(this.services.backend, this.services.identity, names)));
+    const sequencesBefore = this.#usedSequences(session, wait, previous?.sequencesBefore ?? []);
     const rows =
       'alias' in classified.form
         ? this.#findTargetRows(session, classified.form, classified, original, previous)
@@ -142,6 +136,7 @@ export class WaitQueue {
     session.blocked = {
       call: plan.call,
       order,
+      queueOrder,
       clock,
       form: classified.form,
       sequencesBefore,
@@ -154,6 +149,15 @@ export class WaitQueue {
     };
     const by = waitsFor.toSorted((one, other) => one.id - other.id).map(({ name }) => name);
     return { result: { answer: { kind: 'blocked', by }, changes: [], transaction }, releases: false };
+  }
+
+  /** Adds the sequences that this attempt was the first to use: a retry may get further than `earlier` attempts. */
+  #usedSequences({ database }: SessionState, wait: Wait, earlier: readonly SequenceState[]): readonly SequenceState[] {
+    const candidates = wait.sequences.filter(({ name }) => !earlier.some((used) => used.name === name));
+    if (candidates.length === 0) return earlier;
+    const { backend, identity, parking } = this.services;
+    const current = readSequences(backend, identity, parking.facts(database).sequences);
+    return [...earlier, ...changedSequences(candidates, current)];
   }
 
   #inlineSubqueries(session: SessionState, call: SessionCall, { tag }: Wait): SessionCall {
@@ -203,13 +207,13 @@ export class WaitQueue {
   }
 
   /** The sessions that `pg_blocking_pids` would report on a server. */
-  #directBlockers(session: SessionState, { request, holders }: ClassifiedWait, order: number): SessionState[] {
+  #directBlockers(session: SessionState, { request, holders }: ClassifiedWait, queueOrder: number): SessionState[] {
     // For a table lock, `holders` already includes the sessions queued ahead.
     if (request && !('ctid' in request || 'key' in request)) return [...holders];
     const ahead = this.#waiters()
       .filter(
         ({ session: other, blocked }) =>
-          other !== session && blocked.order < order && queuesBehind(request, blocked.request),
+          other !== session && blocked.queueOrder < queueOrder && queuesBehind(request, blocked.request),
       )
       .map(({ session: other }) => other);
     // Databases are schemas, so they share advisory locks.
