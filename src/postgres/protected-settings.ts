@@ -1,5 +1,6 @@
 import { present } from '../base/assert.js';
 import type { Row, SqlResult } from '../model/sql.js';
+import type { TransactionStatus } from './backend-reply.js';
 
 /** Settings that a session must not change: the search path and the clock, followed by the output formats. */
 const protectedSettings = ['search_path', 'inbox_sim.now', 'TimeZone', 'DateStyle', 'IntervalStyle'];
@@ -15,7 +16,7 @@ export function settingsIn(result: SqlResult | undefined): Row {
 }
 
 /** The name of the first protected setting that has changed; null if none has. */
-export function findChangedSetting(before: Row, now: Row, status: 'I' | 'T' | 'E'): string | null {
+export function findChangedSetting(before: Row, now: Row, status: TransactionStatus): string | null {
   // Inside a transaction, SET LOCAL may change the output formats.
   const checked = status === 'I' ? protectedSettings : protectedSettings.slice(0, alwaysCheckedCount);
   return checked.find((_, index) => (before[index] || null) !== (now[index] || null)) ?? null;

@@ -1,14 +1,11 @@
 import { present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
-import type { Backend, BackendReply } from '../pglite/backend.js';
+import type { TransactionStatus } from '../backend-reply.js';
+import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { DatabaseState } from '../pglite/database-state.js';
 import type { ServerIds } from '../server-ids.js';
-import { toRowChanges } from './row-changes.js';
-import { parseRowText } from './row-text.js';
-
-/** The layout of a captured row. Code reads these columns by position. */
-export const captureColumns = 'seq, database, relation, kind, before, after';
+import { captureColumns, toRowChanges } from './row-changes.js';
 
 /** Reads PGlite's capture table and reports each committed change exactly once. */
 export class CaptureReader {
@@ -24,7 +21,7 @@ export class CaptureReader {
   ) {}
 
   /** Returns the changes that a session has just committed. After COMMIT AND CHAIN, `status` is not idle. */
-  take(session: string, database: string, state: DatabaseState, status: BackendReply['status']): RowChange[] {
+  take(session: string, database: string, state: DatabaseState, status: TransactionStatus): RowChange[] {
     // Do not delete inside an open transaction: it may be read-only, and the error would abort it.
     const take = status === 'I' ? 'DELETE FROM inbox_sim.capture RETURNING' : 'SELECT';
     const from = status === 'I' ? '' : ' FROM inbox_sim.capture';
@@ -57,11 +54,7 @@ export class CaptureReader {
 
   /** Converts captured rows to changes, in write order and with ids renumbered. */
   changes(captured: readonly Row[], database: string, { columnTypes }: DatabaseState): RowChange[] {
-    return toRowChanges(captured, database, (row, table) => {
-      const types = present(columnTypes.get(table), `columns of ${table}`);
-      // A row without columns prints as "()", which would parse as one null.
-      return types.length === 0 ? [] : this.ids.renumberRow(parseRowText(row), types);
-    });
+    return toRowChanges(captured, database, columnTypes, (row, types) => this.ids.renumberRow(row, types));
   }
 
   /** Call this when the capture table has been emptied. */

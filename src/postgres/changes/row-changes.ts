@@ -1,12 +1,22 @@
 import { assert, present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
+import { parseRowText } from './row-text.js';
+
+/** The layout of a captured row. Code reads these columns by position. */
+export const captureColumns = 'seq, database, relation, kind, before, after';
 
 /** Converts rows of the capture table to changes of `database`, in write order. */
 export function toRowChanges(
   captured: readonly Row[],
   database: string,
-  parseRow: (text: string, table: string) => Row,
+  columnTypes: ReadonlyMap<string, readonly number[]>,
+  normalise: (row: Row, types: readonly number[]) => Row,
 ): RowChange[] {
+  const parseRow = (text: string, table: string): Row => {
+    const types = present(columnTypes.get(table), `columns of ${table}`);
+    // A row without columns prints as "()", which would parse as one null.
+    return types.length === 0 ? [] : normalise(parseRowText(text), types);
+  };
   // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
   return captured
     .toSorted(([first], [second]) => Number(first) - Number(second))

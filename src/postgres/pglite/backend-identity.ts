@@ -1,8 +1,9 @@
 import { type Instant, isoInstant, scenarioStart } from '../../base/time.js';
 import type { Row, SqlResult } from '../../model/sql.js';
+import type { TransactionStatus } from '../backend-reply.js';
 import { EngineRefusal } from '../ports.js';
 import { findChangedSetting, readSettingsSql, settingsIn } from '../protected-settings.js';
-import type { Backend, TransactionStatus } from './backend.js';
+import type { Backend } from './backend.js';
 import { authorizeSql, defaultReadOnlySql, serverRole, sessionIdentitySql, setClockSql } from './identity-sql.js';
 
 /** The session, or database definition, that the backend runs statements for. */

@@ -3,23 +3,12 @@ import { pageinspect } from '@electric-sql/pglite/contrib/pageinspect';
 import { platform } from '#platform';
 import { Bug } from '../../base/assert.js';
 import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
+import type { BackendReply, TransactionStatus } from '../backend-reply.js';
 import { EngineBroken } from '../ports.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { LockWaitDetector } from '../sessions/lock-wait-detector.js';
 import { serverSettings } from './bootstrap.js';
-
-/** The status in ReadyForQuery: idle, in a transaction, in an aborted transaction. */
-export type TransactionStatus = 'I' | 'T' | 'E';
-
-export interface BackendReply {
-  /** One per successful statement. */
-  readonly results: readonly TypedResult[];
-  readonly failure: SqlFailure | null;
-  readonly status: TransactionStatus;
-  /** The limit that the reply exceeded; rows beyond it were dropped. */
-  readonly overflow: keyof ReplyLimits | null;
-}
 
 export interface PgliteReply extends BackendReply {
   /** The error's CONTEXT lines, innermost first; empty if there are none. */

@@ -1,13 +1,12 @@
 import { assert, present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
-import { toRowChanges } from '../changes/row-changes.js';
-import { parseRowText } from '../changes/row-text.js';
+import { captureColumns, toRowChanges } from '../changes/row-changes.js';
 import { EngineBroken, EngineRefusal, LimitExceeded, type ResumedStatement, type SessionResult } from '../ports.js';
 import { type SessionCall, sendCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
-import { captureColumns, type EndedCall, sortByEndOrder } from './end-order.js';
+import { type EndedCall, sortByEndOrder } from './end-order.js';
 import type { ServerReplicas } from './replicas.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
 import { captureTable } from './run-schema.js';
@@ -225,10 +224,8 @@ export class CallExecutor {
   }
 
   #changes({ database }: ServerSession, captured: readonly Row[]): RowChange[] {
-    return toRowChanges(captured, database.schema, (row, table) => {
-      const types = present(database.columnTypes.get(table), `columns of ${table}`);
-      // A row without columns prints as "()", which would parse as one null.
-      return types.length === 0 ? [] : this.run.normaliser.row(parseRowText(row), types);
-    });
+    return toRowChanges(captured, database.schema, database.columnTypes, (row, types) =>
+      this.run.normaliser.row(row, types),
+    );
   }
 }

@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { assert, Bug, present } from '../../base/assert.js';
 import type { SqlValue } from '../../model/sql.js';
-import type { BackendReply, TransactionStatus } from '../pglite/backend.js';
+import type { BackendReply, TransactionStatus } from '../backend-reply.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { type ServerAddress, withoutSecrets } from './address.js';

@@ -3,9 +3,6 @@ import type { Row } from '../../model/sql.js';
 import type { ServerSession } from './server-session.js';
 import type { Waiter } from './wait-detector.js';
 
-/** The layout of a captured row. Code reads these columns by position. */
-export const captureColumns = 'seq, database, relation, kind, before, after';
-
 /** A statement that was blocked and has now finished. */
 export interface EndedCall {
   readonly session: ServerSession;

@@ -1,6 +1,6 @@
 import pg from 'pg';
 import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
-import type { TransactionStatus } from '../pglite/backend.js';
+import type { TransactionStatus } from '../backend-reply.js';
 import type { TypedResult } from '../server-ids.js';
 
 /** The part of the low-level connection of `pg` that is used here. */

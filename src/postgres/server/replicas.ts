@@ -14,7 +14,6 @@ import {
   standbySql,
 } from '../changes/replica-sql.js';
 import { toRowChanges } from '../changes/row-changes.js';
-import { parseRowText } from '../changes/row-text.js';
 import { identifier } from '../sql/quote.js';
 import type { TypedTable } from '../table.js';
 import { createSchema, readInitialRows, runDefinition } from './define.js';
@@ -87,11 +86,7 @@ export class ServerReplicas {
   }
 
   #changes({ schema, columnTypes }: ServerDatabase, captured: readonly Row[]): RowChange[] {
-    return toRowChanges(captured, schema, (row, table) => {
-      const types = present(columnTypes.get(table), `columns of ${table}`);
-      // A row without columns prints as "()", which would parse as one null.
-      return types.length === 0 ? [] : this.run.normaliser.row(parseRowText(row), types);
-    });
+    return toRowChanges(captured, schema, columnTypes, (row, types) => this.run.normaliser.row(row, types));
   }
 
   async #queryAll(statements: readonly string[]): Promise<void> {

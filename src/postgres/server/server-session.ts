@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/time.js';
 import type { Row, RowChange, SqlValue } from '../../model/sql.js';
+import type { BackendReply } from '../backend-reply.js';
 import { executeOnStandby } from '../changes/hot-standby.js';
-import type { BackendReply } from '../pglite/backend.js';
 import type { ResumedStatement, Session, SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
 import type { DatabaseRoles } from '../setup-sql.js';

@@ -1,7 +1,8 @@
 import { Bug, present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
+import type { TransactionStatus } from '../backend-reply.js';
 import type { CaptureReader } from '../changes/capture-reader.js';
-import type { Backend, TransactionStatus } from '../pglite/backend.js';
+import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { DatabaseState } from '../pglite/database-state.js';
 import { EngineRefusal } from '../ports.js';

@@ -1,6 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
-import { type CaptureReader, captureColumns } from '../changes/capture-reader.js';
+import type { CaptureReader } from '../changes/capture-reader.js';
+import { captureColumns } from '../changes/row-changes.js';
 import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { DatabaseState } from '../pglite/database-state.js';

@@ -1,7 +1,8 @@
 import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
-import type { PgliteReply, TransactionStatus } from '../pglite/backend.js';
+import type { TransactionStatus } from '../backend-reply.js';
+import type { PgliteReply } from '../pglite/backend.js';
 import { EngineBroken, EngineRefusal, LimitExceeded, type SessionResult } from '../ports.js';
 import { readSettingsSql } from '../protected-settings.js';
 import { holdsTransactionIds } from '../server-ids.js';
