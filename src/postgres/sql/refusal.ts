@@ -15,29 +15,26 @@ export interface Refusal extends Span {
 /** Where a statement occurs: in a scenario step or in a database definition. */
 export type Place = 'step' | 'definition';
 
-const byFirstWord: Readonly<Record<string, RefusalCode>> = {
-  ...{ copy: 'copy', listen: 'notification', notify: 'notification', unlisten: 'notification' },
-  ...{ execute: 'prepared-statement', deallocate: 'prepared-statement', load: 'library' },
-  ...{ vacuum: 'maintenance', cluster: 'maintenance', checkpoint: 'maintenance', reindex: 'maintenance' },
-  ...{ analyze: 'maintenance', analyse: 'maintenance', discard: 'session-setting', reassign: 'role' },
-};
+const byFirstWord = new Map<string, RefusalCode>([
+  ...['listen', 'notify', 'unlisten'].map(pairWith('notification')),
+  ...['execute', 'deallocate'].map(pairWith('prepared-statement')),
+  ...['vacuum', 'cluster', 'checkpoint', 'reindex', 'analyze', 'analyse'].map(pairWith('maintenance')),
+  ['copy', 'copy'],
+  ['load', 'library'],
+  ['discard', 'session-setting'],
+  ['reassign', 'role'],
+]);
 
 const schemaWords = ['create', 'alter', 'drop', 'comment', 'grant', 'revoke', 'refresh', 'security', 'import'];
 
 /** Kinds of object that cannot be created, altered or dropped, even in a definition. */
-const byObject: Readonly<Record<string, RefusalCode>> = {
-  ...{
-    role: 'role',
-    user: 'role',
-    group: 'role',
-    default: 'role',
-    owned: 'role',
-    schema: 'schema',
-    extension: 'extension',
-  },
-  ...{ database: 'server', tablespace: 'server', system: 'server', server: 'server', subscription: 'server' },
-  ...{ publication: 'server', language: 'server', foreign: 'server', event: 'server' },
-};
+const byObject = new Map<string, RefusalCode>([
+  ...['role', 'user', 'group', 'default', 'owned'].map(pairWith('role')),
+  ...['database', 'tablespace', 'system', 'server', 'subscription'].map(pairWith('server')),
+  ...['publication', 'language', 'foreign', 'event'].map(pairWith('server')),
+  ['schema', 'schema'],
+  ['extension', 'extension'],
+]);
 
 const lockFunctions = ['lock', 'lock_shared', 'unlock', 'unlock_shared', 'unlock_all'].map(
   (end) => `pg_advisory_${end}`,
@@ -102,7 +99,7 @@ function checkCall(name: string, tokens: readonly Token[], index: number): Refus
 function checkCommand(tokens: readonly Token[], place: Place): Refusal | null {
   const [first, second] = tokens;
   if (first?.kind !== 'word') return null;
-  const code = byFirstWord[first.value];
+  const code = byFirstWord.get(first.value);
   if (code) return refuse(code, [first]);
   if (isWord(first, 'prepare', 'commit', 'rollback')) {
     if (isWord(second, 'transaction') && first.value === 'prepare')
@@ -128,7 +125,7 @@ function checkSchemaChange(tokens: readonly Token[], place: Place): Refusal | nu
     const target = tokens[object];
     if (first && target?.kind === 'word') {
       if (isWord(target, 'temp', 'temporary')) return refuse('temporary-table', [first, target]);
-      const code = byObject[target.value];
+      const code = byObject.get(target.value);
       if (code) return refuse(code, [first, target]);
       words = [first, target];
     }
@@ -157,14 +154,18 @@ function checkSet(tokens: readonly Token[], place: Place): Refusal | null {
 /** Caps the scan of an argument list; otherwise nested calls would take quadratic time. */
 const maxArgumentTokens = 1000;
 
-/** Checks `set_config(name, value, is_local)`. `rest` starts after the opening parenthesis. */
+/**
+ * Checks `set_config(name, value, is_local)`. `rest` starts after the opening parenthesis. `is_local` is not checked if
+ * the arguments contain parentheses, because release 229c51d ran such calls.
+ */
 function checkSetConfig(rest: readonly Token[]): RefusalCode | undefined {
   const name = rest[0]?.kind === 'string' ? rest[0].value.toLowerCase() : '';
   if (name === 'role' || name === 'session_authorization') return 'role';
   if (name === 'search_path') return 'search-path';
   const closing = rest.findIndex((token) => isOperator(token, ')'));
   if (closing < 0 && rest.length === maxArgumentTokens) return 'session-setting';
-  const isLocal = rest[closing - 1];
+  const isNested = rest.slice(0, closing).some((token) => isOperator(token, '('));
+  const isLocal = isNested ? undefined : rest[closing - 1];
   return name.startsWith('inbox_sim.') || isWord(isLocal, 'false') ? 'session-setting' : undefined;
 }
 
