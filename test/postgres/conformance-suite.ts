@@ -12,6 +12,7 @@ import { describeReset } from './conformance/reset.js';
 import { describeSaving } from './conformance/saving.js';
 import { describeSecondWaits } from './conformance/second-waits.js';
 import { describeSessions } from './conformance/sessions.js';
+import { describeSettings } from './conformance/settings.js';
 import { describeTableKinds } from './conformance/table-kinds.js';
 import { describeTableLocks } from './conformance/table-locks.js';
 import { describeTransactions } from './conformance/transactions.js';
@@ -53,6 +54,7 @@ const parts: readonly Part[] = [
     describeWaitOrder,
     describeWaitsAcrossDatabases,
     describeSecondWaits,
+    describeSettings,
     describeTableLocks,
     describeReplicas,
   ],

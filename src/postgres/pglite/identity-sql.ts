@@ -26,6 +26,6 @@ export function setClockSql(instant: string): string {
 }
 
 /** Returns a select-list item, because one SELECT that changes several settings is faster than several SETs. */
-function setConfig(name: string, value: string): string {
-  return `pg_catalog.set_config('${name}', ${literal(value)}, false)`;
+export function setConfig(name: string, value: string): string {
+  return `pg_catalog.set_config(${literal(name)}, ${literal(value)}, false)`;
 }

@@ -12,7 +12,7 @@ import { ServerIds } from '../server-ids.js';
 import type { SessionCall } from '../session-call.js';
 import { Parking } from '../sessions/parking.js';
 import { SessionScheduler } from '../sessions/session-scheduler.js';
-import type { SessionState } from '../sessions/session-state.js';
+import { newSessionState, type SessionState } from '../sessions/session-state.js';
 import { exclusiveHoldersOf } from '../sessions/table-locks.js';
 import { type ResumedCall, WaitQueue } from '../sessions/wait-queue.js';
 import type { DatabaseRoles } from '../setup-sql.js';
@@ -161,13 +161,14 @@ export class Instance {
   }
 
   openSession(id: number, database: string, name: string): void {
-    this.#sessions.set(id, { id, name, database, transaction: null, prepared: null, blocked: null, retryOrder: null });
+    this.#sessions.set(id, newSessionState(id, name, database, this.#database(database).definition));
   }
 
   call(id: number, call: SessionCall): WorkerCallResult {
     const session = this.#session(id);
     assert(session.blocked === null, `the statement of ${session.name} is blocked`);
     this.#restartPolicy.recordSql(call.text);
+    session.settings.recordSql(call.text, call.parameters);
     this.#ids.recordLiterals(call.text, ...call.parameters);
     this.#reusable.drop();
     this.#waiting.checkQueueJump(session, call);
@@ -254,6 +255,7 @@ export class Instance {
       this.#scheduler.rollBack(session);
       // All transactions end together, so no blocked statement resumes.
       session.blocked = null;
+      session.settings.clear();
     }
     this.#asServer();
     this.#saved.restore(state);

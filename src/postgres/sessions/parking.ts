@@ -89,6 +89,7 @@ export class Parking {
         captured: this.captured,
         facts: this.facts(database),
         state: this.stateOf(database),
+        settings: session.settings,
       },
       transaction,
       aborted,

@@ -8,6 +8,7 @@ import type { DatabaseState } from '../pglite/database-state.js';
 import { holdsTransactionIds } from '../server-ids.js';
 import type { OpenTransaction } from './open-transaction.js';
 import { readRowLocks } from './read-row-locks.js';
+import { parseSettings, type SessionSettings } from './session-settings.js';
 import type { DatabaseFacts } from './table-facts.js';
 import { accessShare, firstStrongMode, firstUserOid, parseTableLocks } from './table-locks.js';
 import type { AdvisoryLock, TableLock, TransactionImage } from './transaction-image.js';
@@ -18,15 +19,13 @@ export interface ImageSource {
   readonly captured: CaptureReader;
   readonly facts: DatabaseFacts;
   readonly state: DatabaseState;
+  readonly settings: SessionSettings;
 }
 
 export function emptyImage({ savepoints }: OpenTransaction, aborted: boolean): TransactionImage {
   const levels = Array.from({ length: savepoints.length + 1 }, () => ({ changes: [], locks: [] }));
   return { levels, advisory: [], settings: [], readOnly: false, aborted };
 }
-
-/** Settings that the engine sets itself, so an image omits them. */
-const managedSettings = ['role', 'search_path', 'session_authorization', 'session_replication_role', 'inbox_sim.now'];
 
 /**
  * Reads the image of the backend's open transaction, and leaves that open in the server role. Updates
@@ -42,7 +41,7 @@ export function readImage(source: ImageSource, transaction: OpenTransaction, abo
        AND (locktype = 'advisory' OR relation >= ${firstUserOid});
      SELECT pg_catalog.current_setting('transaction_read_only'),
        EXISTS (SELECT FROM pg_catalog.pg_cursor() WHERE name <> '')
-     ${transaction.changesSettings ? "; SELECT name, setting FROM pg_catalog.pg_show_all_settings() WHERE source = 'session'" : ''}`,
+     ${transaction.changesSettings ? `; ${source.settings.readSql()}` : ''}`,
   );
   const [, changed, locks, flags, settings] = results;
   const rows = captured.unreported(present(changed, 'changes').rows);
@@ -72,9 +71,7 @@ export function readImage(source: ImageSource, transaction: OpenTransaction, abo
       locks: rowLocks.filter((lock) => transaction.levelOf(lock.xid) === level).map(({ xid: _xid, ...lock }) => lock),
     })),
     advisory,
-    settings: (settings?.rows ?? [])
-      .map(([name, value]) => [name ?? '', value ?? ''] as const)
-      .filter(([name]) => !managedSettings.includes(name) && !name.startsWith('transaction_')),
+    settings: parseSettings(settings?.rows ?? []),
     readOnly: readOnly === 'on',
     aborted,
   };

@@ -89,6 +89,7 @@ export class SessionScheduler {
     const { transaction, id: owner, database } = session;
     const { roles, readOnly } = this.services.stateOf(database);
     identity.switchTo({ owner, database, role: roles.session, readOnly, clock: transaction?.clock ?? clock });
+    session.settings.restore(identity);
     if (!transaction) return;
     const aborted = transaction.image?.aborted ?? false;
     parking.unpark(session);
@@ -264,6 +265,7 @@ export class SessionScheduler {
     if (mustCheckSettings && !committed && reply.status === 'T') {
       identity.checkSettings(session.name, backend.runInternal(`SELECT ${readSettingsSql}`), 'T');
     }
+    if (reply.status === 'I') session.settings.save(backend);
     if (result && holdsTransactionIds(result.types)) this.#pinTransactionIds();
     if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', bounds.rowsPerAnswer, 'rows');
     if (reply.overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', bounds.answerBytes, 'bytes');

@@ -3,6 +3,7 @@ import type { SessionCall } from '../session-call.js';
 import type { LockRequest } from './lock-request.js';
 import type { OpenTransaction } from './open-transaction.js';
 import type { SequenceState } from './sequences.js';
+import { SessionSettings } from './session-settings.js';
 import type { ReferencedRow, TargetRows } from './target-rows.js';
 import type { BlockedForm } from './waiting-form.js';
 
@@ -18,12 +19,20 @@ export interface SessionState {
   readonly id: number;
   readonly name: string;
   readonly database: string;
+  readonly settings: SessionSettings;
   transaction: OpenTransaction | null;
   /** Holds the rows and locks of its parked transaction, or those of a blocked autocommit INSERT. */
   prepared: PreparedTransaction | null;
   blocked: BlockedStatement | null;
   /** Keeps {@link BlockedStatement.order} during a retry, while `blocked` is null. Otherwise null. */
   retryOrder: number | null;
+}
+
+/** `definition` is the SQL that created `database`. */
+export function newSessionState(id: number, name: string, database: string, definition: string): SessionState {
+  const settings = new SessionSettings();
+  settings.recordSql(definition);
+  return { id, name, database, settings, transaction: null, prepared: null, blocked: null, retryOrder: null };
 }
 
 /** A statement that was cancelled at a lock and waits for its retry. */

@@ -29,6 +29,7 @@ const builtInSettings = [
 ];
 
 const survivesReset = new RegExp([...arbitrarySql, ...customSettings, ...roleChanges].join('|'), 'i');
+const setsUserSetting = new RegExp([...customSettings, String.raw`\bset_config\b`].join('|'), 'i');
 const changesSettings = new RegExp([...arbitrarySql, ...customSettings, ...builtInSettings].join('|'), 'i');
 
 /**
@@ -42,4 +43,9 @@ export function maySurviveReset(text: string): boolean {
 /** Whether `text` may change the role, the search path, the clock or the output formats; true if in doubt. */
 export function mayChangeSettings(text: string): boolean {
   return changesSettings.test(text);
+}
+
+/** Whether `text` may call `set_config` or set a custom setting. */
+export function maySetUserSetting(text: string): boolean {
+  return setsUserSetting.test(text);
 }
