@@ -1,7 +1,7 @@
 import { type Engine, type EngineOptions, openEngine } from '../app/engine.js';
-import { postponeOptimisation } from './compilation.js';
 import { onInterrupt } from './interrupt.js';
 import { writeStderr } from './stderr.js';
+import { postponeOptimisation } from './wasm-tiering.js';
 
 /** Runs {@link openEngine} in the background, prints its warning, and cleans up a server on Ctrl-C. */
 export function startEngine(flags: EngineOptions, worker = 0): Promise<Engine> {

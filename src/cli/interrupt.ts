@@ -1,46 +1,50 @@
+// Handles Ctrl-C and other termination signals. By default a signal runs the registered cleanups and exits.
+
 import { enableYielding } from '../base/event-loop.js';
 import { nodeHost } from '../platform/node/host.js';
-import { exitCodes } from './exit.js';
+import { exitCodes } from './exit-codes.js';
 
-/** By custom a signal ends a program with 128 and its number. */
-const codes = { SIGINT: exitCodes.interrupted, SIGTERM: 143, SIGHUP: 129 } as const;
+/** By convention, the exit code is 128 plus the signal number. */
+const signalExitCodes = { SIGINT: exitCodes.interrupted, SIGTERM: 143, SIGHUP: 129 } as const;
 
-const handlers = Object.entries(codes).map(([signal, code]) => [signal, () => interrupted(signal, code)] as const);
+const handlers = Object.entries(signalExitCodes).map(
+  ([signal, code]) => [signal, () => handleSignal(signal, code)] as const,
+);
 
 const cleanUps: (() => unknown)[] = [];
 
-/** What lies on a server can be removed in a moment; a server that does not answer is not waited for. */
+/** The time limit for cleanup: enough for a healthy server, and an unresponsive one must not block the exit. */
 const cleanUpMilliseconds = 900;
 
-/** Runs `cleanUp` before Ctrl-C ends the program, and waits for what it promises, but not for long. */
+/** Registers `cleanUp` to run before a signal ends the process. It gets at most {@link cleanUpMilliseconds}. */
 export function onInterrupt(cleanUp: () => void | Promise<void>): void {
   cleanUps.push(cleanUp);
 }
 
-let isLeftToOthers = false;
+let ignoresCtrlC = false;
 
-/** As long as `act` lasts, Ctrl-C is the business of the process that it has started. */
-export async function leavingInterrupts<T>(act: () => Promise<T>): Promise<T> {
-  isLeftToOthers = true;
+/** Ignores SIGINT during `work`, so that Ctrl-C stops only the child process. */
+export async function ignoreCtrlCDuring<T>(work: () => Promise<T>): Promise<T> {
+  ignoresCtrlC = true;
   try {
-    return await act();
+    return await work();
   } finally {
-    isLeftToOthers = false;
+    ignoresCtrlC = false;
   }
 }
 
-let gentle: AbortController | null = null;
+let gracefulStop: AbortController | null = null;
 
 /**
- * For a command that has something to tell when it is interrupted: the first Ctrl-C aborts this signal, with the exit code
- * as its reason, and leaves it to the command to end; only the next one ends the program at once.
+ * Lets a command print partial results when it is interrupted. After this call, the first Ctrl-C only aborts the
+ * returned signal, with the exit code as its reason. The second one ends the process.
  */
 export function interruptSignal(): AbortSignal {
-  gentle ??= new AbortController();
-  return gentle.signal;
+  gracefulStop ??= new AbortController();
+  return gracefulStop.signal;
 }
 
-/** What `promise` comes to; null where `signal` is aborted before. */
+/** Resolves to null if `signal` is aborted before `promise` settles. */
 export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T | null> {
   const aborted = new Promise<null>((resolve) => {
     if (signal.aborted) resolve(null);
@@ -49,17 +53,17 @@ export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Prom
   return Promise.race([aborted, promise]);
 }
 
-/** The next command has nothing to clean up for the one before it, and tells of its own interrupts. */
-export function forgetInterrupts(): void {
+/** Drops the cleanups and the abort signal of the previous command. */
+export function resetInterrupts(): void {
   cleanUps.length = 0;
-  gentle = null;
+  gracefulStop = null;
 }
 
 let isWatching = false;
 
 /**
- * Ctrl-C ends the program at once, with code 130. Node hears signals only between two turns of its event loop: long work lets
- * it turn, and what cannot pause runs {@link withoutSignalHandlers}.
+ * Makes SIGINT, SIGTERM and SIGHUP clean up and exit. Node handles signals only between turns of the event loop, so
+ * long work must either yield or run inside {@link withoutSignalHandlers}.
  */
 export function watchInterrupts(): void {
   isWatching = true;
@@ -68,13 +72,13 @@ export function watchInterrupts(): void {
 }
 
 /**
- * Does work during which the event loop stands still, such as reading a large file. Without a handler the system ends the
- * process at once, which is right as long as there is nothing to clean up and nothing to tell.
+ * Runs blocking work, such as parsing a large file, with the handlers removed, so that a signal kills the process at
+ * once. Use it only while there is nothing to clean up or report.
  */
 export async function withoutSignalHandlers<T>(work: () => T): Promise<T> {
-  // Tests run commands in their own process, whose signals are not ours.
+  // Tests run commands in the test runner's process, where the handlers are not installed.
   if (!isWatching) return work();
-  // A signal that has come already would be lost with its handler. It is read in the second turn at the latest.
+  // Removing the handlers would drop a pending signal. Node delivers it within two turns.
   await nodeHost.nextTurn();
   await nodeHost.nextTurn();
   // In raw mode Ctrl-C is a key, and the system sends no signal.
@@ -90,22 +94,22 @@ export async function withoutSignalHandlers<T>(work: () => T): Promise<T> {
   }
 }
 
-/** Where a terminal hands on single keys, Ctrl-C is one of them. This makes it the signal that it is elsewhere. */
-export function interruptByKey(): void {
+/** Call this on a Ctrl-C keypress in raw mode, where the terminal sends no signal. */
+export function raiseSigint(): void {
   if (isWatching) process.kill(process.pid, 'SIGINT');
 }
 
-function interrupted(signal: string, code: number): void {
-  if (isLeftToOthers && signal === 'SIGINT') return;
-  if (gentle && !gentle.signal.aborted) gentle.abort(code);
-  else void end(code);
+function handleSignal(signal: string, code: number): void {
+  if (ignoresCtrlC && signal === 'SIGINT') return;
+  if (gracefulStop && !gracefulStop.signal.aborted) gracefulStop.abort(code);
+  else void cleanUpAndExit(code);
 }
 
-async function end(code: number): Promise<never> {
-  const promised = cleanUps.splice(0).map((cleanUp) => cleanUp());
-  if (promised.some((each) => each instanceof Promise)) {
-    const enough = new Promise((resolve) => setTimeout(resolve, cleanUpMilliseconds));
-    await Promise.race([Promise.allSettled(promised), enough]);
+async function cleanUpAndExit(code: number): Promise<never> {
+  const results = cleanUps.splice(0).map((cleanUp) => cleanUp());
+  if (results.some((each) => each instanceof Promise)) {
+    const timeout = new Promise((resolve) => setTimeout(resolve, cleanUpMilliseconds));
+    await Promise.race([Promise.allSettled(results), timeout]);
   }
   process.exit(code);
 }

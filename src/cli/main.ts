@@ -1,8 +1,8 @@
 import { watchInterrupts } from './interrupt.js';
 import { runCommand } from './run-command.js';
 
-/** Waits until a stream has handed on what was written to it, or until its reader has gone. */
-function flushed(stream: NodeJS.WriteStream): Promise<void> {
+/** Waits until the pending writes are done or the pipe is closed. */
+function flush(stream: NodeJS.WriteStream): Promise<void> {
   return new Promise((resolve) => {
     stream.once('error', () => resolve());
     stream.write('', () => resolve());
@@ -15,7 +15,7 @@ for (const stream of [process.stdout, process.stderr]) {
 }
 watchInterrupts();
 const code = await runCommand(process.argv.slice(2));
-await flushed(process.stdout);
-await flushed(process.stderr);
+await flush(process.stdout);
+await flush(process.stderr);
 // Without this the process would wait for its threads and for PostgreSQL to end.
 process.exit(code);

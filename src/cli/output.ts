@@ -14,77 +14,82 @@ import { UsageError } from '../app/errors.js';
 import { fileErrorText, words } from '../app/words.js';
 import { visible, withoutCommands } from '../report/text/visible.js';
 
-/** Where a result goes, piece by piece. */
+/** The destination of a command's result: stdout or a file. */
 export interface Output {
-  put(text: string): void;
-  /** Everything has been put. @throws UsageError where it could not be written. */
+  write(text: string): void;
+  /** Flushes everything written so far. @throws UsageError if writing fails. */
   finish(): Promise<void>;
-  /** Gives up: nothing half-written stays behind. */
+  /** Releases the output and removes a partly written file. Safe to call after `finish`. */
   abandon(): void;
 }
 
-/** The standard output, which may be the log of a CI job. A reader that has gone away, as in `| head -1`, is no error. */
-export function standardOutput(stream: NodeJS.WriteStream, protect = withoutCommands): Output {
+/**
+ * By default it escapes CI workflow commands, because stdout may be a CI log. A closed pipe, as with `| head -1`, is
+ * not an error.
+ */
+export function standardOutput(stream: NodeJS.WriteStream, sanitise = withoutCommands): Output {
   let failure: NodeJS.ErrnoException | null = null;
-  const note = (error: NodeJS.ErrnoException) => {
+  const onError = (error: NodeJS.ErrnoException) => {
     failure = error;
   };
-  stream.on('error', note);
+  stream.on('error', onError);
   return {
-    put: (text) => {
-      if (!failure) stream.write(protect(text));
+    write: (text) => {
+      if (!failure) stream.write(sanitise(text));
     },
     finish: async () => {
       if (!failure) await new Promise<void>((resolve) => stream.write('', () => resolve()));
-      // The error of a write is told after its callback.
+      // A stream emits a write error after the write's callback.
       await new Promise((resolve) => setImmediate(resolve));
-      stream.off('error', note);
+      stream.off('error', onError);
       if (failure && failure.code !== 'EPIPE') {
         throw new UsageError(words().noStandardOutput(fileErrorText(failure)));
       }
     },
-    abandon: () => void stream.off('error', note),
+    abandon: () => void stream.off('error', onError),
   };
 }
 
-/** Files that this process has written aside; several may lie in one folder. */
-let opened = 0;
+/** Keeps the names of temporary files unique within a folder. */
+let tempFileCount = 0;
 
 /**
- * A file. The text is written aside and put in place at the end; what is no plain file, such as a device, is written to
- * directly. Opening it first tells at once what cannot be written. `inputs` are files that must not be overwritten.
+ * Writes a file atomically, through a temporary file and a rename. A device or a pipe is written directly.
+ * @throws UsageError at once if the path is not writable or is one of `inputs`.
  */
 export function fileOutput(path: string, inputs: readonly string[] = []): Output {
-  const place = placeOf(path);
-  const isInput = (input: string) => existsSync(input) && realpathSync(input) === place;
-  if (place !== null && existsSync(place) && inputs.some(isInput)) {
+  const destination = resolveRegularFile(path);
+  const isInput = (input: string) => existsSync(input) && realpathSync(input) === destination;
+  if (destination !== null && existsSync(destination) && inputs.some(isInput)) {
     throw new UsageError(words().outIsScenario(visible(path)));
   }
-  const direct = place === null;
-  const target = place === null ? path : join(dirname(place), `.inbox-sim-${process.pid}-${++opened}.part`);
-  const open = () => openSync(target, direct ? 'w' : 'wx');
-  let descriptor: number | null = attempt(path, open);
+  const isDirect = destination === null;
+  const target =
+    destination === null ? path : join(dirname(destination), `.inbox-sim-${process.pid}-${++tempFileCount}.part`);
+  const open = () => openSync(target, isDirect ? 'w' : 'wx');
+  let descriptor: number | null = withWriteError(path, open);
   const close = () => {
     if (descriptor !== null) closeSync(descriptor);
     descriptor = null;
   };
   const abandon = () => {
     close();
-    if (!direct) rmSync(target, { force: true });
+    if (!isDirect) rmSync(target, { force: true });
   };
-  // The file aside comes back with the text. Until then a signal may end the program and leaves nothing behind.
-  if (!direct) abandon();
-  const pieces: string[] = [];
+  // That only tested for write access. Remove the temporary file until `finish`, so that a signal leaves nothing
+  // behind.
+  if (!isDirect) abandon();
+  const chunks: string[] = [];
   return {
-    put: (text) => void pieces.push(text),
+    write: (text) => void chunks.push(text),
     finish: async () => {
-      attempt(path, () => {
+      withWriteError(path, () => {
         descriptor ??= open();
-        const mode = place === null ? undefined : statSync(place, { throwIfNoEntry: false })?.mode;
+        const mode = destination === null ? undefined : statSync(destination, { throwIfNoEntry: false })?.mode;
         if (mode !== undefined) fchmodSync(descriptor, mode & 0o777);
-        writeAll(descriptor, pieces.join(''));
+        writeAll(descriptor, chunks.join(''));
         close();
-        if (place !== null) renameSync(target, place);
+        if (destination !== null) renameSync(target, destination);
       });
     },
     abandon,
@@ -96,17 +101,17 @@ function writeAll(descriptor: number, text: string): void {
   for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written);
 }
 
-/** The file that `path` leads to, through links; null for what is no plain file. */
-function placeOf(path: string): string | null {
-  const status = attempt(path, () => statSync(path, { throwIfNoEntry: false }));
-  if (status?.isDirectory()) throw new UsageError(words().outIsFolder(visible(path)));
-  if (!status) return path;
-  return status.isFile() ? realpathSync(path) : null;
+/** Follows symlinks. Returns null for a special file, such as a device. */
+function resolveRegularFile(path: string): string | null {
+  const stats = withWriteError(path, () => statSync(path, { throwIfNoEntry: false }));
+  if (stats?.isDirectory()) throw new UsageError(words().outIsFolder(visible(path)));
+  if (!stats) return path;
+  return stats.isFile() ? realpathSync(path) : null;
 }
 
-function attempt<T>(path: string, act: () => T): T {
+function withWriteError<T>(path: string, action: () => T): T {
   try {
-    return act();
+    return action();
   } catch (error) {
     throw new UsageError(words().cannotWrite(visible(path), fileErrorText(error)));
   }

@@ -3,22 +3,32 @@ import { setLanguage, words } from '../app/words.js';
 import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
+import {
+  type ExploreFlags,
+  exploreBounds,
+  parseBudget,
+  parseFaults,
+  parseProcesses,
+  usualFaults,
+} from './commands/explore/explore-flags.js';
 import type { ListFlags } from './commands/list.js';
+import type { MenuFlags } from './commands/menu.js';
 import type { NewFlags } from './commands/new/new.js';
 import { TEMPLATES } from './commands/new/templates/template.js';
+import type { PlayFlags } from './commands/play/play.js';
 import type { RunFlags } from './commands/run/run-flags.js';
 import type { ShowFlags } from './commands/show.js';
-import { filterFlag, repeatFlag, reporterFlag, type TestFlags, workersFlag } from './commands/test/test-flags.js';
+import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
 import type { ValidateFlags } from './commands/validate.js';
-import { addExplore, addMenu, addPlay } from './hands-on.js';
+import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
-import { lang, withLimits } from './shared-options.js';
+import { addEngineOptions, languageOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { languageOf } from './terminal/terminal.js';
 import { version } from './version.js';
 
-/** The command line. Each command loads what it needs when it is called, so that help stays instant. */
-export function commandLine(done: (code: number) => void): Command {
+/** Defines all commands and options. Each command imports its code on demand, so that help stays fast. */
+export function commandLine(setExitCode: (code: number) => void): Command {
   const { help } = words();
   const program = new Command('inbox-sim')
     .description(help.program.about)
@@ -27,53 +37,52 @@ export function commandLine(done: (code: number) => void): Command {
     .addHelpText('after', `\n${help.program.startHere}\n  inbox-sim list\n  inbox-sim run duplicate-900`)
     .addHelpText('after', `\n${help.program.otherLanguage}`)
     .addHelpText('after', exitCodesHelp('run'));
-  // Both are inherited only by commands that are made afterwards.
+  // Only commands created after this call inherit these settings.
   program.exitOverride().configureOutput({ writeErr: writeStderr });
   setUpHelp(program);
   program.hook('preAction', (_, command) => {
     if (command.options.some(({ long }) => long === '--lang'))
       setLanguage(languageOf(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
   });
-  addMenu(program, done);
-  addRun(program, done);
+  addMenu(program, setExitCode);
+  addRun(program, setExitCode);
 
   program
     .command('list')
     .description(help.list.about)
     .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
-    .addOption(lang())
-    .action(async (flags: ListFlags) => done(await (await import('./commands/list.js')).list(flags)));
+    .addOption(languageOption())
+    .action(async (flags: ListFlags) => setExitCode(await (await import('./commands/list.js')).list(flags)));
 
   program
     .command('show')
     .description(help.show.about)
     .argument('<scenario>', help.shared.scenario)
-    .addOption(lang())
+    .addOption(languageOption())
     .action(async (scenario: string, flags: ShowFlags) =>
-      done(await (await import('./commands/show.js')).show(scenario, flags)),
+      setExitCode(await (await import('./commands/show.js')).show(scenario, flags)),
     );
 
   program
     .command('explain')
     .description(help.explain.about)
     .argument('[term...]', help.explain.term)
-    .addOption(lang())
+    .addOption(languageOption())
     .action(async (term: string[], flags: ExplainFlags) =>
-      done(await (await import('./commands/explain.js')).explain(term, flags)),
+      setExitCode(await (await import('./commands/explain.js')).explain(term, flags)),
     );
 
-  addCompare(program, done);
-  addExplore(program, done);
-  addPlay(program, done);
-  addWritersCommands(program, done);
-  addTest(program, done);
+  addCompare(program, setExitCode);
+  addExplore(program, setExitCode);
+  addPlay(program, setExitCode);
+  addAuthoringCommands(program, setExitCode);
+  addTest(program, setExitCode);
   return program;
 }
 
-/** What most people start with. */
-function addRun(program: Command, done: (code: number) => void): void {
+function addRun(program: Command, setExitCode: (code: number) => void): void {
   const { help } = words();
-  withLimits(
+  addEngineOptions(
     program
       .command('run')
       .description(help.run.about)
@@ -84,7 +93,7 @@ function addRun(program: Command, done: (code: number) => void): void {
       .option('--branch <branch>', help.run.branch)
       .option('--sql', help.run.sql)
       .option('--payloads', help.run.payloads)
-      .addOption(lang())
+      .addOption(languageOption())
       .option('--no-pager', help.shared.noPager)
       .option('--out <file>', help.shared.out)
       .addOption(new Option('--replay <token>', help.run.replay).conflicts('variant'))
@@ -99,14 +108,13 @@ function addRun(program: Command, done: (code: number) => void): void {
   )
     .addHelpText('after', exitCodesHelp('run'))
     .action(async (scenario: string, flags: RunFlags) =>
-      done(await (await import('./commands/run/run.js')).run(scenario, flags)),
+      setExitCode(await (await import('./commands/run/run.js')).run(scenario, flags)),
     );
 }
 
-/** Two variants side by side. */
-function addCompare(program: Command, done: (code: number) => void): void {
+function addCompare(program: Command, setExitCode: (code: number) => void): void {
   const { help } = words();
-  withLimits(
+  addEngineOptions(
     program
       .command('compare')
       .description(help.compare.about)
@@ -114,29 +122,28 @@ function addCompare(program: Command, done: (code: number) => void): void {
       .argument('<variant>', help.compare.variant)
       .argument('<other>', help.compare.other)
       .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
-      .addOption(lang())
+      .addOption(languageOption())
       .option('--no-pager', help.shared.noPager)
       .option('--out <file>', help.shared.out),
   )
     .addHelpText('after', exitCodesHelp('compare'))
     .action(async (scenario: string, left: string, right: string, flags: CompareFlags) =>
-      done(await (await import('./commands/compare/compare.js')).compare(scenario, left, right, flags)),
+      setExitCode(await (await import('./commands/compare/compare.js')).compare(scenario, left, right, flags)),
     );
 }
 
-/** Commands for scenario authors. */
-function addWritersCommands(program: Command, done: (code: number) => void): void {
+function addAuthoringCommands(program: Command, setExitCode: (code: number) => void): void {
   const { help } = words();
   program
     .command('validate')
     .description(help.validate.about)
     .argument('[paths...]', help.validate.paths)
     .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
-    .addOption(lang())
+    .addOption(languageOption())
     .option('--strict', help.validate.strict)
     .addHelpText('after', exitCodesHelp('validate'))
     .action(async (paths: string[], flags: ValidateFlags) =>
-      done(await (await import('./commands/validate.js')).validate(paths, flags)),
+      setExitCode(await (await import('./commands/validate.js')).validate(paths, flags)),
     );
 
   program
@@ -145,40 +152,114 @@ function addWritersCommands(program: Command, done: (code: number) => void): voi
     .argument('[id]', help.new.id)
     .addOption(new Option('--template <what>', help.new.template).choices(TEMPLATES))
     .option('--dir <folder>', help.new.dir, '.')
-    .addOption(lang())
+    .addOption(languageOption())
     .option('--no-input', help.new.noInput)
     .action(async (id: string | undefined, flags: NewFlags) =>
-      done(await (await import('./commands/new/new.js')).newScenario(id, flags)),
+      setExitCode(await (await import('./commands/new/new.js')).newScenario(id, flags)),
     );
 
   program
     .command('schema')
     .description(help.schema.about)
-    .action(async () => done(await (await import('./commands/schema.js')).schema()));
+    .action(async () => setExitCode(await (await import('./commands/schema.js')).schema()));
 }
 
-/** Scenarios as a suite of tests. */
-function addTest(program: Command, done: (code: number) => void): void {
+function addTest(program: Command, setExitCode: (code: number) => void): void {
   const { help } = words();
-  withLimits(
+  addEngineOptions(
     program
       .command('test')
       .description(help.test.about)
       .argument('[paths...]', help.test.paths)
       .option('-u, --update', help.test.update)
       .option('--prune', help.test.prune)
-      .option('--filter <pattern>', help.test.filter, filterFlag)
+      .option('--filter <pattern>', help.test.filter, parseFilter)
       .option('--variant <name>', help.test.variant)
       .option('--bail', help.test.bail)
-      .option('--repeat <n>', help.test.repeat, repeatFlag, 1)
-      .option('--workers <n>', help.test.workers, workersFlag, 1)
+      .option('--repeat <n>', help.test.repeat, parseRepeat, 1)
+      .option('--workers <n>', help.test.workers, parseWorkers, 1)
       .option('--list', help.test.list)
       .option('--watch', help.test.watch)
-      .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), reporterFlag),
+      .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter),
   )
-    .addOption(lang())
+    .addOption(languageOption())
     .addHelpText('after', exitCodesHelp('run'))
     .action(async (paths: string[], flags: TestFlags) =>
-      done(await (await import('./commands/test/test.js')).test(paths, flags)),
+      setExitCode(await (await import('./commands/test/test.js')).test(paths, flags)),
+    );
+}
+
+/** The default command. Without a terminal it prints the help. */
+function addMenu(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = words();
+  program
+    .command('menu')
+    .description(help.menu.about)
+    .option('--no-progress', help.menu.noProgress)
+    .option('--plain', help.menu.plain)
+    .addOption(languageOption())
+    .action(async (flags: MenuFlags) => {
+      if (process.stdin.isTTY && process.stdout.isTTY)
+        setExitCode(await (await import('./commands/menu.js')).menu(flags));
+      else program.outputHelp();
+    });
+}
+
+function addExplore(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = words();
+  const upTo = (max: number) => (text: string) => parseInteger(text, [0, max]);
+  program
+    .command('explore')
+    .summary(help.explore.about)
+    .description(`${help.explore.about}\n\n${help.explore.details}`)
+    .argument('<scenario>', help.shared.scenario)
+    .option('--variant <name>', help.explore.variant)
+    .option('--against <name>', help.explore.against)
+    .option('--branch <name>', help.explore.branch)
+    .addOption(
+      new Option('--faults <kinds>', help.explore.faults)
+        .argParser(parseFaults)
+        .default(usualFaults, usualFaults.join(', ')),
+    )
+    .option('--max-faults <n>', help.explore.maxFaults, upTo(exploreBounds.faults))
+    .option('--crashes <n>', help.explore.crashes, upTo(exploreBounds.faults))
+    .option('--processes <n>', help.explore.processes, parseProcesses, 1)
+    .addOption(
+      new Option('--budget <n|duration>', help.explore.budget)
+        .argParser(parseBudget)
+        .default({ schedules: exploreBounds.schedules }, String(exploreBounds.schedules)),
+    )
+    .addOption(
+      new Option('--sample <n>', help.explore.sample).argParser(upTo(exploreBounds.samples)).conflicts('budget'),
+    )
+    .option('--seed <n>', help.explore.seed, upTo(exploreBounds.seed), 1)
+    .option('--save <file>', help.explore.save)
+    .addOption(
+      new Option('--format <format>', help.shared.format).choices(['text', 'json', 'markdown']).default('text'),
+    )
+    .addOption(languageOption())
+    .option('--no-pager', help.shared.noPager)
+    .option('--out <file>', help.shared.out)
+    .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
+    .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
+    .addHelpText('after', exitCodesHelp('explore'))
+    .action(async (scenario: string, flags: ExploreFlags) =>
+      setExitCode(await (await import('./commands/explore/explore.js')).explore(scenario, flags)),
+    );
+}
+
+function addPlay(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = words();
+  program
+    .command('play')
+    .description(help.play.about)
+    .argument('[scenario]', help.play.scenario)
+    .option('--variant <name>', help.play.variant)
+    .option('--plain', help.play.plain)
+    .addOption(languageOption())
+    .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
+    .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
+    .action(async (scenario: string | undefined, flags: PlayFlags) =>
+      setExitCode(await (await import('./commands/play/play.js')).play(scenario, flags)),
     );
 }

@@ -2,42 +2,41 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { LANGUAGES, type Language } from '../model/text.js';
 
-/** What is remembered of the user between two visits. */
+/** The menu's state, kept between sessions. */
 export interface Progress {
-  /** The lessons that were seen to their end, in that order. */
+  /** The ids of finished lessons, in order of completion. */
   readonly done: readonly string[];
-  /** The scenario that was chosen last. */
+  /** The id of the most recently chosen lesson. */
   readonly last: string | null;
   /** Absent until a language is chosen in the menu. */
   readonly lang?: Language;
 }
 
-export interface ProgressFile {
+export interface ProgressStore {
   read(): Progress;
   write(progress: Progress): void;
 }
 
-const nothing: Progress = { done: [], last: null };
+const emptyProgress: Progress = { done: [], last: null };
 
-/** Remembers nothing beyond this process. */
-export function noProgress(): ProgressFile {
-  let now = nothing;
+export function inMemoryProgress(): ProgressStore {
+  let current = emptyProgress;
   return {
-    read: () => now,
+    read: () => current,
     write: (progress) => {
-      now = progress;
+      current = progress;
     },
   };
 }
 
 /**
- * The file in the user's state folder (XDG Base Directory Specification). What cannot be read counts as nothing, and what
- * cannot be written is remembered as long as the process lives: a lesson is not to fail because of that.
+ * Stores progress in the user's state folder (XDG Base Directory Specification). File errors must not break a lesson:
+ * an unreadable file counts as empty, and if writing fails, the progress stays in memory.
  */
-export function progressFile(environment: NodeJS.ProcessEnv): ProgressFile {
+export function progressFile(environment: NodeJS.ProcessEnv): ProgressStore {
   const { XDG_STATE_HOME, HOME } = environment;
   const home = XDG_STATE_HOME || (HOME && join(HOME, '.local', 'state'));
-  const memory = noProgress();
+  const memory = inMemoryProgress();
   if (!home) return memory;
   const path = join(home, 'inbox-sim', 'progress.json');
   memory.write(readProgress(path));
@@ -47,11 +46,11 @@ export function progressFile(environment: NodeJS.ProcessEnv): ProgressFile {
       memory.write(progress);
       try {
         mkdirSync(dirname(path), { recursive: true });
-        const aside = `${path}.${process.pid}`;
-        writeFileSync(aside, `${JSON.stringify({ version: 1, ...progress }, null, 2)}\n`);
-        renameSync(aside, path);
+        const tempPath = `${path}.${process.pid}`;
+        writeFileSync(tempPath, `${JSON.stringify({ version: 1, ...progress }, null, 2)}\n`);
+        renameSync(tempPath, path);
       } catch {
-        // A folder that cannot be written to.
+        // The in-memory copy still serves this session.
       }
     },
   };
@@ -66,6 +65,6 @@ function readProgress(path: string): Progress {
       ...(lang && LANGUAGES.includes(lang) ? { lang } : {}),
     };
   } catch {
-    return nothing;
+    return emptyProgress;
   }
 }

@@ -2,21 +2,21 @@ import { CommanderError } from 'commander';
 import { NothingPlayed, UsageError } from '../app/errors.js';
 import { setLanguage } from '../app/words.js';
 import { LANGUAGES } from '../model/text.js';
-import { exitCodes } from './exit.js';
+import { exitCodes } from './exit-codes.js';
 import { helpLanguage } from './help.js';
-import { forgetInterrupts } from './interrupt.js';
+import { resetInterrupts } from './interrupt.js';
 import { commandLine } from './program.js';
 import { writeStderr } from './stderr.js';
 import { bugText } from './version.js';
 
 /**
- * Runs the command that `args` name and returns its exit code, whatever goes wrong. One process may run several commands
- * one after another, but not at the same time: they share the language and the standard streams.
+ * Runs a command and returns its exit code, also after an error. One process may run several commands in sequence, but
+ * not concurrently: they share the language and the standard streams.
  */
 export async function runCommand(args: readonly string[]): Promise<number> {
   setLanguage(helpLanguage(args));
-  forgetInterrupts();
-  let code: number = exitCodes.asAnnounced;
+  resetInterrupts();
+  let code: number = exitCodes.success;
   const program = commandLine((result) => {
     code = result;
   });
@@ -24,7 +24,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
     await program.parseAsync(withDefaultCommand(args), { from: 'user' });
     return code;
   } catch (error) {
-    return explain(error);
+    return reportError(error);
   }
 }
 
@@ -36,9 +36,9 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
   return first === undefined || ['--no-progress', '--plain', '--lang'].includes(first) ? ['menu', ...args] : args;
 }
 
-/** Tells the user what went wrong; returns the exit code. */
-function explain(error: unknown): number {
-  if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.asAnnounced : exitCodes.usage;
+/** Returns the exit code. Commander has already printed its own errors. */
+function reportError(error: unknown): number {
+  if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.success : exitCodes.usage;
   if (error instanceof UsageError || error instanceof NothingPlayed) {
     writeStderr(`inbox-sim: ${error.message}\n`);
     return error instanceof UsageError ? exitCodes.usage : exitCodes.inconclusive;

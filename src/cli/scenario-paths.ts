@@ -7,39 +7,39 @@ import { fileErrorText, words } from '../app/words.js';
 import { visible } from '../report/text/visible.js';
 
 /**
- * The scenarios that arguments stand for, each once: a file, all in a folder, all that match a pattern, a bundled one by
- * its id; every bundled one where there are no arguments. What is none of these is returned as it is, for whoever reads it
- * to say so. @throws UsageError where a folder or a pattern holds none.
+ * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing
+ * file, passes through for `readScenario` to handle. With no targets, returns the ids of all lessons.
+ * @throws UsageError if a folder or a pattern has no scenarios.
  */
-export function scenariosNamed(wanted: readonly string[]): string[] {
-  if (wanted.length === 0) return catalogue().map(({ id }) => id);
+export function expandTargets(targets: readonly string[]): string[] {
+  if (targets.length === 0) return catalogue().map(({ id }) => id);
   const files = new Map<string, string>();
-  for (const path of wanted.flatMap(filesOf)) {
-    const same = existsSync(path) ? realpathSync(path) : path;
-    if (!files.has(same)) files.set(same, path);
+  for (const path of targets.flatMap(expandTarget)) {
+    const realPath = existsSync(path) ? realpathSync(path) : path;
+    if (!files.has(realPath)) files.set(realPath, path);
   }
   return [...files.values()];
 }
 
-function filesOf(path: string): string[] {
-  if (existsSync(path)) return statSync(path).isDirectory() ? filesUnder(path) : [path];
+function expandTarget(path: string): string[] {
+  if (existsSync(path)) return statSync(path).isDirectory() ? expandFolder(path) : [path];
   if (!isDynamicPattern(path)) return [path];
   const found = globSync(path, { ignore: '**/node_modules/**', expandDirectories: false });
   if (found.length === 0) throw new UsageError(words().nothingMatches(visible(path)));
   return found.sort();
 }
 
-/** The folder below which everything lies that matches a pattern; that of the file where `path` is none. */
-export function patternFolder(path: string): string {
+/** The part of a glob pattern before its first wildcard segment. For a plain path, the parent folder. */
+export function globBaseOf(path: string): string {
   const parts = path.split(/[/\\]/);
   const first = parts.findIndex((part) => isDynamicPattern(part));
   return parts.slice(0, first < 0 ? -1 : first).join('/') || '.';
 }
 
-function filesUnder(folder: string): string[] {
+function expandFolder(folder: string): string[] {
   let found: string[];
   try {
-    found = scenariosIn(folder);
+    found = findYamlFiles(folder);
   } catch (error) {
     throw new UsageError(words().cannotRead(visible(folder), fileErrorText(error)));
   }
@@ -47,19 +47,18 @@ function filesUnder(folder: string): string[] {
   return found;
 }
 
-/** In the order of their paths; what is hidden, and what others have installed, is no scenario of the author's. */
-function scenariosIn(folder: string): string[] {
+/** Searches recursively, in path order. */
+function findYamlFiles(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true })
     .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
     .sort((first, second) => (first.name < second.name ? -1 : 1))
     .flatMap((entry) => {
       const path = join(folder, entry.name);
-      if (entry.isDirectory()) return scenariosIn(path);
+      if (entry.isDirectory()) return findYamlFiles(path);
       return isYaml(entry.name) && (entry.isFile() || entry.isSymbolicLink()) ? [path] : [];
     });
 }
 
-/** Whether a file's name is that of a scenario. */
 export function isYaml(name: string): boolean {
   return /\.ya?ml$/i.test(name);
 }

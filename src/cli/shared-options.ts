@@ -1,18 +1,16 @@
 import { type Command, Option } from 'commander';
 import { words } from '../app/words.js';
 import { LANGUAGES } from '../model/text.js';
-import { mebibytesFlag, rowsFlag, timeoutFlag } from './flag-values.js';
+import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 
-/** Which PostgreSQL, and what it may take. */
-export function withLimits(command: Command): Command {
+export function addEngineOptions(command: Command): Command {
   const { help } = words();
   return command
     .option('--postgres <url>', help.shared.postgres)
-    .option('--statement-timeout <duration>', help.shared.statementTimeout, timeoutFlag)
-    .option('--scenario-timeout <duration>', help.shared.scenarioTimeout, timeoutFlag)
-    .option('--memory-limit <MiB>', help.shared.memoryLimit, mebibytesFlag)
-    .option('--max-rows <n>', help.shared.maxRows, rowsFlag);
+    .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
+    .option('--scenario-timeout <duration>', help.shared.scenarioTimeout, parseTimeout)
+    .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
+    .option('--max-rows <n>', help.shared.maxRows, parseMaxRows);
 }
 
-/** The language of everything that is said. */
-export const lang = () => new Option('--lang <language>', words().help.shared.lang).choices(LANGUAGES);
+export const languageOption = () => new Option('--lang <language>', words().help.shared.lang).choices(LANGUAGES);

@@ -1,8 +1,8 @@
 import { visibleLines, withoutCommands } from '../report/text/visible.js';
 
 /**
- * Writes to the standard error. Every message passes here, because it may repeat what somebody has typed or written
- * into a file: nothing of that may steer the terminal.
+ * Use this for every message to stderr. Messages may quote user input, so it escapes control characters and CI workflow
+ * commands.
  */
 export function writeStderr(text: string): void {
   process.stderr.write(withoutCommands(visibleLines(text)));

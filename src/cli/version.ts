@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { words } from '../app/words.js';
 
-/** The version of this package. */
 export function version(): string {
   const manifest = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
   return (JSON.parse(manifest) as { version: string }).version;

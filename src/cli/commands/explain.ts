@@ -11,22 +11,22 @@ export interface ExplainFlags {
 }
 
 /**
- * Explains a term of the field or a code, which may be several words on the command line; lists them all without one.
- * @throws UsageError for what nobody knows, with the nearest names.
+ * Explains the term or code that `words` spell together. Without words, lists all terms.
+ * @throws UsageError for an unknown term, with suggestions.
  */
 export async function explain(words: readonly string[], flags: ExplainFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const { columns } = surfaceOf(process.stdout, process.env, false);
-  const wanted = words.join(' ').trim();
+  const name = words.join(' ').trim();
   const output = standardOutput(process.stdout);
-  if (wanted === '') output.put(renderTermList(lang, columns));
+  if (name === '') output.write(renderTermList(lang, columns));
   else {
-    const terms = findTerms(wanted, lang);
+    const terms = findTerms(name, lang);
     if (terms.length === 0) {
-      const near = nearest(wanted.replace(/\s+/g, '-'), knownNames(lang));
-      throw new UsageError(explainWordings[lang].unknown(visible(wanted), near));
+      const suggestions = nearest(name.replace(/\s+/g, '-'), knownNames(lang));
+      throw new UsageError(explainWordings[lang].unknown(visible(name), suggestions));
     }
-    output.put(renderTerms(terms, lang, columns));
+    output.write(renderTerms(terms, lang, columns));
   }
   await output.finish();
   return 0;

@@ -4,11 +4,11 @@ import { setLanguage, words } from '../../app/words.js';
 import type { Language } from '../../model/text.js';
 import type { CatalogueEntry } from '../../report/catalogue.js';
 import { course } from '../../report/lesson-order.js';
-import { exitCodes } from '../exit.js';
-import { leavingInterrupts } from '../interrupt.js';
-import { noProgress, type ProgressFile, progressFile } from '../progress.js';
+import { exitCodes } from '../exit-codes.js';
+import { ignoreCtrlCDuring } from '../interrupt.js';
+import { inMemoryProgress, type ProgressStore, progressFile } from '../progress.js';
 import { PromptCancelled } from '../terminal/prompt-cancelled.js';
-import { type Choice, type Talk, talk } from '../terminal/talk.js';
+import { type Choice, createPrompter, type Prompter } from '../terminal/prompter.js';
 import { languageOf } from '../terminal/terminal.js';
 
 export interface MenuFlags {
@@ -18,30 +18,30 @@ export interface MenuFlags {
   readonly progress: boolean;
 }
 
-/** Leads through the course and to all that the command line can do. Returns the exit code. */
+/** Runs the interactive menu. Returns the exit code. */
 export async function menu(flags: MenuFlags): Promise<number> {
-  const progress = flags.progress ? progressFile(process.env) : noProgress();
+  const progress = flags.progress ? progressFile(process.env) : inMemoryProgress();
   const lang = languageOf(flags.lang, process.stdout, process.env, progress);
   setLanguage(lang);
   const plain = flags.plain === true;
-  const visit = new Visit(talk(plain), progress, lang, plain);
+  const session = new Menu(createPrompter(plain), progress, lang, plain);
   try {
-    while (await visit.choose());
-    return exitCodes.asAnnounced;
+    while (await session.runNextAction());
+    return exitCodes.success;
   } catch (error) {
-    if (error instanceof PromptCancelled) return error.code;
+    if (error instanceof PromptCancelled) return error.exitCode;
     throw error;
   }
 }
 
-type Way = 'run' | 'predict' | 'step' | 'explore';
+type LessonMode = 'run' | 'predict' | 'step' | 'explore';
 
-class Visit {
+class Menu {
   readonly #lessons: readonly CatalogueEntry[];
 
   constructor(
-    readonly asking: Talk,
-    readonly progress: ProgressFile,
+    readonly prompter: Prompter,
+    readonly progress: ProgressStore,
     private lang: Language,
     readonly plain: boolean,
   ) {
@@ -51,80 +51,87 @@ class Visit {
     );
   }
 
-  /** One thing to do. Returns whether there is to be another one. */
-  async choose(): Promise<boolean> {
+  /** Shows the main menu and runs the chosen action. Returns false if the user quits. */
+  async runNextAction(): Promise<boolean> {
     const texts = words().menu;
     const { done } = this.progress.read();
     const next = this.#lessons.find(({ id }) => !done.includes(id));
     const choices: Choice<() => Promise<unknown> | false>[] = [
-      ...(next ? [{ value: () => this.#lesson(next), name: texts.next(next.title[this.lang]) }] : []),
-      { value: () => this.#course(), name: texts.course },
+      ...(next ? [{ value: () => this.#openLesson(next), name: texts.next(next.title[this.lang]) }] : []),
+      { value: () => this.#browseCourse(), name: texts.course },
       { value: () => this.#search(), name: texts.search },
-      { value: () => this.#start(['play']), name: texts.sandbox },
+      { value: () => this.#spawnCommand(['play']), name: texts.sandbox },
       { value: () => this.#explore(), name: texts.explore },
-      { value: async () => this.#speak(this.lang === 'en' ? 'ru' : 'en'), name: texts.language },
+      { value: async () => this.#switchLanguage(this.lang === 'en' ? 'ru' : 'en'), name: texts.language },
       { value: () => false, name: texts.quit },
     ];
     const message = `${texts.what} (${texts.done(this.#lessons.filter(({ id }) => done.includes(id)).length, this.#lessons.length)})`;
-    const deed = await this.asking.choose(message, choices);
-    return (await deed()) !== false;
+    const action = await this.prompter.choose(message, choices);
+    return (await action()) !== false;
   }
 
-  #speak(lang: Language): void {
+  #switchLanguage(lang: Language): void {
     this.lang = lang;
     setLanguage(lang);
     this.progress.write({ ...this.progress.read(), lang });
   }
 
-  async #course(): Promise<void> {
-    const entry = await this.#oneOf(this.#lessons);
-    if (entry) await this.#lesson(entry);
+  async #browseCourse(): Promise<void> {
+    const entry = await this.#chooseLesson(this.#lessons);
+    if (entry) await this.#openLesson(entry);
   }
 
   async #explore(): Promise<void> {
-    const entry = await this.#oneOf(this.#lessons);
-    if (entry) await this.#start(['explore', entry.id]);
+    const entry = await this.#chooseLesson(this.#lessons);
+    if (entry) await this.#spawnCommand(['explore', entry.id]);
   }
 
   async #search(): Promise<void> {
     const { wordToSearch, nothingFound } = words().menu;
-    const isIn = (word: string) => (entry: CatalogueEntry) =>
+    const contains = (word: string) => (entry: CatalogueEntry) =>
       JSON.stringify(entry).toLowerCase().includes(word.toLowerCase());
-    const word = await this.asking.enter(wordToSearch, undefined, (text) =>
-      this.#lessons.some(isIn(text)) ? null : nothingFound,
+    const word = await this.prompter.input(wordToSearch, undefined, (text) =>
+      this.#lessons.some(contains(text)) ? null : nothingFound,
     );
-    const entry = await this.#oneOf(this.#lessons.filter(isIn(word)));
-    if (entry) await this.#lesson(entry);
+    const entry = await this.#chooseLesson(this.#lessons.filter(contains(word)));
+    if (entry) await this.#openLesson(entry);
   }
 
-  /** Null for none of them. */
-  #oneOf(entries: readonly CatalogueEntry[]): Promise<CatalogueEntry | null> {
+  /** Returns null if the user goes back. */
+  #chooseLesson(entries: readonly CatalogueEntry[]): Promise<CatalogueEntry | null> {
     const { back, whichLesson } = words().menu;
     const { done, last } = this.progress.read();
     const choices = entries.map((entry) => ({
       value: entry,
       name: `${done.includes(entry.id) ? '✓' : ' '} ${entry.title[this.lang]} (${entry.id})`,
     }));
-    const place = entries.find(({ id }) => id === last) ?? null;
-    return this.asking.choose<CatalogueEntry | null>(whichLesson, [...choices, { value: null, name: back }], place);
+    const lastChosen = entries.find(({ id }) => id === last) ?? null;
+    return this.prompter.choose<CatalogueEntry | null>(
+      whichLesson,
+      [...choices, { value: null, name: back }],
+      lastChosen,
+    );
   }
 
-  async #lesson({ id, title }: CatalogueEntry): Promise<void> {
+  async #openLesson({ id, title }: CatalogueEntry): Promise<void> {
     const { how, ways, back } = words().menu;
-    const all = (Object.keys(ways) as Way[]).map((way) => ({ value: way, name: ways[way] }));
-    const way = await this.asking.choose<Way | null>(how(title[this.lang]), [...all, { value: null, name: back }]);
-    if (way === null) return;
+    const all = (Object.keys(ways) as LessonMode[]).map((mode) => ({ value: mode, name: ways[mode] }));
+    const mode = await this.prompter.choose<LessonMode | null>(how(title[this.lang]), [
+      ...all,
+      { value: null, name: back },
+    ]);
+    if (mode === null) return;
     const progress = { ...this.progress.read(), last: id };
     const { done } = progress;
     this.progress.write(progress);
-    const code = await this.#start(way === 'explore' || way === 'run' ? [way, id] : ['run', id, `--${way}`]);
-    if (way !== 'explore' && code === exitCodes.asAnnounced && !done.includes(id)) {
+    const code = await this.#spawnCommand(mode === 'explore' || mode === 'run' ? [mode, id] : ['run', id, `--${mode}`]);
+    if (mode !== 'explore' && code === exitCodes.success && !done.includes(id)) {
       this.progress.write({ ...progress, done: [...done, id] });
     }
   }
 
-  /** Runs another command as somebody would who types it, and says how. */
-  async #start(args: readonly string[]): Promise<number> {
+  /** Prints the command line, so that the user learns it, and runs it in a child process. */
+  async #spawnCommand(args: readonly string[]): Promise<number> {
     const all = [
       ...args,
       '--lang',
@@ -132,9 +139,9 @@ class Visit {
       ...(this.plain ? [args[0] === 'explore' ? '--no-pager' : '--plain'] : []),
     ];
     process.stdout.write(`\n$ inbox-sim ${all.join(' ')}\n\n`);
-    // What is typed now is for the other process.
+    // Leave the input to the child process.
     process.stdin.pause();
-    const code = await leavingInterrupts(
+    const code = await ignoreCtrlCDuring(
       () =>
         new Promise<number>((resolve, reject) => {
           const child = spawn(process.execPath, [process.argv[1] ?? '', ...all], {
@@ -142,7 +149,7 @@ class Visit {
             env: { ...process.env, INBOX_SIM_MENU: '1' },
           });
           child.on('error', reject);
-          child.on('close', (ended) => resolve(ended ?? exitCodes.interrupted));
+          child.on('close', (exitCode) => resolve(exitCode ?? exitCodes.interrupted));
         }),
     );
     process.stdin.resume();

@@ -4,8 +4,8 @@ import { PromptCancelled } from '../terminal/prompt-cancelled.js';
 import type { ScenarioCommand, ScenarioFlags } from './scenario-command.js';
 
 /**
- * Opens stdout or the `--out` file for `write`, and returns the exit code. Converts errors of the run for the user. In
- * every case it then discards unfinished output and cleans up the server.
+ * Calls `write` with stdout or the `--out` file, and returns the exit code. Turns errors of the run into messages for
+ * the user. Even if `write` fails, it removes unfinished output and cleans up the server.
  */
 export async function withReportOutput(
   { file, flags, lang, engine }: ScenarioCommand<ScenarioFlags>,
@@ -15,7 +15,7 @@ export async function withReportOutput(
   try {
     return await write(output);
   } catch (error) {
-    if (error instanceof PromptCancelled) return error.code;
+    if (error instanceof PromptCancelled) return error.exitCode;
     throw explainError(error, file.name, lang);
   } finally {
     output.abandon();

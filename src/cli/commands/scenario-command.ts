@@ -18,8 +18,8 @@ export interface ScenarioCommand<Flags extends ScenarioFlags> {
 }
 
 /** Reads the file and starts PostgreSQL, which takes longest. Call this before importing the rest of the command. */
-export function startCommand<Flags extends ScenarioFlags>(wanted: string, flags: Flags): ScenarioCommand<Flags> {
+export function startCommand<Flags extends ScenarioFlags>(target: string, flags: Flags): ScenarioCommand<Flags> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  const file = readScenario(wanted);
+  const file = readScenario(target);
   return { file, flags, lang, engine: startEngine(flags) };
 }

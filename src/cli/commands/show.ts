@@ -10,12 +10,12 @@ export interface ShowFlags {
 }
 
 /** Writes a scenario as a script, without running it. */
-export async function show(wanted: string, flags: ShowFlags): Promise<number> {
+export async function show(target: string, flags: ShowFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const { columns } = surfaceOf(process.stdout, process.env, false);
   const output = standardOutput(process.stdout);
-  const { scenario } = await loadAndWarn(readScenario(wanted), lang);
-  output.put(await withoutSignalHandlers(() => renderScript(scenario, lang, columns)));
+  const { scenario } = await loadAndWarn(readScenario(target), lang);
+  output.write(await withoutSignalHandlers(() => renderScript(scenario, lang, columns)));
   await output.finish();
   return 0;
 }

@@ -10,11 +10,11 @@ import {
   warningCount,
 } from '../../report/validation.js';
 import { readableText } from '../../scenario/readable-text.js';
-import { exitCodes } from '../exit.js';
+import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
-import { scenariosNamed } from '../scenario-paths.js';
-import { diagnosticPlace, languageOf } from '../terminal/terminal.js';
+import { expandTargets } from '../scenario-paths.js';
+import { diagnosticLayoutOf, languageOf } from '../terminal/terminal.js';
 
 export interface ValidateFlags {
   readonly format: 'text' | 'json';
@@ -22,29 +22,29 @@ export interface ValidateFlags {
   readonly lang?: string;
 }
 
-/** Checks scenario files without running them: all bundled ones where none is named. Returns the exit code. */
+/** Validates scenarios without running them; by default, all lessons. Returns the exit code. */
 export async function validate(paths: readonly string[], flags: ValidateFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  const files = await withoutSignalHandlers(() => scenariosNamed(paths).map(check));
+  const files = await withoutSignalHandlers(() => expandTargets(paths).map(validateFile));
   const output = standardOutput(process.stdout);
-  output.put(
+  output.write(
     flags.format === 'json'
       ? renderValidationJson(files, lang)
-      : renderValidation(files, lang, diagnosticPlace(process.stdout, process.env)),
+      : renderValidation(files, lang, diagnosticLayoutOf(process.stdout, process.env)),
   );
   await output.finish();
-  const right = files.every(isRight) && !(flags.strict && warningCount(files) > 0);
-  return right ? exitCodes.asAnnounced : exitCodes.usage;
+  const isValid = files.every(isRight) && !(flags.strict && warningCount(files) > 0);
+  return isValid ? exitCodes.success : exitCodes.usage;
 }
 
-function check(wanted: string): CheckedFile {
+function validateFile(target: string): CheckedFile {
   try {
-    const { path, name, text } = readScenario(wanted);
+    const { path, name, text } = readScenario(target);
     const loaded = parseFile({ path, text });
     const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
     return { file: name, text: readableText(text), diagnostics, problem: null };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return { file: visible(wanted), text: '', diagnostics: [], problem: error.message };
+    return { file: visible(target), text: '', diagnostics: [], problem: error.message };
   }
 }

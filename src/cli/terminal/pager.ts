@@ -2,14 +2,14 @@ import { emitKeypressEvents, type Key } from 'node:readline';
 import type { Language } from '../../model/text.js';
 import { paintFor } from '../../report/text/paint.js';
 import { wordings } from '../../report/wording/wordings.js';
-import { exitCodes } from '../exit.js';
+import { exitCodes } from '../exit-codes.js';
 import type { Output } from '../output.js';
 import { PromptCancelled } from './prompt-cancelled.js';
 import { isInCi, surfaceOf } from './terminal.js';
 
 type Move = 'next' | 'back' | 'all' | 'quit';
 
-/** The Cyrillic letters lie on the same keys as the Latin ones. */
+/** The Cyrillic letters are the same keys in the Russian layout. */
 const keys: Readonly<Record<Move, readonly string[]>> = {
   next: ['space', 'return', 'enter', 'down', 'right', 'pagedown', 'j', 'n', 'о', 'т'],
   back: ['b', 'up', 'left', 'pageup', 'backspace', 'k', 'и', 'л'],
@@ -19,7 +19,7 @@ const keys: Readonly<Record<Move, readonly string[]>> = {
 
 export const clearLine = '\r\u001b[K';
 const clearScreen = '\u001b[H\u001b[J';
-const fewestRows = 5;
+const minRows = 5;
 
 interface PagerFlags {
   readonly pager: boolean;
@@ -28,7 +28,7 @@ interface PagerFlags {
   readonly out?: string;
 }
 
-/** The line that names the keys; null where the flags forbid pausing, or no person is there to press a key. */
+/** The line of key hints; null if the flags turn paging off or the terminal is not interactive. */
 export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Language): string | null {
   const { stdin, stdout, env } = process;
   if (!pager || plain || format !== 'text' || out !== undefined) return null;
@@ -38,40 +38,40 @@ export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Lan
   return paintFor(color).prompt(wordings[lang].story.pager.keys.slice(0, columns - 1));
 }
 
-/** Shows a finished text, and pauses between its paragraphs. @throws Dismissed on Ctrl-C. */
+/** Pages through a complete text, paragraph by paragraph. @throws PromptCancelled on Ctrl-C. */
 export async function page(text: string, output: Output, prompt: string | null): Promise<void> {
-  const pager = new Pager(output.put, prompt);
-  for (const block of text.split(/(?<=\n)(?=\n)/)) pager.put(block);
+  const pager = new Pager(output.write, prompt);
+  for (const block of text.split(/(?<=\n)(?=\n)/)) pager.add(block);
   await pager.finish();
 }
 
-/** Shows blocks of text until the screen is full, and then one for each key. What it has shown stays in the scrollback. */
+/** Prints blocks of text until the screen is full, then one block per keypress. The text stays in the scrollback. */
 export class Pager {
   readonly #lines: string[] = [];
-  /** The numbers of lines after which a block ends. */
-  readonly #ends: number[] = [];
+  /** The exclusive end index of each block in `#lines`. */
+  readonly #blockEnds: number[] = [];
   #shown = 0;
 
   constructor(
     readonly write: (text: string) => void,
-    /** The line that names the keys; null never pauses. */
+    /** The line of key hints; null turns paging off. */
     readonly prompt: string | null,
     /** Rows that stay free below the text. */
     readonly freeRows = 1,
   ) {}
 
-  put(block: string): void {
+  add(block: string): void {
     if (block === '') return;
     if (this.prompt === null) {
       this.write(block);
       return;
     }
     for (const line of block.slice(0, -1).split('\n')) this.#lines.push(line);
-    this.#ends.push(this.#lines.length);
+    this.#blockEnds.push(this.#lines.length);
     if (this.#lines.length <= this.#height) this.#showUpTo(this.#lines.length);
   }
 
-  /** Lets the reader page through the rest. Returns whether it was read to its end. @throws Dismissed on Ctrl-C. */
+  /** Pages through the rest. Returns whether the user reached the end. @throws PromptCancelled on Ctrl-C. */
   async finish(): Promise<boolean> {
     if (this.#isAtEnd) return true;
     if (this.#shown === 0) this.#move('next');
@@ -80,24 +80,24 @@ export class Pager {
     stdin.setRawMode(true);
     this.write(this.prompt ?? '');
     return new Promise((resolve, reject) => {
-      const leave = () => {
-        stdin.off('keypress', press).off('end', leave).setRawMode(false).pause();
+      const stop = () => {
+        stdin.off('keypress', onKeypress).off('end', stop).setRawMode(false).pause();
         resolve(this.#isAtEnd);
       };
-      const press = (text: string | undefined, key: Key) => {
+      const onKeypress = (text: string | undefined, key: Key) => {
         const move = moveOf(text, key);
         this.write(clearLine);
         if (key.ctrl && key.name === 'c') reject(new PromptCancelled(exitCodes.interrupted));
         if (move) this.#move(move);
-        if (move === 'quit' || this.#isAtEnd) leave();
+        if (move === 'quit' || this.#isAtEnd) stop();
         else this.write(this.prompt ?? '');
       };
-      stdin.on('keypress', press).on('end', leave).resume();
+      stdin.on('keypress', onKeypress).on('end', stop).resume();
     });
   }
 
   get #height(): number {
-    return Math.max(fewestRows, process.stdout.rows - this.freeRows);
+    return Math.max(minRows, process.stdout.rows - this.freeRows);
   }
 
   get #isAtEnd(): boolean {
@@ -108,9 +108,9 @@ export class Pager {
   #move(move: Move): void {
     const [shown, height] = [this.#shown, this.#height];
     if (move === 'all') this.#showUpTo(this.#lines.length);
-    if (move === 'next') this.#showUpTo(Math.min(this.#ends.find((end) => end > shown) ?? shown, shown + height));
+    if (move === 'next') this.#showUpTo(Math.min(this.#blockEnds.find((end) => end > shown) ?? shown, shown + height));
     if (move !== 'back' || shown <= height) return;
-    const end = Math.max(this.#ends.findLast((each) => each < shown) ?? 0, shown - height);
+    const end = Math.max(this.#blockEnds.findLast((each) => each < shown) ?? 0, shown - height);
     this.write(clearScreen);
     this.#shown = Math.max(0, end - height);
     this.#showUpTo(end);

@@ -3,22 +3,22 @@ import { clearLine } from './pager.js';
 const silenceMilliseconds = 2000;
 const refreshMilliseconds = 200;
 
-/** Says on a terminal how far work has come that has printed nothing for a while. */
+/** Shows progress on a terminal once a command has printed nothing for a while. */
 export class StatusLine {
-  #due = performance.now() + silenceMilliseconds;
+  #nextUpdateAt = performance.now() + silenceMilliseconds;
   #isShown = false;
 
   update(text: () => string): void {
-    if (!process.stderr.isTTY || process.env.TERM === 'dumb' || performance.now() < this.#due) return;
+    if (!process.stderr.isTTY || process.env.TERM === 'dumb' || performance.now() < this.#nextUpdateAt) return;
     process.stderr.write(clearLine + text());
     this.#isShown = true;
-    this.#due = performance.now() + refreshMilliseconds;
+    this.#nextUpdateAt = performance.now() + refreshMilliseconds;
   }
 
   /** Call it before printing anything else. */
   clear(): void {
     if (this.#isShown) process.stderr.write(clearLine);
     this.#isShown = false;
-    this.#due = performance.now() + silenceMilliseconds;
+    this.#nextUpdateAt = performance.now() + silenceMilliseconds;
   }
 }

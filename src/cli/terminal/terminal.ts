@@ -3,33 +3,33 @@ import { UsageError } from '../../app/errors.js';
 import { limits } from '../../base/limits.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
 import type { DiagnosticPlace } from '../../report/diagnostics.js';
-import { type ProgressFile, progressFile } from '../progress.js';
+import { type ProgressStore, progressFile } from '../progress.js';
 
-/** What is known of the place that output goes to. Off a terminal nothing of it depends on the machine. */
-export interface Surface {
+/** The width and colour support of an output. For pipes and files they are the same on every machine. */
+export interface Display {
   readonly columns: number;
   readonly color: ColorSupportLevel;
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const columnsElsewhere = 80;
+const defaultColumns = 80;
 
-/** `toFile`: the output goes into a file, whatever the standard output is. */
-export function surfaceOf(stream: NodeJS.WriteStream, environment: Environment, toFile: boolean): Surface {
-  const terminal = stream.isTTY === true && !toFile;
+/** Pass `toFile` if the output goes to a file instead of `stream`. */
+export function surfaceOf(stream: NodeJS.WriteStream, environment: Environment, toFile: boolean): Display {
+  const isTerminal = stream.isTTY === true && !toFile;
   return {
-    columns: terminal && stream.columns > 0 ? Math.min(stream.columns, limits.widestColumns) : columnsElsewhere,
+    columns: isTerminal && stream.columns > 0 ? Math.min(stream.columns, limits.widestColumns) : defaultColumns,
     color: toFile ? 0 : colorLevel(stream, environment),
   };
 }
 
-/** How diagnostics are laid out: whoever reads them from a pipe finds each in one line. */
-export function diagnosticPlace(stream: NodeJS.WriteStream, environment: Environment): DiagnosticPlace {
+/** Diagnostics wrap only on a terminal, so that a script gets each message on one line. */
+export function diagnosticLayoutOf(stream: NodeJS.WriteStream, environment: Environment): DiagnosticPlace {
   return { columns: surfaceOf(stream, environment, false).columns, wraps: stream.isTTY === true };
 }
 
-/** FORCE_COLOR goes before NO_COLOR, and both before what the terminal can do. */
+/** FORCE_COLOR overrides NO_COLOR, and both override the terminal's capabilities. */
 function colorLevel(stream: NodeJS.WriteStream, environment: Environment): ColorSupportLevel {
   const forced = environment.FORCE_COLOR;
   if (forced !== undefined) {
@@ -41,23 +41,22 @@ function colorLevel(stream: NodeJS.WriteStream, environment: Environment): Color
   return depth >= 24 ? 3 : depth >= 8 ? 2 : depth >= 4 ? 1 : 0;
 }
 
-/** Whether nobody is there to look: by custom, CI servers set CI. */
 export function isInCi({ CI = '' }: Environment): boolean {
   return !['', '0', 'false'].includes(CI.toLowerCase());
 }
 
-/** The flag, else INBOX_SIM_LANG, else on a terminal the menu's choice or the locale, else English. */
+/** In order of priority: the flag, INBOX_SIM_LANG, the menu's choice and the locale (terminals only), English. */
 export function languageOf(
   flag: string | undefined,
   stream: NodeJS.WriteStream,
   environment: Environment,
-  progress?: ProgressFile,
+  progress?: ProgressStore,
 ): Language {
-  const wanted = flag ?? environment.INBOX_SIM_LANG;
-  if (wanted) {
-    const known = LANGUAGES.find((language) => language === wanted);
+  const requested = flag ?? environment.INBOX_SIM_LANG;
+  if (requested) {
+    const known = LANGUAGES.find((language) => language === requested);
     if (known) return known;
-    throw new UsageError(`INBOX_SIM_LANG is "${wanted}"; it can be ${LANGUAGES.join(' or ')}`);
+    throw new UsageError(`INBOX_SIM_LANG is "${requested}"; it can be ${LANGUAGES.join(' or ')}`);
   }
   if (!stream.isTTY) return 'en';
   const { LC_ALL, LC_MESSAGES, LANG } = environment;

@@ -1,6 +1,5 @@
 import type { LimitOptions } from '../../../app/limits.js';
 
-/** The options of `compare`, as the command line gives them. */
 export interface CompareFlags extends LimitOptions {
   readonly format: 'text' | 'json';
   readonly lang?: string;

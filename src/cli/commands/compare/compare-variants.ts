@@ -3,7 +3,7 @@ import { findVariantPair } from '../../../app/variants.js';
 import { compare } from '../../../report/compare/comparison.js';
 import { renderComparisonJson } from '../../../report/compare/json.js';
 import { renderComparison } from '../../../report/compare/text.js';
-import { exitCodes } from '../../exit.js';
+import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
 import { surfaceOf } from '../../terminal/terminal.js';
@@ -12,7 +12,7 @@ import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import type { CompareFlags } from './compare-flags.js';
 
-/** Plays the scenario on two variants and writes the comparison. Whatever they violate, it ends with 0. */
+/** Plays the scenario with two variants and writes the comparison. Returns 0 even if they violate invariants. */
 export async function compareVariants(
   command: ScenarioCommand<CompareFlags>,
   names: readonly [string, string],
@@ -33,6 +33,6 @@ export async function compareVariants(
     });
     await page(text, output, pagerPrompt(flags, lang));
     await output.finish();
-    return exitCodes.asAnnounced;
+    return exitCodes.success;
   });
 }

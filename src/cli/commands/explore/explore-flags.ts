@@ -3,9 +3,8 @@ import type { LimitOptions } from '../../../app/limits.js';
 import { words } from '../../../app/words.js';
 import { parseDuration } from '../../../base/time.js';
 import { FAULT_KINDS, type FaultKind } from '../../../model/fault.js';
-import { wholeFlag } from '../../flag-values.js';
+import { parseInteger } from '../../flag-parsers.js';
 
-/** The options of `explore`, as the command line gives them. */
 export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'> {
   readonly variant?: string;
   readonly against?: string;
@@ -25,13 +24,13 @@ export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'> {
   readonly out?: string;
 }
 
-/** When to stop though something is left to find out. */
+/** When to stop an unfinished search. */
 export type Budget = { readonly schedules: number } | { readonly milliseconds: number };
 
-/** What a program that waits for its answers can tell from a mere change of turns. */
+/** Leaves out delays: to a program that awaits each reply, a delay looks like another schedule. */
 export const usualFaults: readonly FaultKind[] = ['crash-before', 'crash-after', 'lost-request', 'lost-reply', 'error'];
 
-/** The most of each that makes sense to ask for, and how many schedules are played where nobody says. */
+/** The limits of the flags. `schedules` is the default of `--budget`, not a limit. */
 export const exploreBounds = {
   faults: 9,
   processes: [1, 8],
@@ -41,12 +40,12 @@ export const exploreBounds = {
 } as const;
 
 /** @throws InvalidArgumentError */
-export function processesFlag(text: string): number {
-  return wholeFlag(text, exploreBounds.processes);
+export function parseProcesses(text: string): number {
+  return parseInteger(text, exploreBounds.processes);
 }
 
 /** @throws InvalidArgumentError */
-export function faultsFlag(text: string): readonly FaultKind[] {
+export function parseFaults(text: string): readonly FaultKind[] {
   if (text === 'all') return FAULT_KINDS;
   if (text === 'none') return [];
   const names = text.split(',').map((name) => name.trim());
@@ -56,7 +55,7 @@ export function faultsFlag(text: string): readonly FaultKind[] {
 }
 
 /** @throws InvalidArgumentError */
-export function budgetFlag(text: string): Budget {
+export function parseBudget(text: string): Budget {
   if (/^[1-9]\d{0,8}$/.test(text)) return { schedules: Number(text) };
   const milliseconds = parseDuration(text);
   if (milliseconds !== null && milliseconds > 0) return { milliseconds };

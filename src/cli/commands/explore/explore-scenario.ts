@@ -17,7 +17,7 @@ import { renderExploration } from '../../../report/explore/text.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { FreeWorld } from '../../../scenario/scenario-text.js';
-import { exitCodes } from '../../exit.js';
+import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
@@ -28,7 +28,7 @@ import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import type { ExploreFlags } from './explore-flags.js';
 
-/** Explores the scenario, with one variant or with two beside each other, and writes what was found. */
+/** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
   const { file, flags, lang } = command;
   const world = worldToExplore(await loadAndWarn(file, lang), flags);
@@ -46,35 +46,38 @@ async function exploreAndReport(
   output: Output,
 ): Promise<number> {
   const { file, flags, lang } = command;
-  const saved = flags.save === undefined ? null : fileOutput(flags.save, [file.path]);
+  const saveOutput = flags.save === undefined ? null : fileOutput(flags.save, [file.path]);
   const signal = interruptSignal();
   try {
     const engine = await unlessAborted(command.engine, signal);
     if (!engine) return signal.reason as number;
     const { server } = engine;
-    const first = await found(world, server, flags, file, lang, signal);
+    const first = await exploreVariant(world, server, flags, file, lang, signal);
     const variant = flags.against;
-    const second = variant === undefined ? null : await found({ ...world, variant }, server, flags, file, lang, signal);
+    const second =
+      variant === undefined ? null : await exploreVariant({ ...world, variant }, server, flags, file, lang, signal);
     const all = [first, ...(second ? [second] : [])];
-    const surface = surfaceOf(process.stdout, process.env, flags.out !== undefined);
-    if (flags.format === 'json') output.put(renderExplorationJson(second ? [first, second] : [first]));
-    else if (flags.format === 'markdown') output.put(renderExplorationMarkdown(all, lang));
+    const display = surfaceOf(process.stdout, process.env, flags.out !== undefined);
+    if (flags.format === 'json') output.write(renderExplorationJson(second ? [first, second] : [first]));
+    else if (flags.format === 'markdown') output.write(renderExplorationMarkdown(all, lang));
     else
       await page(
-        renderExploration(all, { ...surface, lang }),
+        renderExploration(all, { ...display, lang }),
         output,
-        signal.aborted || saved ? null : pagerPrompt(flags, lang),
+        signal.aborted || saveOutput ? null : pagerPrompt(flags, lang),
       );
     await output.finish();
-    const broken = all.find(({ exploration }) => exploration.counterexample) ?? first;
-    if (saved) await save(broken.exploration, saved, flags.save ?? '', lang);
-    return signal.aborted ? (signal.reason as number) : codeOf(all.map(({ exploration }) => verdictOf(exploration)));
+    const failing = all.find(({ exploration }) => exploration.counterexample) ?? first;
+    if (saveOutput) await saveCounterexample(failing.exploration, saveOutput, flags.save ?? '', lang);
+    return signal.aborted
+      ? (signal.reason as number)
+      : exitCodeOf(all.map(({ exploration }) => verdictOf(exploration)));
   } finally {
-    saved?.abandon();
+    saveOutput?.abandon();
   }
 }
 
-async function found(
+async function exploreVariant(
   world: FreeWorld,
   server: DatabaseServer,
   flags: ExploreFlags,
@@ -83,17 +86,17 @@ async function found(
   signal: AbortSignal,
 ): Promise<TokenedExploration> {
   const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0), budget, sample, seed } = flags;
-  const most = sample ?? ('schedules' in budget ? budget.schedules : null);
-  const progress = progressLine(lang, most);
+  const maxSchedules = sample ?? ('schedules' in budget ? budget.schedules : null);
+  const progress = createProgressLine(lang, maxSchedules);
   onInterrupt(() => progress.end());
-  const begun = nodeHost.milliseconds();
-  const enough = async ({ played, ...rest }: Progress) => {
-    progress.show({ played, ...rest }, nodeHost.milliseconds() - begun);
+  const startedAt = nodeHost.milliseconds();
+  const shouldStop = async ({ played, ...rest }: Progress) => {
+    progress.show({ played, ...rest }, nodeHost.milliseconds() - startedAt);
     await yieldIfDue();
     if (signal.aborted) return true;
-    return most === null
-      ? 'milliseconds' in budget && nodeHost.milliseconds() - begun >= budget.milliseconds
-      : played >= most;
+    return maxSchedules === null
+      ? 'milliseconds' in budget && nodeHost.milliseconds() - startedAt >= budget.milliseconds
+      : played >= maxSchedules;
   };
   const bound = {
     faults,
@@ -101,53 +104,58 @@ async function found(
     crashes: Math.min(crashes ?? maxFaults, maxFaults),
   };
   const chooser = sample === undefined ? undefined : createSeededChooser(seed);
-  const exploration = await explore(world, server, { bound, shouldStop: enough, chooser, signal }).finally(() =>
+  const exploration = await explore(world, server, { bound, shouldStop, chooser, signal }).finally(() =>
     progress.end(),
   );
   const { counterexample } = exploration;
   const token = counterexample && encodeReplayToken(world, counterexample);
   const replay = token && `inbox-sim run ${shellWord(file.wanted)} --replay ${token}`;
-  const own = [...new Set(world.scenario.processes.map(({ variant }) => variant))].join(', ');
-  return { name: world.variant ?? (own || world.scenario.id), exploration, token, replay };
+  const declaredVariants = [...new Set(world.scenario.processes.map(({ variant }) => variant))].join(', ');
+  return { name: world.variant ?? (declaredVariants || world.scenario.id), exploration, token, replay };
 }
 
-/** Told of on a terminal, and not more often than anybody can read. */
+/** The minimum interval between updates of the progress line. */
 const progressMilliseconds = 200;
 
-/** `most` schedules will be played at most; null where the time decides. */
-function progressLine(lang: Language, most: number | null) {
+/** `maxSchedules` is null if the budget is a duration. */
+function createProgressLine(lang: Language, maxSchedules: number | null) {
   const { stderr } = process;
-  let told = Number.NEGATIVE_INFINITY;
+  let shownAt = Number.NEGATIVE_INFINITY;
   return {
     show: ({ played, states, breaks }: Progress, milliseconds: number) => {
-      if (!stderr.isTTY || milliseconds - told < progressMilliseconds) return;
-      told = milliseconds;
+      if (!stderr.isTTY || milliseconds - shownAt < progressMilliseconds) return;
+      shownAt = milliseconds;
       const rate = Math.round((states / Math.max(1, milliseconds)) * 1000);
-      const [done = '', ...others] = [played, states, rate].map((number) => grouped(number, lang));
-      const [known = '', pace = ''] = others;
+      const [playedText = '', ...others] = [played, states, rate].map((number) => grouped(number, lang));
+      const [statesText = '', rateText = ''] = others;
       const text = wordings[lang].exploration.progress(
-        most === null ? done : `${done}/${grouped(most, lang)}`,
-        ...([known, pace, breaks] as const),
+        maxSchedules === null ? playedText : `${playedText}/${grouped(maxSchedules, lang)}`,
+        ...([statesText, rateText, breaks] as const),
       );
       stderr.write(`\r${text.slice(0, (stderr.columns || 80) - 1)}\u001b[K`);
     },
     end: () => {
-      if (told >= 0) stderr.write('\r\u001b[K');
+      if (shownAt >= 0) stderr.write('\r\u001b[K');
     },
   };
 }
 
-async function save({ counterexample }: Exploration, output: Output, name: string, lang: Language): Promise<void> {
+async function saveCounterexample(
+  { counterexample }: Exploration,
+  output: Output,
+  name: string,
+  lang: Language,
+): Promise<void> {
   if (!counterexample) {
     writeStderr(`inbox-sim: ${words().nothingToSave}\n`);
     return;
   }
-  output.put(counterexample.text);
+  output.write(counterexample.text);
   await output.finish();
   writeStderr(`${wordings[lang].exploration.saved(visible(name))}\n`);
 }
 
-function codeOf(verdicts: readonly ExplorationVerdict[]): number {
-  if (verdicts.includes('not-as-meant')) return exitCodes.notAsAnnounced;
-  return verdicts.includes('inconclusive') ? exitCodes.inconclusive : exitCodes.asAnnounced;
+function exitCodeOf(verdicts: readonly ExplorationVerdict[]): number {
+  if (verdicts.includes('not-as-meant')) return exitCodes.unexpected;
+  return verdicts.includes('inconclusive') ? exitCodes.inconclusive : exitCodes.success;
 }

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
 import { visible } from '../../../report/text/visible.js';
-import { exitCodes } from '../../exit.js';
+import { exitCodes } from '../../exit-codes.js';
 import { fileOutput, standardOutput } from '../../output.js';
-import { schemaFile, schemaPlace } from '../../schema-place.js';
+import { locateSchema, schemaFile } from '../../schema-location.js';
 import { writeStderr } from '../../stderr.js';
 import { languageOf } from '../../terminal/terminal.js';
-import { operations } from './templates/operations.js';
-import { program } from './templates/program.js';
+import { operationsTemplate } from './templates/operations.js';
+import { programTemplate } from './templates/program.js';
 import { TEMPLATES, type Template, type TemplateName } from './templates/template.js';
 
 export interface NewFlags {
@@ -20,44 +20,53 @@ export interface NewFlags {
   readonly input: boolean;
 }
 
-const templates: Readonly<Record<TemplateName, Template>> = { operations, program };
+const templates: Readonly<Record<TemplateName, Template>> = {
+  operations: operationsTemplate,
+  program: programTemplate,
+};
 
-/** Writes a scenario to start from. Returns the exit code. */
+/** Creates a scenario file from a template. Returns the exit code. */
 export async function newScenario(id: string | undefined, flags: NewFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (id !== undefined) checkId(id);
   checkFolder(flags.dir);
-  const wanted = await answers(id, flags);
-  if (!wanted) {
+  const choice = await resolveChoice(id, flags);
+  if (!choice) {
     writeStderr(`inbox-sim: ${words().nothingWritten}\n`);
     return exitCodes.interrupted;
   }
-  const file = `${wanted.id}.yaml`;
+  const file = `${choice.id}.yaml`;
   const path = join(flags.dir, file);
   refuseExisting(path);
-  const { reference, copyTo } = schemaPlace(flags.dir);
-  const written = templates[wanted.template](wanted.id, lang);
+  const { reference, copyTo } = locateSchema(flags.dir);
+  const text = templates[choice.template](choice.id, lang);
   if (copyTo !== null) await write(copyTo, readFileSync(schemaFile, 'utf8'));
-  await write(path, `# yaml-language-server: $schema=${reference}\n${written}`);
+  await write(path, `# yaml-language-server: $schema=${reference}\n${text}`);
   const output = standardOutput(process.stdout);
-  output.put(`${visible(path)}\n`);
+  output.write(`${visible(path)}\n`);
   await output.finish();
-  return exitCodes.asAnnounced;
+  return exitCodes.success;
 }
 
-interface Wanted {
+interface ScenarioChoice {
   readonly id: string;
   readonly template: TemplateName;
 }
 
-/** What the flags say and, on a terminal, the user; null where the user has pressed Ctrl-C or Ctrl-D. @throws UsageError */
-async function answers(id: string | undefined, flags: NewFlags): Promise<Wanted | null> {
+/**
+ * Takes the id and the template from the arguments, or prompts for them. Returns null if the user cancels.
+ * @throws UsageError if one is missing and prompting is not possible.
+ */
+async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<ScenarioChoice | null> {
   const { template } = flags;
   if (id !== undefined && template !== undefined) return { id, template };
-  const mayAsk = flags.input && process.stdin.isTTY === true && process.stdout.isTTY === true && !process.env.CI;
-  if (mayAsk) {
+  const canPrompt = flags.input && process.stdin.isTTY === true && process.stdout.isTTY === true && !process.env.CI;
+  if (canPrompt) {
     const { askForScenario } = await import('./new-prompts.js');
-    return askForScenario({ id, template }, (name) => problemOfId(name) ?? existing(join(flags.dir, `${name}.yaml`)));
+    return askForScenario(
+      { id, template },
+      (name) => findIdProblem(name) ?? findPathConflict(join(flags.dir, `${name}.yaml`)),
+    );
   }
   throw new UsageError(
     id === undefined ? words().needsId : words().needsTemplate(TEMPLATES.map((name) => `--template ${name}`)),
@@ -65,35 +74,35 @@ async function answers(id: string | undefined, flags: NewFlags): Promise<Wanted 
 }
 
 function checkId(id: string): void {
-  const problem = problemOfId(id);
+  const problem = findIdProblem(id);
   if (problem !== null) throw new UsageError(problem);
 }
 
-/** The rule is that of the scenario language. */
-function problemOfId(id: string): string | null {
+/** The same rule as for `id` in the scenario grammar. */
+function findIdProblem(id: string): string | null {
   if (/^[a-z0-9][a-z0-9-]{0,63}$/.test(id)) return null;
   return words().wrongId(visible(id));
 }
 
 function checkFolder(folder: string): void {
-  const status = statSync(folder, { throwIfNoEntry: false });
-  if (!status) throw new UsageError(words().noFolder(visible(folder)));
-  if (!status.isDirectory()) throw new UsageError(words().notFolder(visible(folder)));
+  const stats = statSync(folder, { throwIfNoEntry: false });
+  if (!stats) throw new UsageError(words().noFolder(visible(folder)));
+  if (!stats.isDirectory()) throw new UsageError(words().notFolder(visible(folder)));
 }
 
-function existing(path: string): string | null {
+function findPathConflict(path: string): string | null {
   return existsSync(path) ? words().isThere(visible(path)) : null;
 }
 
 function refuseExisting(path: string): void {
-  const problem = existing(path);
+  const problem = findPathConflict(path);
   if (problem !== null) throw new UsageError(problem);
 }
 
 async function write(path: string, text: string): Promise<void> {
   const output = fileOutput(path);
   try {
-    output.put(text);
+    output.write(text);
     await output.finish();
   } finally {
     output.abandon();

@@ -5,13 +5,13 @@ import { checkVariant } from '../../../app/variants.js';
 import { words } from '../../../app/words.js';
 import type { Language } from '../../../model/text.js';
 import { startEngine } from '../../engine.js';
-import { exitCodes } from '../../exit.js';
-import { interruptByKey } from '../../interrupt.js';
+import { exitCodes } from '../../exit-codes.js';
+import { raiseSigint } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';
-import { Lines } from '../../terminal/lines.js';
+import { LineInput } from '../../terminal/line-input.js';
 import { languageOf, surfaceOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
-import { program } from '../new/templates/program.js';
+import { programTemplate } from '../new/templates/program.js';
 
 export interface PlayFlags extends LimitOptions {
   readonly variant?: string;
@@ -19,10 +19,10 @@ export interface PlayFlags extends LimitOptions {
   readonly plain?: boolean;
 }
 
-/** Lets somebody type steps, in the world of a scenario or in a small one of its own. Returns the exit code. */
-export async function play(wanted: string | undefined, flags: PlayFlags): Promise<number> {
+/** Plays the steps that the user types, with the setup of the given or the default scenario. Returns the exit code. */
+export async function play(target: string | undefined, flags: PlayFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  const file = wanted === undefined ? ownWorld(lang) : readScenario(wanted);
+  const file = target === undefined ? defaultScenario(lang) : readScenario(target);
   const { scenario } = await loadAndWarn(file, lang);
   checkVariant(scenario, flags.variant);
   const { Sandbox } = await import('./sandbox.js');
@@ -34,52 +34,52 @@ export async function play(wanted: string | undefined, flags: PlayFlags): Promis
     ...{ processes: 1, asWritten: true, guest, guestGroup: scenario.branches[0]?.groups[0]?.name },
   };
   const options = { target: file.wanted, variant: world.variant, lang, server: null };
-  const look = { ...surfaceOf(process.stdout, process.env, false), tables: 'changed' as const };
-  const sandbox = new Sandbox(world, server, options, look, output);
-  output.put(`${words().sandbox.welcome}\n`);
-  const lines = linesOf(sandbox.vocabulary, flags.plain === true);
+  const textOptions = { ...surfaceOf(process.stdout, process.env, false), tables: 'changed' as const };
+  const sandbox = new Sandbox(world, server, options, textOptions, output);
+  output.write(`${words().sandbox.welcome}\n`);
+  const lines = openInput(sandbox.vocabulary, flags.plain === true);
   for (let line = await lines.next(); line !== null; line = await lines.next()) {
-    if (!(await sandbox.take(line))) break;
+    if (!(await sandbox.handleLine(line))) break;
   }
   lines.close();
   await output.finish();
-  return exitCodes.asAnnounced;
+  return exitCodes.success;
 }
 
-/** A consumer with an inbox, and an event that nobody has published yet. */
-function ownWorld(lang: Language): ScenarioFile {
-  return { wanted: 'sandbox', path: 'sandbox.yaml', name: 'sandbox', text: program('sandbox', lang) };
+/** A consumer with an inbox, and one unpublished event. */
+function defaultScenario(lang: Language): ScenarioFile {
+  return { wanted: 'sandbox', path: 'sandbox.yaml', name: 'sandbox', text: programTemplate('sandbox', lang) };
 }
 
-/** What is typed, with a history and completion where that is at a terminal. */
-function linesOf(vocabulary: readonly string[], plain: boolean): { next(): Promise<string | null>; close(): void } {
+/** On a terminal, the input has history and completion unless `plain` is set. */
+function openInput(vocabulary: readonly string[], plain: boolean): { next(): Promise<string | null>; close(): void } {
   const { stdin, stdout } = process;
-  if (!stdin.isTTY || !stdout.isTTY || plain) return new Lines(stdin);
+  if (!stdin.isTTY || !stdout.isTTY || plain) return new LineInput(stdin);
   const completer = (line: string): [string[], string] => {
     const word = /[\w.-]*$/.exec(line)?.[0] ?? '';
     return [vocabulary.filter((each) => each.startsWith(word)), word];
   };
-  const typed = createInterface({ input: stdin, output: stdout, completer, historySize: 500, prompt: '> ' });
+  const readline = createInterface({ input: stdin, output: stdout, completer, historySize: 500, prompt: '> ' });
   // Several lines may be pasted at once.
-  const lines = typed[Symbol.asyncIterator]();
-  let isAsking = false;
-  // Ctrl-C ends a step that is being played, leaves a line that has been begun, and an empty one altogether.
-  typed.on('SIGINT', () => {
-    if (!isAsking) interruptByKey();
-    else if (typed.line === '') typed.close();
+  const lines = readline[Symbol.asyncIterator]();
+  let isAtPrompt = false;
+  // Ctrl-C interrupts a running step. At the prompt it clears the line, or quits if the line is empty.
+  readline.on('SIGINT', () => {
+    if (!isAtPrompt) raiseSigint();
+    else if (readline.line === '') readline.close();
     else {
-      typed.write(null, { ctrl: true, name: 'e' });
-      typed.write(null, { ctrl: true, name: 'u' });
+      readline.write(null, { ctrl: true, name: 'e' });
+      readline.write(null, { ctrl: true, name: 'u' });
     }
   });
   return {
     next: async () => {
-      typed.prompt();
-      isAsking = true;
+      readline.prompt();
+      isAtPrompt = true;
       const { done, value } = await lines.next();
-      isAsking = false;
+      isAtPrompt = false;
       return done ? null : value;
     },
-    close: () => typed.close(),
+    close: () => readline.close(),
   };
 }

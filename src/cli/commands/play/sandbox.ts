@@ -14,7 +14,7 @@ import { type FreeWorld, guestName } from '../../../scenario/scenario-text.js';
 import type { ScheduledStep } from '../../../scenario/schedule.js';
 import { parseStep } from '../../../scenario/yaml/syntax.js';
 import type { Output } from '../../output.js';
-import { SavedScenarios } from '../../saved-scenarios.js';
+import { ScenarioSaver } from '../../scenario-saver.js';
 import { stepNotes, unfiredFaults } from '../run/step-notes.js';
 import { examplesOf, explainRefusal } from './typed-hints.js';
 import { readStep } from './typed-step.js';
@@ -29,12 +29,12 @@ const commandSynonyms = new Map(
   }).flatMap(([command, others]) => others.map((other) => [other, command])),
 );
 
-/** The session of `play`. Each typed step is played after all the earlier ones. */
+/** The session of `play`. Each new step replays all earlier steps from the start. */
 export class Sandbox {
-  readonly #lines: string[] = [];
-  /** The same as they were typed. */
-  readonly #typed: string[] = [];
-  readonly #saved: SavedScenarios;
+  readonly #yamlSteps: string[] = [];
+  /** The same steps as the user typed them. */
+  readonly #typedLines: string[] = [];
+  readonly #saver: ScenarioSaver;
   #played: ManualRun | null = null;
 
   constructor(
@@ -44,14 +44,14 @@ export class Sandbox {
     readonly textOptions: TextOptions,
     readonly output: Output,
   ) {
-    this.#saved = new SavedScenarios(options.lang);
+    this.#saver = new ScenarioSaver(options.lang);
   }
 
   get lang(): Language {
     return this.options.lang;
   }
 
-  /** Everything that may stand in a line, for completion. */
+  /** The words for tab completion. */
   get vocabulary(): string[] {
     const { processes, actors, events } = this.world.scenario;
     const names = [...processes, ...actors, ...events].map(({ name }) => name);
@@ -67,8 +67,8 @@ export class Sandbox {
     ];
   }
 
-  /** Does what a line says. Returns false where it says that this is enough. */
-  async take(line: string): Promise<boolean> {
+  /** Runs a command or a step. Returns false if the user quits. */
+  async handleLine(line: string): Promise<boolean> {
     const [, ...rest] = line.trim().split(/\s+/);
     const command = line.trim().toLowerCase().replace(/;$/, '');
     const [word = ''] = (commandSynonyms.get(command) ?? command).split(/\s+/);
@@ -79,7 +79,7 @@ export class Sandbox {
     else if (word === 'look') await this.#look();
     else if (word === 'judge') await this.#judge();
     else if (word === 'save') await this.#save(rest.join(' ') || `${this.world.scenario.id}-by-hand.yaml`);
-    else await this.#step(line.trim());
+    else await this.#addStep(line.trim());
     return true;
   }
 
@@ -90,12 +90,12 @@ export class Sandbox {
     const typical = ['produce', 'run', 'fault', 'until', 'crash', 'restart', 'commit-offset', 'advance'] as const;
     const names = (kind: 'processes' | 'actors' | 'events' | 'databases', all: readonly { readonly name: string }[]) =>
       all.length === 0 ? [] : [here(kind, all.map(({ name }) => name).join(', '))];
-    this.#put([
+    this.#print([
       ...Object.entries(commands).map(([word, meaning]) => `${word.padEnd(7)}${meaning}`),
       '',
       steps,
       ...typical.flatMap((key) => (examples[key] ? `  ${examples[key]}` : [])),
-      ...this.#wrapped([guest(this.world.guest, this.world.guestGroup), here('faults', FAULT_KINDS.join(', '))], 0),
+      ...this.#wrap([guest(this.world.guest, this.world.guestGroup), here('faults', FAULT_KINDS.join(', '))], 0),
       ...names('processes', processes),
       ...names('actors', actors),
       ...names('events', events),
@@ -103,49 +103,49 @@ export class Sandbox {
     ]);
   }
 
-  async #step(line: string): Promise<void> {
+  async #addStep(line: string): Promise<void> {
     // An offset without a partition needs the current state.
-    if (/offset|seek/i.test(line)) await this.#current();
+    if (/offset|seek/i.test(line)) await this.#currentRun();
     const { yaml, verb } = readStep(line, this.world.scenario, (consumer) => this.#defaultPartition(consumer));
     const { diagnostics } = parseStep(yaml);
     const played =
-      diagnostics.length > 0 ? { problems: diagnostics, refused: null } : await this.#play([...this.#lines, yaml]);
+      diagnostics.length > 0 ? { problems: diagnostics, refused: null } : await this.#play([...this.#yamlSteps, yaml]);
     const isStopped = 'run' in played && played.run.trace.some(({ kind }) => kind === 'run-stopped');
     if ('problems' in played) {
-      this.#put(this.#wrapped(explainRefusal(line, verb, played, this.world.scenario, this.lang), 0));
+      this.#print(this.#wrap(explainRefusal(line, verb, played, this.world.scenario, this.lang), 0));
       return;
     }
-    const number = this.#lines.length + 1;
-    // What PostgreSQL was given up for cannot be played before other steps.
+    const number = this.#yamlSteps.length + 1;
+    // Do not keep a step that stopped the run: no later step could follow it.
     if (!isStopped) {
-      this.#lines.push(yaml);
-      this.#typed.push(line);
+      this.#yamlSteps.push(yaml);
+      this.#typedLines.push(line);
       this.#played = played;
     }
     const { scenario, run } = played;
-    this.output.put(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
-    this.#put(this.#wrapped(stepNotes(played, number, this.lang), 3));
+    this.output.write(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
+    this.#print(this.#wrap(stepNotes(played, number, this.lang), 3));
   }
 
   /** The consumer's only partition with records or a committed offset. */
   #defaultPartition(consumer: string): number | null {
     const { processes, actors } = this.world.scenario;
-    const reader = [...processes, ...actors].find(({ name }) => name === consumer)?.reader;
+    const subscription = [...processes, ...actors].find(({ name }) => name === consumer)?.reader;
     const state = this.#played?.run.world;
-    const group = state?.groups.get(reader?.group ?? this.world.guestGroup ?? '');
+    const group = state?.groups.get(subscription?.group ?? this.world.guestGroup ?? '');
     if (!state || !group) return null;
     const [only, ...others] = (state.partitions.get(group.topic) ?? [])
-      .filter(({ partition }) => reader?.partitions?.includes(partition) ?? true)
+      .filter(({ partition }) => subscription?.partitions?.includes(partition) ?? true)
       .filter(({ partition, end }) => end > 0 || state.committed(group.name, group.topic, partition) !== null);
     return only && others.length === 0 ? only.partition : null;
   }
 
   /** Defines the guest only as far as the steps use it: an idle consumer would show up in reports and saved files. */
   #worldFor(lines: readonly string[]): FreeWorld {
-    const own = lines.filter((line) => line.includes(guestName));
-    const consumes = own.some((line) => /[:{]\s*(?:fetch|commit-offset|seek)\b/.test(line));
+    const guestLines = lines.filter((line) => line.includes(guestName));
+    const consumes = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek)\b/.test(line));
     const { guest, guestGroup, ...world } = this.world;
-    return own.length === 0 ? world : { ...world, guest, guestGroup: consumes ? guestGroup : undefined };
+    return guestLines.length === 0 ? world : { ...world, guest, guestGroup: consumes ? guestGroup : undefined };
   }
 
   #play(lines: readonly string[]) {
@@ -154,52 +154,52 @@ export class Sandbox {
 
   async #undo(): Promise<void> {
     const { undone, nothingToUndo } = words().sandbox;
-    this.#lines.pop();
-    const line = this.#typed.pop();
+    this.#yamlSteps.pop();
+    const line = this.#typedLines.pop();
     this.#played = null;
-    this.#put([line === undefined ? nothingToUndo : undone(visible(line))]);
+    this.#print([line === undefined ? nothingToUndo : undone(visible(line))]);
   }
 
-  async #current(): Promise<ManualRun | null> {
+  async #currentRun(): Promise<ManualRun | null> {
     if (this.#played) return this.#played;
-    const played = await this.#play(this.#lines);
+    const played = await this.#play(this.#yamlSteps);
     this.#played = 'run' in played ? played : null;
     return this.#played;
   }
 
   async #look(): Promise<void> {
-    const played = await this.#current();
+    const played = await this.#currentRun();
     if (!played) return;
-    // The end lets arrive what is on its way; what there is now is what the last step has left.
+    // The end of a run delivers the requests in flight, so cut the trace after the last step.
     const { trace } = played.run;
-    const last = trace.findIndex((event) => event.kind === 'step-ended' && event.step === this.#lines.length);
-    const past = trace.slice(0, this.#lines.length === 0 ? 1 : last + 1);
-    this.output.put(holdingsText(past, this.lang, this.textOptions));
+    const last = trace.findIndex((event) => event.kind === 'step-ended' && event.step === this.#yamlSteps.length);
+    const past = trace.slice(0, this.#yamlSteps.length === 0 ? 1 : last + 1);
+    this.output.write(holdingsText(past, this.lang, this.textOptions));
   }
 
   async #judge(): Promise<void> {
-    const played = await this.#current();
+    const played = await this.#currentRun();
     if (!played) return;
     const text = new Story(played.scenario, this.options, this.textOptions).verdicts(played.run);
-    this.output.put(text || `${words().sandbox.notJudged}\n`);
-    this.#put(this.#wrapped(unfiredFaults(played.run.trace), 3));
+    this.output.write(text || `${words().sandbox.notJudged}\n`);
+    this.#print(this.#wrap(unfiredFaults(played.run.trace), 3));
   }
 
   async #save(name: string): Promise<void> {
-    if (this.#lines.length === 0) {
-      this.#put([words().sandbox.nothingToSave]);
+    if (this.#yamlSteps.length === 0) {
+      this.#print([words().sandbox.nothingToSave]);
       return;
     }
-    const made = await scenarioToSave(this.#worldFor(this.#lines), stepsOf(this.#lines), this.server);
-    this.#put([await this.#saved.save(name, made)]);
+    const scenario = await scenarioToSave(this.#worldFor(this.#yamlSteps), stepsOf(this.#yamlSteps), this.server);
+    this.#print([await this.#saver.save(name, scenario)]);
   }
 
-  #wrapped(texts: readonly string[], indent: number): string[] {
+  #wrap(texts: readonly string[], indent: number): string[] {
     return texts.flatMap((text) => paragraph(text, indent, this.textOptions.columns));
   }
 
-  #put(lines: readonly string[]): void {
-    if (lines.length > 0) this.output.put(`${lines.join('\n')}\n`);
+  #print(lines: readonly string[]): void {
+    if (lines.length > 0) this.output.write(`${lines.join('\n')}\n`);
   }
 }
 

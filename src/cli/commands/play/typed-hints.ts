@@ -10,7 +10,7 @@ import { processVerbs, sqlKeywords, type Verb, verbs } from './typed-step.js';
 
 type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };
 
-/** Lines to type, with the names of this scenario. They prefer a process that `line` mentions. */
+/** Example lines that use the scenario's names. They prefer a process that `line` mentions. */
 export function examplesOf({ processes, actors, events, topics, branches, databases }: Scenario, line = ''): Examples {
   const running = processes.find(({ name }) => line.split(/[\s,:]/).includes(name)) ?? processes[0];
   const name = (running ?? actors[0])?.name;
@@ -70,17 +70,17 @@ function correctVerb(line: string, { processes, events }: Scenario): string | nu
   const [word = ''] = line.split(/\s/);
   const known = [...verbs.keys(), ...Object.keys(words().sandbox.commands), ...sqlKeywords];
   // Any two short words are close to each other; a typo rarely hits the first letter.
-  const [meant] = nearest(
+  const [suggestion] = nearest(
     word,
     known.filter((each) => each[0] === word[0]?.toLowerCase()),
   );
-  return meant ? meant + line.slice(word.length) : null;
+  return suggestion ? suggestion + line.slice(word.length) : null;
 }
 
 function correctName(line: string, [problem]: readonly Diagnostic[]): string | null {
   if (problem?.code !== 'unknown-name' && problem?.code !== 'unknown-key') return null;
   const wrong = problem.code === 'unknown-name' ? problem.args.name : problem.args.key;
-  const [meant] = problem.args.nearest;
-  const corrected = line.replaceAll(/[\w.-]+/g, (word) => (word === wrong ? (meant ?? word) : word));
+  const [suggestion] = problem.args.nearest;
+  const corrected = line.replaceAll(/[\w.-]+/g, (word) => (word === wrong ? (suggestion ?? word) : word));
   return corrected === line ? null : corrected;
 }

@@ -4,9 +4,9 @@ import { allOperations } from '../../../programs/operations.js';
 
 const withColon = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
 const faultKind = FAULT_KINDS.map((kind) => kind.replace('-', '[- ]')).join('|');
-const afterWords = new RegExp(`(?:,\\s*|\\s+)(?=${withColon}|(?:fault|with|as|label)\\s)`, 'g');
+const modifierStart = new RegExp(`(?:,\\s*|\\s+)(?=${withColon}|(?:fault|with|as|label)\\s)`, 'g');
 /** `fault` and `label` may be columns, so SQL ends only at something that cannot be SQL. */
-const afterSql = new RegExp(
+const modifierStartInSql = new RegExp(
   `(?:,\\s*|\\s+)(?=${withColon}|(?:(?:with )?fault|with) (?:\\{|(?:lost|crash|late)-|error \\d|delay \\d))`,
   'g',
 );
@@ -15,9 +15,9 @@ const afterSql = new RegExp(
 export function splitModifiers(line: string, isSql: boolean): [action: string, ...modifiers: string[]] {
   const parts: string[] = [];
   let from = 0;
-  for (const { index, 0: gap } of masked(line, isSql).matchAll(isSql ? afterSql : afterWords)) {
+  for (const { index, 0: gap } of maskNested(line, isSql).matchAll(isSql ? modifierStartInSql : modifierStart)) {
     const part = line.slice(from, index);
-    // A remark is free text, and "with fault" is one modifier.
+    // `say` and `ask` take free text, and "with fault" is one modifier.
     const isInText = /^(?:say|ask)\b/.test(part) && !/^,\s*[a-z-]+:/.test(line.slice(index));
     if (isInText || part === 'with') continue;
     parts.push(part);
@@ -28,7 +28,7 @@ export function splitModifiers(line: string, isSql: boolean): [action: string, .
 }
 
 /** The line with everything in quotes and brackets replaced by `_`. */
-function masked(line: string, isSql: boolean): string {
+function maskNested(line: string, isSql: boolean): string {
   const quoted = isSql ? /'[^']*'|"[^"]*"|(\$\w*\$).*?\1|--.*/g : /(?<!\w)'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/g;
   let depth = 0;
   return line
@@ -46,7 +46,10 @@ function modifierYaml(text: string): string {
   return `${name}: ${name === 'fault' ? faultYaml(value) : value}`;
 }
 
-/** Reads `commit lost-reply`, `lost reply on commit 2` and `commit: error 40001`. The scenario's grammar checks the names. */
+/**
+ * Translates `commit lost-reply`, `lost reply on commit 2` or `commit: error 40001`. The scenario grammar validates the
+ * names later.
+ */
 function faultYaml(text: string): string {
   if (text.startsWith('{')) return text.replaceAll(/:(?=\S)/g, ': ');
   const words = text

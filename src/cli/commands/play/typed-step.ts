@@ -12,7 +12,7 @@ export interface TypedStep {
   readonly verb: Verb | null;
 }
 
-/** The partition for an offset that names none; null if it is ambiguous. */
+/** The partition to use if the user gives only an offset; null if it is ambiguous. */
 export type DefaultPartition = (consumer: string) => number | null;
 
 const synonyms: readonly (readonly [Verb, ...string[]])[] = [
@@ -50,7 +50,10 @@ export const processVerbs: readonly Verb[] = [
 ];
 const consumerVerbs: readonly Verb[] = ['fetch', 'commit-offset', 'seek', 'join', 'leave'];
 
-/** Translates a typed line, `[actor] verb [object][, modifiers]` or SQL, into a step. The scenario's grammar checks the result. */
+/**
+ * Translates a typed line, `[actor] verb [object][, modifiers]` or SQL, into a step. The scenario grammar validates the
+ * result later.
+ */
 export function readStep(typed: string, scenario: Scenario, partitionOf: DefaultPartition): TypedStep {
   const line = typed.replace(/^-\s+/, '');
   const [actor, rest] = splitActor(line, scenario);
@@ -66,10 +69,10 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
     .replace(/;$/, '')
     .replace(/^-9 (?=[a-z][\w.-]*$)/i, '');
   if (WORLD_STEPS.some((each) => each === verb))
-    return step(worldStep(verb, `${actor ?? ''} ${object}`.trim(), scenario));
+    return step(worldStepYaml(verb, `${actor ?? ''} ${object}`.trim(), scenario));
   const name = actor ?? (consumerVerbs.includes(verb) ? guestName : 'publisher');
   if (object === '' && ['fetch', 'join', 'leave'].includes(verb)) return step(`${name}: ${verb}`);
-  return step(`${name}: { ${verb}: ${operand(verb, object, scenario, partitionOf(name))} }`);
+  return step(`${name}: { ${verb}: ${operandYaml(verb, object, scenario, partitionOf(name))} }`);
 }
 
 function splitActor(line: string, { processes, actors }: Scenario): [actor: string | null, rest: string] {
@@ -83,18 +86,18 @@ function splitActor(line: string, { processes, actors }: Scenario): [actor: stri
   return isActor ? [word, rest] : [null, line];
 }
 
-/** Two words come first: `commit offset` and `delete records` are not SQL. */
+/** Tries two-word verbs first, so that `commit offset` and `delete records` are not taken for SQL. */
 function splitVerb(text: string): [verb: Verb | null, rest: string] {
   const [, first, second, afterTwo = ''] = /^([a-z]+)[\s_-]+([a-z]+)(?![\w-]):?(.*)$/is.exec(text) ?? [];
-  const long = verbs.get(`${first}-${second}`.toLowerCase());
-  if (long) return [long, afterTwo.trim()];
+  const twoWordVerb = verbs.get(`${first}-${second}`.toLowerCase());
+  if (twoWordVerb) return [twoWordVerb, afterTwo.trim()];
   if (sqlStart.test(text) || /^fetch\s.*\b(?:from|in)\s+\w+;?$/i.test(text)) return ['sql', text];
   const [, word = '', afterOne = ''] = /^([a-z]+)(?![\w-]):?(.*)$/is.exec(text) ?? [];
   const verb = verbs.get(word.toLowerCase());
   return verb ? [verb, afterOne.trim()] : [null, text];
 }
 
-function worldStep(verb: Verb, object: string, { processes, branches }: Scenario): string {
+function worldStepYaml(verb: Verb, object: string, { processes, branches }: Scenario): string {
   if (object === 'broker' && verb === 'crash') return 'broker: down';
   if (object === 'broker' && verb === 'restart') return 'broker: up';
   if (verb === 'advance')
@@ -109,14 +112,15 @@ function worldStep(verb: Verb, object: string, { processes, branches }: Scenario
   return `${verb}: ${withBraces(object) || onlyName(candidates)}`;
 }
 
-function operand(verb: Verb, object: string, { events }: Scenario, defaultPartition: number | null): string {
+function operandYaml(verb: Verb, object: string, { events }: Scenario, defaultPartition: number | null): string {
   if (verb === 'produce' || verb === 'enqueue') {
     const [, event, count] = /^(\S+)\s+(?:x\s*)?(\d+)(?: times)?$/.exec(object) ?? [];
     return count ? `{ event: ${event}, count: ${count} }` : withBraces(object) || onlyName(events);
   }
-  const named = /,?\s*\(?(?:(?:on|in|from|for)\s+)?partition:?\s+(\d+)\)?,?/;
-  const partition = named.exec(object)?.[1];
-  const [isPlain, number] = /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/.exec(` ${object.replace(named, '')}`) ?? [];
+  const partitionPattern = /,?\s*\(?(?:(?:on|in|from|for)\s+)?partition:?\s+(\d+)\)?,?/;
+  const partition = partitionPattern.exec(object)?.[1];
+  const [isPlain, number] =
+    /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/.exec(` ${object.replace(partitionPattern, '')}`) ?? [];
   if (verb === 'fetch' && isPlain && partition) return `{ ${number ? `max: ${number}, ` : ''}partition: ${partition} }`;
   if ((verb !== 'commit-offset' && verb !== 'seek') || !number) return withBraces(object);
   const chosen = partition ?? defaultPartition;

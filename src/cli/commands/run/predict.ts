@@ -5,22 +5,22 @@ import type { Story } from '../../../report/story/story.js';
 import { visible } from '../../../report/text/visible.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { WorldState } from '../../../trace/world-state.js';
-import { exitCodes } from '../../exit.js';
+import { exitCodes } from '../../exit-codes.js';
 import type { Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
-import { type Answers, answersFrom } from './answers.js';
+import { type AnswerSource, openAnswerSource } from './answer-source.js';
 
-/** What was asked and answered, for the instructor. */
-interface Answered {
+/** One question and its answer in the `--answers` file. */
+interface AnswerRecord {
   readonly branch: string | null;
   readonly step: number;
   readonly question: string;
   readonly options: readonly string[];
-  /** The words of each option. */
+  /** The text of each option. */
   readonly words: readonly string[];
-  /** Null where no answer was given. */
+  /** Null if the user gave no valid answer. */
   readonly given: string | null;
   readonly right: string;
 }
@@ -32,40 +32,43 @@ interface AnswersDocument {
   readonly scenario: { readonly id: string; readonly hash: string };
   readonly variant: string | null;
   readonly right: number;
-  readonly answers: readonly Answered[];
+  readonly answers: readonly AnswerRecord[];
 }
 
 interface PredictOptions {
   readonly output: Output;
   readonly answersFile: Output | null;
   readonly plain: boolean;
-  /** Of the pager; null never pauses. */
+  /** The pager's line of key hints; null turns paging off. */
   readonly prompt: string | null;
 }
 
-/** Rows that a question's answers and the line of keys take below the text. */
+/** Rows reserved below the text for the options and the key hints. */
 const promptRows = 8;
 
-/** Tells finished runs step by step, and asks before each decisive step. Returns the exit code where the reader has left, else null. */
+/**
+ * Shows finished runs step by step, with a question before each decisive step. Returns an exit code if the user quits
+ * early, otherwise null.
+ */
 export async function predict(story: Story, runs: readonly Run[], options: PredictOptions): Promise<number | null> {
   const shown = runs.filter(({ branch }) => story.shows(branch));
   const questions = quizOf(story, shown);
   const quiz = new QuizSession(story, options);
   try {
     if (shown[0]) quiz.begin(shown[0].world);
-    for (const [index, run] of shown.entries()) await quiz.tell(run, questions[index] ?? []);
+    for (const [index, run] of shown.entries()) await quiz.showRun(run, questions[index] ?? []);
     await quiz.close(runs);
     return null;
   } catch (error) {
     if (!(error instanceof PromptCancelled)) throw error;
-    // A quiz that was left early says nothing about the scenario.
-    return error.code || exitCodes.inconclusive;
+    // An unfinished quiz gives no verdict on the scenario.
+    return error.exitCode || exitCodes.inconclusive;
   } finally {
     quiz.answers.close();
     const { answered } = quiz;
     const { score, nothingToAsk } = story.look.wording.prediction;
     const right = answered.filter((each) => each.given === each.right).length;
-    options.output.put(
+    options.output.write(
       block(story.look.prose(questions.flat().length === 0 ? nothingToAsk : score(right, answered.length), 0)),
     );
     const { id, hash } = story.scenario;
@@ -77,55 +80,55 @@ export async function predict(story: Story, runs: readonly Run[], options: Predi
       right,
       answers: answered,
     };
-    options.answersFile?.put(`${JSON.stringify(document, null, 2)}\n`);
+    options.answersFile?.write(`${JSON.stringify(document, null, 2)}\n`);
   }
 }
 
 /** Titles and the summaries of variants would give answers away, so a quiz shows neither before its end. */
 class QuizSession {
-  readonly answers: Answers;
-  readonly answered: Answered[] = [];
+  readonly answers: AnswerSource;
+  readonly answered: AnswerRecord[] = [];
   #pager: Pager;
 
   constructor(
     readonly story: Story,
     readonly options: PredictOptions,
   ) {
-    this.answers = answersFrom(process.stdin, process.stdout, options.plain);
+    this.answers = openAnswerSource(process.stdin, process.stdout, options.plain);
     this.#pager = this.#newPager();
   }
 
   begin(world: WorldState): void {
     const { paint, wording } = this.story.look;
-    this.#pager.put(`${[paint.heading(wording.prediction.title), ...this.story.cast(world)].join('\n')}\n`);
+    this.#pager.add(`${[paint.heading(wording.prediction.title), ...this.story.cast(world)].join('\n')}\n`);
   }
 
-  async tell(run: Run, questions: readonly QuizQuestion[]): Promise<void> {
+  async showRun(run: Run, questions: readonly QuizQuestion[]): Promise<void> {
     const { story } = this;
     const { look } = story;
     const { branches } = story.scenario;
     if (story.branch(run.branch) !== '') {
       const heading = look.wording.prediction.branch(branches.indexOf(run.branch) + 1, branches.length);
-      this.#pager.put(block(look.prose(heading, 0).map(look.paint.heading)));
+      this.#pager.add(block(look.prose(heading, 0).map(look.paint.heading)));
     }
     const byStep = new Map(questions.map((question) => [question.step, question]));
     const world = new WorldState();
     for (const event of run.trace) {
       world.apply(event);
-      const [sharedSteps, asked, text] = story.see(withoutQuiz(event), world);
+      const [sharedSteps, questionText, text] = story.see(withoutQuiz(event), world);
       if (text === '') continue;
       const question = byStep.get(world.step);
-      this.#pager.put(sharedSteps);
+      this.#pager.add(sharedSteps);
       if (question) await this.#ask(question, run);
       // A blank line sets the step apart from the feedback.
-      this.#pager.put(question ? (asked + text).replace(/^\n?/, '\n') : asked + text);
+      this.#pager.add(question ? (questionText + text).replace(/^\n?/, '\n') : questionText + text);
     }
-    this.#pager.put(story.branchEnd(run));
+    this.#pager.add(story.branchEnd(run));
   }
 
   async close(runs: readonly Run[]): Promise<void> {
-    this.#pager.put(this.story.comparison(runs));
-    this.#pager.put(this.story.closing(runs));
+    this.#pager.add(this.story.comparison(runs));
+    this.#pager.add(this.story.closing(runs));
     await this.#pager.finish();
   }
 
@@ -133,12 +136,12 @@ class QuizSession {
     const { look } = this.story;
     const { step, lead, text, options, right } = question;
     const { prediction } = look.wording;
-    const listed = this.answers.isSilent
+    const listed = this.answers.needsPrintedOptions
       ? options.flatMap(({ code, words }) =>
           look.fact(words === code || words.startsWith(`${code}:`) ? words : `${code}: ${words}`, 5),
         )
       : [];
-    this.#pager.put(block([...look.prose(look.wording.question(text)).map(look.paint.question), ...lead, ...listed]));
+    this.#pager.add(block([...look.prose(look.wording.question(text)).map(look.paint.question), ...lead, ...listed]));
     if (!(await this.#pager.finish())) throw new PromptCancelled(exitCodes.inconclusive);
     const line = await this.answers.choose(
       prediction.yourAnswer,
@@ -159,12 +162,12 @@ class QuizSession {
     });
     // A new screenful begins with the feedback, so that it cannot scroll away unread.
     this.#pager = this.#newPager();
-    this.#pager.put(block(feedbackLines(question, given, look)));
+    this.#pager.add(block(feedbackLines(question, given, look)));
   }
 
   #newPager(): Pager {
     const { output, prompt } = this.options;
-    return new Pager(output.put, prompt, promptRows);
+    return new Pager(output.write, prompt, promptRows);
   }
 }
 

@@ -1,7 +1,6 @@
 import type { LimitOptions } from '../../../app/limits.js';
 import type { TableChoice } from '../../../report/story/look.js';
 
-/** The options of `run`, as the command line gives them. */
 export interface RunFlags extends LimitOptions {
   readonly variant?: string;
   readonly format: 'text' | 'json';
@@ -18,8 +17,8 @@ export interface RunFlags extends LimitOptions {
   readonly replay?: string;
   readonly predict?: boolean;
   readonly step?: boolean;
-  /** Questions are asked line by line. */
+  /** Use line-based prompts instead of menus. */
   readonly plain?: boolean;
-  /** Where the answers go, as JSON. */
+  /** The JSON file to write the quiz answers to. */
   readonly answers?: string;
 }

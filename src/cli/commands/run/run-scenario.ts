@@ -15,7 +15,7 @@ import { visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
 import { overallVerdict } from '../../../suite/play.js';
-import { exitCodes } from '../../exit.js';
+import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
@@ -27,7 +27,7 @@ import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import type { RunFlags } from './run-flags.js';
-import type { Stepping } from './step.js';
+import type { Stepper } from './stepper.js';
 
 /** The inputs that all modes of `run` share. */
 interface RunContext {
@@ -35,7 +35,7 @@ interface RunContext {
   readonly server: DatabaseServer;
   readonly flags: RunFlags;
   readonly options: RunOptionsShown;
-  readonly look: TextOptions;
+  readonly textOptions: TextOptions;
   readonly output: Output;
 }
 
@@ -46,32 +46,32 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   const loaded = flags.replay === undefined ? original : await loadReplay(original, flags.replay);
   const { scenario } = loaded;
   checkVariant(scenario, flags.variant);
-  const look = textOptionsOf(scenario, flags, lang);
+  const textOptions = textOptionsOf(scenario, flags, lang);
   return withReportOutput(command, async (output) => {
     const engine = await command.engine;
     const { server, about } = engine;
     const options = { target: file.wanted, variant: flags.variant ?? null, lang, server: about };
-    const context = { loaded, server, flags, options, look, output };
+    const context = { loaded, server, flags, options, textOptions, output };
     if (flags.step) return stepThrough(context);
-    if (flags.predict) return predictScenario(context);
-    const { runs, isRead } =
+    if (flags.predict) return runQuiz(context);
+    const { runs, wasReadToEnd } =
       flags.format === 'json'
-        ? { runs: await playLoaded(loaded, server, { variant: flags.variant }), isRead: true }
-        : await runAloud(context);
+        ? { runs: await playLoaded(loaded, server, { variant: flags.variant }), wasReadToEnd: true }
+        : await streamReport(context);
     if (flags.format === 'json') {
       await engine.close();
-      output.put(await withoutSignalHandlers(() => renderJson({ scenario, runs, options })));
+      output.write(await withoutSignalHandlers(() => renderJson({ scenario, runs, options })));
     }
     await output.finish();
     writeStderr(renderNotes(loaded, runs));
     // The menu counts a lesson as done by its exit code.
-    return !isRead && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : codeOf(runs);
+    return !wasReadToEnd && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : exitCodeOf(runs);
   });
 }
 
 function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): TextOptions {
   const { tables, sql, payloads, out } = flags;
-  const branch = flags.branch === undefined ? undefined : wantedBranch(scenario, flags.branch, lang);
+  const branch = flags.branch === undefined ? undefined : resolveBranch(scenario, flags.branch, lang);
   return {
     ...surfaceOf(process.stdout, process.env, out !== undefined),
     tables,
@@ -82,68 +82,69 @@ function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): Tex
   };
 }
 
-/** A branch by its number or its name. @throws UsageError */
-function wantedBranch({ branches }: Scenario, wanted: string, lang: Language): number | 'all' {
+/** Resolves `--branch` to a 1-based number or `all`. @throws UsageError */
+function resolveBranch({ branches }: Scenario, requested: string, lang: Language): number | 'all' {
   const number =
-    branches.findIndex((_, index) => String(index + 1) === wanted) + 1 ||
-    branches.findIndex(({ name }) => name === wanted) + 1;
+    branches.findIndex((_, index) => String(index + 1) === requested) + 1 ||
+    branches.findIndex(({ name }) => name === requested) + 1;
   if (number > 0) return number;
-  if (wanted === 'all') return wanted;
+  if (requested === 'all') return requested;
   const known = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
-  throw new UsageError(visible(wordings[lang].story.unknownBranch(wanted, known.join(', '))));
+  throw new UsageError(visible(wordings[lang].story.unknownBranch(requested, known.join(', '))));
 }
 
-/** The schedule that `explore` has found, in the world of the scenario. @throws UsageError where the token says none. */
+/** Applies a replay token from `explore` to the scenario. @throws UsageError if the token does not fit. */
 async function loadReplay(original: LoadedScenario, token: string): Promise<LoadedScenario> {
   const { file, scenario, lang } = original;
-  const { applyReplayToken: replayedText } = await import('../../../explore/replay.js');
-  const told = replayedText(file.text, scenario, token);
-  if ('problem' in told) throw new UsageError(words().replay[told.problem](scenario.id));
-  const replay = { ...file, name: `${file.name} --replay`, text: told.text };
+  const { applyReplayToken } = await import('../../../explore/replay.js');
+  const applied = applyReplayToken(file.text, scenario, token);
+  if ('problem' in applied) throw new UsageError(words().replay[applied.problem](scenario.id));
+  const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
   return { ...(await loadAndWarn(replay, lang)), file };
 }
 
-/** Lets somebody at a terminal go through a branch. The code is that of the run where it was seen to its end as it is. */
-async function stepThrough({ loaded, server, flags, options, look, output }: RunContext): Promise<number> {
+/** Runs `--step`. The exit code reflects the run's verdict only if the user reaches the end without changes. */
+async function stepThrough({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
   const { scenario, file, lang } = loaded;
-  const { talk } = await import('../../terminal/talk.js');
-  const { chosenBranch, Stepping: Steps } = await import('./step.js');
-  const { SteppingScreen } = await import('./step-screen.js');
-  const asking = talk(flags.plain === true);
-  let stepping: Stepping | null = null;
+  const { createPrompter } = await import('../../terminal/prompter.js');
+  const { chooseBranch, Stepper } = await import('./stepper.js');
+  const { StepScreen } = await import('./step-screen.js');
+  const prompter = createPrompter(flags.plain === true);
+  let stepper: Stepper | null = null;
   try {
-    const named = typeof look.branch === 'number' ? scenario.branches[look.branch - 1] : undefined;
-    const branch = named ?? (await chosenBranch(scenario, lang, asking));
+    const named = typeof textOptions.branch === 'number' ? scenario.branches[textOptions.branch - 1] : undefined;
+    const branch = named ?? (await chooseBranch(scenario, lang, prompter));
     const world = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
-    const written = () => runBranch(scenario, branch, server, { variant: flags.variant });
-    const screen = new SteppingScreen(
+    const runOriginal = () => runBranch(scenario, branch, server, { variant: flags.variant });
+    const screen = new StepScreen(
       scenario,
       options,
-      { ...look, branch: scenario.branches.indexOf(branch) + 1 },
+      { ...textOptions, branch: scenario.branches.indexOf(branch) + 1 },
       output,
-      written,
+      runOriginal,
     );
-    stepping = await Steps.begin(world, server, screen, asking);
-    await stepping.go();
-    if (!stepping.isOver) return exitCodes.inconclusive;
-    return stepping.isChanged ? exitCodes.asAnnounced : codeOf([await written()]);
+    stepper = await Stepper.begin(world, server, screen, prompter);
+    await stepper.run();
+    if (!stepper.isAtEnd) return exitCodes.inconclusive;
+    return stepper.isChanged ? exitCodes.success : exitCodeOf([await runOriginal()]);
   } catch (error) {
-    // What was left before its end says nothing about the scenario.
-    if (error instanceof PromptCancelled) return error.code || (stepping?.isOver ? error.code : exitCodes.inconclusive);
+    // An unfinished run gives no verdict on the scenario.
+    if (error instanceof PromptCancelled)
+      return error.exitCode || (stepper?.isAtEnd ? error.exitCode : exitCodes.inconclusive);
     throw error;
   }
 }
 
-/** Plays the scenario first and tells of it afterwards, with questions; the code is that of the run. */
-async function predictScenario({ loaded, server, flags, options, look, output }: RunContext): Promise<number> {
+/** Runs `--predict`: plays the whole scenario first, then shows it with questions. */
+async function runQuiz({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
   const { scenario, lang } = loaded;
   const { answers, plain = false } = flags;
   const file = answers === undefined ? null : fileOutput(answers);
   try {
     const runs = await playLoaded(loaded, server, { variant: flags.variant });
     const { predict } = await import('./predict.js');
-    const story = new Story(scenario, options, { ...look, branch: look.branch ?? 'all' });
-    const endedBy = await predict(story, runs, {
+    const story = new Story(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
+    const quitCode = await predict(story, runs, {
       output,
       answersFile: file,
       plain,
@@ -151,25 +152,27 @@ async function predictScenario({ loaded, server, flags, options, look, output }:
     });
     await output.finish();
     await file?.finish();
-    return endedBy ?? codeOf(runs);
+    return quitCode ?? exitCodeOf(runs);
   } finally {
     file?.abandon();
   }
 }
 
-/** Plays every branch, and shows each step of the chosen ones as soon as it has been taken. */
-async function runAloud(context: RunContext): Promise<{ readonly runs: readonly Run[]; readonly isRead: boolean }> {
-  const { loaded, server, flags, options, look, output } = context;
+/** Plays every branch, and prints each step of the selected branches as soon as it ends. */
+async function streamReport(
+  context: RunContext,
+): Promise<{ readonly runs: readonly Run[]; readonly wasReadToEnd: boolean }> {
+  const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
-  const story = new Story(scenario, options, look);
+  const story = new Story(scenario, options, textOptions);
   const status = new StatusLine();
   const write = (text: string) => {
     status.clear();
-    output.put(text);
+    output.write(text);
   };
   const pager = new Pager(write, pagerPrompt(flags, lang));
   let branch: BranchSpec | undefined;
-  // Where PostgreSQL does not take the scenario, there is no report to begin.
+  // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
   let hasBegun = false;
   try {
     const runs = await playLoaded(loaded, server, {
@@ -178,33 +181,33 @@ async function runAloud(context: RunContext): Promise<{ readonly runs: readonly 
         branch = next;
       },
       onEvent: (event, world) => {
-        if (!hasBegun) pager.put(story.head(world));
+        if (!hasBegun) pager.add(story.head(world));
         hasBegun = true;
         status.update(() => story.look.words.pager.playing(world.step));
         if (!branch || !story.shows(branch)) return story.skip(event);
-        if (event.kind === 'world-began') pager.put(story.branch(branch));
-        for (const part of story.see(event, world)) pager.put(part);
+        if (event.kind === 'world-began') pager.add(story.branch(branch));
+        for (const part of story.see(event, world)) pager.add(part);
       },
-      onBranchEnd: (run) => pager.put(story.shows(run.branch) ? story.branchEnd(run) : ''),
+      onBranchEnd: (run) => pager.add(story.shows(run.branch) ? story.branchEnd(run) : ''),
     });
-    pager.put(story.comparison(runs));
-    pager.put(story.closing(runs));
-    return { runs, isRead: await pager.finish() };
+    pager.add(story.comparison(runs));
+    pager.add(story.closing(runs));
+    return { runs, wasReadToEnd: await pager.finish() };
   } catch (error) {
     status.clear();
     const reason = abortReasonOf(error, file.name, lang);
     if (reason === null || !hasBegun) throw error;
-    pager.put((branch && !story.shows(branch) ? story.branch(branch) : '') + story.brokenOff(reason));
+    pager.add((branch && !story.shows(branch) ? story.branch(branch) : '') + story.brokenOff(reason));
     await pager.finish();
     await output.finish();
     throw error;
   }
 }
 
-function codeOf(runs: readonly Run[]): number {
+function exitCodeOf(runs: readonly Run[]): number {
   const codes = {
-    'as-announced': exitCodes.asAnnounced,
-    'not-as-announced': exitCodes.notAsAnnounced,
+    'as-announced': exitCodes.success,
+    'not-as-announced': exitCodes.unexpected,
     inconclusive: exitCodes.inconclusive,
   };
   return codes[overallVerdict(runs)];

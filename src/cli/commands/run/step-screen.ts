@@ -18,138 +18,136 @@ import { WorldState } from '../../../trace/world-state.js';
 import type { Output } from '../../output.js';
 import { stepNotes, unfiredFaults } from './step-notes.js';
 
-/** What somebody sees who goes through a run: each operation as it happens, each step as soon as it is over. */
-export class SteppingScreen {
+/** The output of `run --step`. Prints each operation as it happens, and each step when it ends. */
+export class StepScreen {
   readonly lang: Language;
-  #report: Story;
+  #story: Story;
   #world = new WorldState();
-  /** So many events have been shown. */
-  #shown = 0;
-  #held: Holdings = new Map();
-  /** The run whose end has been told. */
-  #ended: Run | null = null;
+  #shownEvents = 0;
+  #previousHoldings: Holdings = new Map();
+  /** The run whose verdict has already been printed. */
+  #endedRun: Run | null = null;
 
   constructor(
     readonly scenario: Scenario,
     readonly options: RunOptionsShown,
     readonly textOptions: TextOptions,
     readonly output: Output,
-    /** The run as its author has it, for the end where nothing was changed. */
-    readonly written: () => Promise<Run>,
+    /** Plays the unmodified branch, for the verdict if the user changed nothing. */
+    readonly runOriginal: () => Promise<Run>,
   ) {
     this.lang = options.lang;
-    this.#report = new Story(scenario, options, textOptions);
+    this.#story = new Story(scenario, options, textOptions);
   }
 
   get columns(): number {
     return this.textOptions.columns;
   }
 
-  /** Whether a process lives at the moment that is shown. */
+  /** Whether the process is alive at the current position in the trace. */
   isAlive(process: string): boolean {
     return this.#world.processes.get(process)?.alive === true;
   }
 
-  /** What the stores hold, in short, so that it stays in view; what has changed since the last time is marked. */
-  summary(): void {
+  /** Prints a short summary of the stored data, and marks the changes since the previous summary. */
+  showSummary(): void {
     const now = holdingsOf(this.#world);
-    const { paint, columns } = this.#context;
-    this.#put(['', ...paragraph(summaryText(now, this.#held), 3, columns).map(paint.quiet)]);
-    this.#held = now;
+    const { paint, columns } = this.#look;
+    this.#print(['', ...paragraph(summaryText(now, this.#previousHoldings), 3, columns).map(paint.quiet)]);
+    this.#previousHoldings = now;
   }
 
-  /** What the author asks before a step. */
-  question({ ask }: Step): void {
-    const { wording, columns } = this.#context;
-    if (ask) this.#put(['', ...paragraph(wording.question(ask[this.lang]), 3, columns)]);
+  showQuestion({ ask }: Step): void {
+    const { wording, columns } = this.#look;
+    if (ask) this.#print(['', ...paragraph(wording.question(ask[this.lang]), 3, columns)]);
   }
 
-  /** Shows what has happened up to `at`. */
-  show(trace: readonly TraceEvent[], at: number): void {
-    const isInside = trace.slice(this.#shown, at).every(({ kind }) => kind !== 'step-ended');
-    for (const event of trace.slice(this.#shown, at)) {
-      this.output.put(this.#see(event));
-      if (event.kind === 'world-began') this.output.put(this.#report.head(this.#world));
-      // Once its step is over, an operation is told with that.
-      if (isInside && event.kind === 'operation') this.#put(operationLines(event, this.#world, this.#context));
+  /** Prints the events from the current position up to index `at`, exclusive. */
+  showUpTo(trace: readonly TraceEvent[], at: number): void {
+    const isWithinStep = trace.slice(this.#shownEvents, at).every(({ kind }) => kind !== 'step-ended');
+    for (const event of trace.slice(this.#shownEvents, at)) {
+      this.output.write(this.#applyEvent(event));
+      if (event.kind === 'world-began') this.output.write(this.#story.head(this.#world));
+      // The text of a finished step already includes its operations.
+      if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#look));
     }
-    this.#putNotes(unfiredFaults(trace.slice(this.#shown, at)));
-    this.#shown = at;
+    this.#printNotes(unfiredFaults(trace.slice(this.#shownEvents, at)));
+    this.#shownEvents = at;
   }
 
-  /** Takes an event in; returns the text of a step that is over with it. */
-  #see(event: TraceEvent): string {
+  /** Returns the step's text if the event ends a step. */
+  #applyEvent(event: TraceEvent): string {
     this.#world.apply(event);
-    // The author's question has been asked before.
-    return this.#report.see(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world).join('');
+    // `showQuestion` prints the question before the step.
+    return this.#story.see(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world).join('');
   }
 
-  /** Is at `at` in another trace from now on, without showing how it came there. */
-  enter(trace: readonly TraceEvent[], at: number): void {
-    this.#report = new Story(this.scenario, this.options, this.textOptions);
+  /** Moves to index `at` of a trace without printing anything. */
+  seek(trace: readonly TraceEvent[], at: number): void {
+    this.#story = new Story(this.scenario, this.options, this.textOptions);
     this.#world = new WorldState();
-    for (const event of trace.slice(0, at)) this.#see(event);
-    this.#shown = at;
-    this.#ended = null;
+    for (const event of trace.slice(0, at)) this.#applyEvent(event);
+    this.#shownEvents = at;
+    this.#endedRun = null;
   }
 
-  /** Goes back to an earlier moment, and shows what there was. */
+  /** Moves to an earlier position and prints the state there. */
   goBack(trace: readonly TraceEvent[], at: number): void {
-    this.enter(trace, at);
-    this.#put(['', this.#context.paint.heading(words().stepping.isBack)]);
-    this.look(trace);
+    this.seek(trace, at);
+    this.#print(['', this.#look.paint.heading(words().stepping.isBack)]);
+    this.showState(trace);
   }
 
-  /** All that the stores hold now. */
-  look(trace: readonly TraceEvent[]): void {
-    this.output.put(holdingsText(trace.slice(0, this.#shown), this.lang, this.textOptions));
+  /** Prints all stored data at the current position. */
+  showState(trace: readonly TraceEvent[]): void {
+    this.output.write(holdingsText(trace.slice(0, this.#shownEvents), this.lang, this.textOptions));
   }
 
-  /** What the programs keep between two units of work. */
-  memory(memories: readonly (readonly [process: string, memory: unknown])[]): void {
-    this.#put(memories.map(([process, memory]) => `   ${process}: ${visible(JSON.stringify(memory) ?? '-')}`));
+  /** Prints the state that each program keeps between units of work. */
+  showMemory(memories: readonly (readonly [process: string, memory: unknown])[]): void {
+    this.#print(memories.map(([process, memory]) => `   ${process}: ${visible(JSON.stringify(memory) ?? '-')}`));
   }
 
-  /** The statements of the step that `stop` lies in, as they were sent. */
-  sql({ run, statements: said }: ManualRun, stop: Stop | undefined): void {
+  /** Prints the statements that the current step has sent before `stop`. */
+  showSql({ run, statements }: ManualRun, stop: Stop | undefined): void {
     const at = stop?.at ?? run.trace.length;
     const began = run.trace.findLastIndex(({ kind }, index) => index < at && kind === 'step-began');
-    const own = said.filter((each) => each.at >= began && each.at < at);
-    this.#put(
-      own.length === 0
+    const inStep = statements.filter((each) => each.at >= began && each.at < at);
+    this.#print(
+      inStep.length === 0
         ? [`   ${words().stepping.nothingSaid}`]
-        : own.flatMap(({ session, text, parameters }) =>
+        : inStep.flatMap(({ session, text, parameters }) =>
             paragraph(`${session}: ${sqlText({ text, values: parameters })}`, 3, this.columns),
           ),
     );
   }
 
-  /** One step of another run. */
-  step(played: ManualRun, number: number): void {
+  /** Prints one step of another run, such as the user's query. */
+  showStep(played: ManualRun, number: number): void {
     const { scenario, run } = played;
-    this.output.put(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
-    this.#putNotes(stepNotes(played, number, this.lang));
+    this.output.write(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
+    this.#printNotes(stepNotes(played, number, this.lang));
   }
 
-  /** How it has come out: what the scenario announces counts only where nobody has changed anything. */
-  async end(run: Run, isChanged: boolean): Promise<void> {
-    if (this.#ended === run) return;
-    this.#ended = run;
-    const judged = isChanged ? run : await this.written();
-    this.output.put(
-      isChanged ? this.#report.verdicts(judged) : this.#report.branchEnd(judged) + this.#report.closing([judged]),
+  /** Prints the verdict once per run. The scenario's expectations apply only if the user changed nothing. */
+  async showVerdict(run: Run, isChanged: boolean): Promise<void> {
+    if (this.#endedRun === run) return;
+    this.#endedRun = run;
+    const judged = isChanged ? run : await this.runOriginal();
+    this.output.write(
+      isChanged ? this.#story.verdicts(judged) : this.#story.branchEnd(judged) + this.#story.closing([judged]),
     );
   }
 
-  get #context() {
-    return this.#report.look;
+  get #look() {
+    return this.#story.look;
   }
 
-  #putNotes(notes: readonly string[]): void {
-    for (const note of notes) this.#put(paragraph(note, 3, this.columns).map(this.#context.paint.doubtful));
+  #printNotes(notes: readonly string[]): void {
+    for (const note of notes) this.#print(paragraph(note, 3, this.columns).map(this.#look.paint.doubtful));
   }
 
-  #put(lines: readonly string[]): void {
-    this.output.put(`${lines.join('\n')}\n`);
+  #print(lines: readonly string[]): void {
+    this.output.write(`${lines.join('\n')}\n`);
   }
 }

@@ -14,15 +14,15 @@ import type { SuiteFile } from './suite-files.js';
 const folderName = '__snapshots__';
 const extension = '.txt';
 
-/** The snapshot of the case `name`, in a folder beside its scenario. */
-export function snapshotPlace({ path, file }: Pick<SuiteFile, 'path' | 'file'>, name: string): SnapshotFile {
+/** The snapshot of the case `name`, in `__snapshots__` next to its scenario. */
+export function snapshotFileOf({ path, file }: Pick<SuiteFile, 'path' | 'file'>, name: string): SnapshotFile {
   const folder = join(dirname(path), folderName);
   const target = join(folder, name + extension);
   return {
-    name: shownSnapshot(file, name + extension),
+    name: displayNameOf(file, name + extension),
     read: () => {
       try {
-        // Git may have written other line ends than ours.
+        // Git may have converted the line endings.
         return { text: readableText(readFileSync(target, 'utf8')) };
       } catch (error) {
         const failure = error as NodeJS.ErrnoException;
@@ -34,7 +34,7 @@ export function snapshotPlace({ path, file }: Pick<SuiteFile, 'path' | 'file'>, 
         mkdirSync(folder, { recursive: true });
         const output = fileOutput(target);
         try {
-          output.put(text);
+          output.write(text);
           await output.finish();
         } finally {
           output.abandon();
@@ -47,34 +47,34 @@ export function snapshotPlace({ path, file }: Pick<SuiteFile, 'path' | 'file'>, 
   };
 }
 
-function shownSnapshot(file: string, name: string): string {
+function displayNameOf(file: string, name: string): string {
   const folder = file.includes('/') ? file.slice(0, file.lastIndexOf('/') + 1) : '';
   return `${folder}${folderName}/${name}`;
 }
 
-/** A snapshot that no scenario beside its folder has. */
+/** A snapshot that belongs to no scenario. */
 export interface ObsoleteSnapshot {
   readonly name: string;
   readonly path: string;
 }
 
 /**
- * The obsolete snapshots in the folders of `files`. A file there is a snapshot of ours where its first line begins with the
- * id that it is named after; a scenario of the folder has it, even if it is not among `files`.
+ * Searches the folders of `files`. A file counts as a snapshot only if its text starts with the id in its name. Every
+ * scenario in the folder keeps its snapshots, even if it is not in `files`.
  */
-export function obsoleteSnapshots(files: readonly SuiteFile[]): ObsoleteSnapshot[] {
+export function findObsoleteSnapshots(files: readonly SuiteFile[]): ObsoleteSnapshot[] {
   const folders = new Map(files.map(({ path, file }) => [dirname(path), file]));
   return [...folders].flatMap(([folder, file]) => {
-    const own = namesOf(join(folder, folderName)).filter((name) => isOurs(join(folder, folderName, name)));
-    if (own.length === 0) return [];
-    const had = new Set(
-      namesOf(folder)
+    const snapshots = listFolder(join(folder, folderName)).filter((name) => isSnapshot(join(folder, folderName, name)));
+    if (snapshots.length === 0) return [];
+    const inUse = new Set(
+      listFolder(folder)
         .filter(isYaml)
-        .flatMap((name) => snapshotsOf(join(folder, name))),
+        .flatMap((name) => possibleSnapshotNames(join(folder, name))),
     );
-    return own
-      .filter((name) => !had.has(name))
-      .map((name) => ({ name: shownSnapshot(file, name), path: join(folder, folderName, name) }));
+    return snapshots
+      .filter((name) => !inUse.has(name))
+      .map((name) => ({ name: displayNameOf(file, name), path: join(folder, folderName, name) }));
   });
 }
 
@@ -89,7 +89,7 @@ export function removeSnapshots(snapshots: readonly ObsoleteSnapshot[]): void {
   }
 }
 
-function namesOf(folder: string): string[] {
+function listFolder(folder: string): string[] {
   try {
     return readdirSync(folder).sort();
   } catch {
@@ -97,7 +97,7 @@ function namesOf(folder: string): string[] {
   }
 }
 
-function isOurs(path: string): boolean {
+function isSnapshot(path: string): boolean {
   const [, id] = /([^/\\.]+)(?:\.[^/\\.]+)?\.txt$/.exec(path) ?? [];
   try {
     return id !== undefined && readFileSync(path, 'utf8').startsWith(`${id} · `);
@@ -106,16 +106,18 @@ function isOurs(path: string): boolean {
   }
 }
 
-/** The names of the snapshots that a scenario may have; of a file that is not right as yet, those that go by its name or id. */
-function snapshotsOf(path: string): string[] {
+/** An invalid scenario keeps all snapshots with its id, or the whole folder if its id cannot be read. */
+function possibleSnapshotNames(path: string): string[] {
   if (!existsSync(path)) return [];
   const text = readFileSync(path, 'utf8');
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'scenario') {
     const { scenario } = loaded;
-    return ['', ...variantsOf(scenario).map((variant) => `.${variant}`)].map((end) => scenario.id + end + extension);
+    return ['', ...variantsOf(scenario).map((variant) => `.${variant}`)].map(
+      (suffix) => scenario.id + suffix + extension,
+    );
   }
-  const folder = namesOf(join(dirname(path), folderName));
+  const folder = listFolder(join(dirname(path), folderName));
   const [, id] = /^id:[ "']*([a-z0-9-]+)/m.exec(text) ?? [];
   return id === undefined ? folder : folder.filter((name) => name.startsWith(`${id}.`));
 }

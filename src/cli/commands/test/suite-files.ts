@@ -15,60 +15,61 @@ import { readableText } from '../../../scenario/readable-text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { caseOfVariant, declaredCases, type SuiteCase } from '../../../suite/cases.js';
 
-/** A scenario's file. */
 export interface SuiteFile {
-  /** For messages: from the current folder where it lies in it, with `/` between folders. */
+  /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */
   readonly file: string;
   readonly path: string;
   readonly places: Places;
 }
 
-/** A case to be played, or a file of which it is known already that it cannot be. */
+/** A case to play, or an invalid file with its ready-made result. */
 export type SuiteEntry = {
   readonly name: string;
   readonly file: string;
-  /** The files that it is made of: the scenario and its SQL. */
-  readonly uses: readonly string[];
+  /** The paths of the scenario and its SQL files. */
+  readonly inputs: readonly string[];
 } & (
-  | { readonly kind: 'case'; readonly of: SuiteFile; readonly suiteCase: SuiteCase }
-  | { readonly kind: 'wrong'; readonly result: CaseResult }
+  | { readonly kind: 'case'; readonly source: SuiteFile; readonly suiteCase: SuiteCase }
+  | { readonly kind: 'invalid'; readonly result: CaseResult }
 );
 
-export interface SuiteChoice {
+export interface CaseSelection {
   readonly variant?: string;
   readonly filter?: RegExp;
 }
 
-/** The cases of the scenarios named `wanted`, in order. @throws UsageError where nothing is left to be played. */
+/** Loads the cases of the scenarios, in order. @throws UsageError if no case matches the variant and the filter. */
 export function suiteEntries(
-  wanted: readonly string[],
-  { variant, filter }: SuiteChoice,
+  targets: readonly string[],
+  { variant, filter }: CaseSelection,
   lang: Language,
 ): SuiteEntry[] {
-  const byId = new Map<string, string>();
-  const all = wanted.flatMap((each) => entriesOf(each, variant, byId, lang));
+  const fileById = new Map<string, string>();
+  const all = targets.flatMap((each) => loadFileEntries(each, variant, fileById, lang));
   if (variant !== undefined && all.length === 0) throw new UsageError(words().noCaseOfVariant(visible(variant)));
   const chosen = all.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
   if (chosen.length === 0) throw new UsageError(words().noCaseFor(visible(filter?.source ?? '')));
   return chosen;
 }
 
-function entriesOf(
-  wanted: string,
+function loadFileEntries(
+  target: string,
   variant: string | undefined,
-  byId: Map<string, string>,
+  fileById: Map<string, string>,
   lang: Language,
 ): SuiteEntry[] {
-  let read: ReturnType<typeof readScenario>;
+  let scenarioFile: ReturnType<typeof readScenario>;
   try {
-    read = readScenario(wanted);
+    scenarioFile = readScenario(target);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return [wrong(shownPath(wanted), wanted, { code: 'unreadable', line: null, text: error.message, frame: [] })];
+    return [
+      invalidEntry(displayPathOf(target), target, { code: 'unreadable', line: null, text: error.message, frame: [] }),
+    ];
   }
-  const { path, name, text } = read;
+  const { path, name, text } = scenarioFile;
   const places = new Places(readableText(text));
-  const file = path === wanted ? shownPath(path) : name;
+  const file = path === target ? displayPathOf(path) : name;
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'diagnostics') {
     const findings = loaded.diagnostics
@@ -81,45 +82,45 @@ function entriesOf(
           frame: spanFrame(places, diagnostic.span, limits.frameColumns),
         }),
       );
-    return [wrong(file, path, ...findings)];
+    return [invalidEntry(file, path, ...findings)];
   }
   const { scenario } = loaded;
-  const other = byId.get(scenario.id);
+  const other = fileById.get(scenario.id);
   if (other !== undefined) {
     const line = places.text.split('\n').findIndex((each) => /^["']?id\b/.test(each)) + 1 || 1;
     const text = wordings[lang].suite.sameId(scenario.id, other);
-    return [wrong(file, path, { code: 'same-id', line, text, frame: frameOf(places, line) })];
+    return [invalidEntry(file, path, { code: 'same-id', line, text, frame: frameOf(places, line) })];
   }
-  byId.set(scenario.id, file);
-  const only = variant === undefined ? null : caseOfVariant(scenario, variant);
-  const cases = variant === undefined ? declaredCases(scenario) : only ? [only] : [];
-  const of = { file, path, places };
-  const uses = [path, ...sqlFiles(scenario).map((name) => join(dirname(path), name))];
-  return cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, uses, of, suiteCase }));
+  fileById.set(scenario.id, file);
+  const variantCase = variant === undefined ? null : caseOfVariant(scenario, variant);
+  const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
+  const source = { file, path, places };
+  const inputs = [path, ...sqlFilesOf(scenario).map((name) => join(dirname(path), name))];
+  return cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, inputs, source, suiteCase }));
 }
 
-function sqlFiles({ databases }: Scenario): string[] {
+function sqlFilesOf({ databases }: Scenario): string[] {
   return databases.flatMap(({ schema }) => (schema.kind === 'own' && schema.from !== null ? [schema.from] : []));
 }
 
-function wrong(file: string, path: string, ...findings: Finding[]): SuiteEntry {
+function invalidEntry(file: string, path: string, ...findings: Finding[]): SuiteEntry {
   return {
-    kind: 'wrong',
+    kind: 'invalid',
     name: file,
     file,
-    uses: [path],
+    inputs: [path],
     result: { name: file, file, status: 'invalid', snapshot: null, findings },
   };
 }
 
-/** A line of a scenario with its number. */
+/** A code frame of one numbered line. */
 export function frameOf(places: Places, line: number): string[] {
   return [` ${line} | ${blanked(places.line(line)).trimEnd()}`];
 }
 
-/** The path from the current folder where the file lies in it, else as the user wrote it. */
-function shownPath(path: string): string {
-  const way = relative(process.cwd(), resolve(path));
-  const isInside = way !== '' && !isAbsolute(way) && !/^\.\.([/\\]|$)/.test(way);
-  return visible((isInside ? way : path).replaceAll('\\', '/'));
+/** Makes a path inside the current folder relative. Other paths stay as the user wrote them. */
+function displayPathOf(path: string): string {
+  const relativePath = relative(process.cwd(), resolve(path));
+  const isInside = relativePath !== '' && !isAbsolute(relativePath) && !/^\.\.([/\\]|$)/.test(relativePath);
+  return visible((isInside ? relativePath : path).replaceAll('\\', '/'));
 }

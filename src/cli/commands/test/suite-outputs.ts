@@ -11,15 +11,15 @@ import { fileOutput, type Output, standardOutput } from '../../output.js';
 import { surfaceOf } from '../../terminal/terminal.js';
 import type { ReporterTarget } from './test-flags.js';
 
-/** Reporters that each write to a place of their own, as one. */
+/** Forwards each call to all reporters, and writes their text to their outputs. */
 export interface SuiteOutputs extends SuiteReporter {
-  /** Everything has been put. @throws UsageError where it could not be written. */
+  /** Flushes all outputs. @throws UsageError if writing fails. */
   finish(): Promise<void>;
   abandon(): void;
 }
 
-/** Opens what the reporters write to, which must be none of `inputs`. @throws UsageError where that is not possible. */
-export function suiteOutputs(
+/** @throws UsageError if a reporter's file is not writable or is one of `inputs`. */
+export function openSuiteOutputs(
   targets: readonly ReporterTarget[],
   inputs: readonly string[],
   lang: Language,
@@ -29,20 +29,20 @@ export function suiteOutputs(
   const pairs = targets.map((target): [SuiteReporter, Output] => {
     const output = target.file === null ? standard : fileOutput(target.file, inputs);
     opened.push(output);
-    const reporter = reporterOf(target, lang);
-    return [target.reporter === 'github' ? reporter : withoutCommandsOf(reporter), output];
+    const reporter = createReporter(target, lang);
+    return [target.reporter === 'github' ? reporter : withEscapedCommands(reporter), output];
   });
-  const tell = (of: (reporter: SuiteReporter) => string) => {
+  const broadcast = (render: (reporter: SuiteReporter) => string) => {
     for (const [reporter, output] of pairs) {
-      const text = of(reporter);
-      if (text !== '') output.put(text);
+      const text = render(reporter);
+      if (text !== '') output.write(text);
     }
     return '';
   };
   return {
-    begin: (planned) => tell((reporter) => reporter.begin(planned)),
-    caseEnded: (result) => tell((reporter) => reporter.caseEnded(result)),
-    end: (summary) => tell((reporter) => reporter.end(summary)),
+    begin: (planned) => broadcast((reporter) => reporter.begin(planned)),
+    caseEnded: (result) => broadcast((reporter) => reporter.caseEnded(result)),
+    end: (summary) => broadcast((reporter) => reporter.end(summary)),
     finish: async () => {
       for (const output of new Set(opened)) await output.finish();
     },
@@ -52,16 +52,16 @@ export function suiteOutputs(
   };
 }
 
-/** Only the reporter that is there for it speaks to the runner of a CI job. */
-function withoutCommandsOf({ begin, caseEnded: see, end }: SuiteReporter): SuiteReporter {
+/** Only the `github` reporter may send workflow commands to a CI runner. */
+function withEscapedCommands({ begin, caseEnded, end }: SuiteReporter): SuiteReporter {
   return {
     begin: (planned) => withoutCommands(begin(planned)),
-    caseEnded: (result) => withoutCommands(see(result)),
+    caseEnded: (result) => withoutCommands(caseEnded(result)),
     end: (summary) => withoutCommands(end(summary)),
   };
 }
 
-function reporterOf({ reporter, file }: ReporterTarget, lang: Language): SuiteReporter {
+function createReporter({ reporter, file }: ReporterTarget, lang: Language): SuiteReporter {
   const wording = wordings[lang];
   switch (reporter) {
     case 'default':

@@ -2,9 +2,8 @@ import { InvalidArgumentError } from 'commander';
 import type { LimitOptions } from '../../../app/limits.js';
 import { words } from '../../../app/words.js';
 import { type ReporterName, SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
-import { wholeFlag } from '../../flag-values.js';
+import { parseInteger } from '../../flag-parsers.js';
 
-/** The options of `test`, as the command line gives them. */
 export interface TestFlags extends LimitOptions {
   readonly update?: boolean;
   readonly prune?: boolean;
@@ -26,11 +25,11 @@ export interface ReporterTarget {
   readonly file: string | null;
 }
 
-const mostRepetitions = 1000;
-const mostWorkers = 16;
+const maxRepetitions = 1000;
+const maxWorkers = 16;
 
-/** `name` or `name:FILE`; every use of the flag adds one. @throws InvalidArgumentError */
-export function reporterFlag(text: string, before: readonly ReporterTarget[] = []): readonly ReporterTarget[] {
+/** Parses `name` or `name:FILE`. The flag is repeatable. @throws InvalidArgumentError */
+export function parseReporter(text: string, previous: readonly ReporterTarget[] = []): readonly ReporterTarget[] {
   const colon = text.indexOf(':');
   const name = colon < 0 ? text : text.slice(0, colon);
   const file = colon < 0 ? null : text.slice(colon + 1);
@@ -38,21 +37,21 @@ export function reporterFlag(text: string, before: readonly ReporterTarget[] = [
   if (!reporter || file === '') {
     throw new InvalidArgumentError(words().usage.reporter(SUITE_REPORTERS.join(', ')));
   }
-  const targets = [...before, { reporter, file }];
-  const aloud = targets.filter((target) => target.file === null).map((target) => target.reporter);
-  // These two are made of lines that stand for themselves; the others are one document each.
-  const document = aloud.find((each) => each !== 'default' && each !== 'github');
-  if (document && aloud.length > 1) {
-    throw new InvalidArgumentError(words().usage.reportersShareStdout(aloud, document));
+  const targets = [...previous, { reporter, file }];
+  const onStdout = targets.filter((target) => target.file === null).map((target) => target.reporter);
+  // These two print independent lines and can share stdout. Each of the others prints one document.
+  const document = onStdout.find((each) => each !== 'default' && each !== 'github');
+  if (document && onStdout.length > 1) {
+    throw new InvalidArgumentError(words().usage.reportersShareStdout(onStdout, document));
   }
-  if (file !== null && before.some((target) => target.file === file)) {
+  if (file !== null && previous.some((target) => target.file === file)) {
     throw new InvalidArgumentError(words().usage.reportersShareFile);
   }
   return targets;
 }
 
 /** @throws InvalidArgumentError */
-export function filterFlag(text: string): RegExp {
+export function parseFilter(text: string): RegExp {
   try {
     return new RegExp(text, 'i');
   } catch (error) {
@@ -61,11 +60,11 @@ export function filterFlag(text: string): RegExp {
 }
 
 /** @throws InvalidArgumentError */
-export function repeatFlag(text: string): number {
-  return wholeFlag(text, [1, mostRepetitions]);
+export function parseRepeat(text: string): number {
+  return parseInteger(text, [1, maxRepetitions]);
 }
 
 /** @throws InvalidArgumentError */
-export function workersFlag(text: string): number {
-  return wholeFlag(text, [1, mostWorkers]);
+export function parseWorkers(text: string): number {
+  return parseInteger(text, [1, maxWorkers]);
 }

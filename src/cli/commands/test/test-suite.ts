@@ -11,23 +11,23 @@ import { wordings } from '../../../report/wording/wordings.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { playCase } from '../../../suite/play-case.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
-import { exitCodes } from '../../exit.js';
+import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
 import { isInCi } from '../../terminal/terminal.js';
 import { bugText } from '../../version.js';
-import { obsoleteSnapshots, removeSnapshots, snapshotPlace } from './snapshot-files.js';
+import { findObsoleteSnapshots, removeSnapshots, snapshotFileOf } from './snapshot-files.js';
 import { frameOf, type SuiteEntry, suiteEntries } from './suite-files.js';
-import { type SuiteOutputs, suiteOutputs } from './suite-outputs.js';
+import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.js';
 import type { TestFlags } from './test-flags.js';
 
-/** Runs the scenarios named `wanted`, each on one of `engines`. Returns the exit code. */
-export async function testSuite(
-  wanted: readonly string[],
+/** Runs the suite once, spreading its cases over `engines`. Returns the exit code. */
+export async function runSuite(
+  targets: readonly string[],
   flags: TestFlags,
   lang: Language,
   engines: readonly Promise<Engine>[],
 ): Promise<number> {
-  const entries = await withoutSignalHandlers(() => suiteEntries(wanted, flags, lang));
+  const entries = await withoutSignalHandlers(() => suiteEntries(targets, flags, lang));
   const outputs = openOutputs(entries, flags, lang);
   const signal = interruptSignal();
   try {
@@ -41,22 +41,21 @@ export async function testSuite(
   }
 }
 
-/** Opens what the reporters of `flags` write to. @throws UsageError where that is not possible. */
+/** Opens the outputs of `--reporter`. @throws UsageError if a file is not writable. */
 export function openOutputs(entries: readonly SuiteEntry[], { reporter }: TestFlags, lang: Language): SuiteOutputs {
-  const inputs = entries.flatMap(({ uses }) => uses);
-  return suiteOutputs(reporter ?? [{ reporter: 'default', file: null }], inputs, lang);
+  const inputs = entries.flatMap(({ inputs }) => inputs);
+  return openSuiteOutputs(reporter ?? [{ reporter: 'default', file: null }], inputs, lang);
 }
 
-/** The exit code that each status comes to. */
 export const suiteCodes: Readonly<Record<CaseStatus, number>> = {
-  passed: exitCodes.asAnnounced,
-  failed: exitCodes.notAsAnnounced,
+  passed: exitCodes.success,
+  failed: exitCodes.unexpected,
   invalid: exitCodes.usage,
   inconclusive: exitCodes.inconclusive,
   bug: exitCodes.bug,
 };
 
-/** Runs all entries and tells of each, and at the end of the whole. */
+/** Runs the entries and reports each result, then the summary. With `--prune`, removes obsolete snapshots. */
 export async function runEntries(
   entries: readonly SuiteEntry[],
   flags: TestFlags,
@@ -70,7 +69,7 @@ export async function runEntries(
   await runInOrder(
     entries,
     servers,
-    (entry, server) => resultOf(entry, flags, lang, server),
+    (entry, server) => runEntry(entry, flags, lang, server),
     (result) => {
       results.push(result);
       outputs.caseEnded(result);
@@ -80,8 +79,8 @@ export async function runEntries(
   );
   const notRun = entries.slice(results.length);
   const endedBy = signal.aborted ? 'interrupted' : notRun.length > 0 ? 'bail' : null;
-  const files = new Set(entries.flatMap((entry) => (entry.kind === 'case' ? [entry.of] : [])));
-  const obsolete = obsoleteSnapshots([...files]);
+  const files = new Set(entries.flatMap((entry) => (entry.kind === 'case' ? [entry.source] : [])));
+  const obsolete = findObsoleteSnapshots([...files]);
   const pruned = flags.prune === true && obsolete.length > 0;
   if (pruned) removeSnapshots(obsolete);
   const summary = { results, notRun, endedBy, obsolete: obsolete.map(({ name }) => name), pruned } as const;
@@ -89,23 +88,23 @@ export async function runEntries(
   return summary;
 }
 
-async function resultOf(
+async function runEntry(
   entry: SuiteEntry,
   flags: TestFlags,
   lang: Language,
   server: DatabaseServer,
 ): Promise<CaseResult> {
-  if (entry.kind === 'wrong') return entry.result;
-  const { name, file, of, suiteCase } = entry;
-  const place = snapshotPlace(of, name);
-  const frame = (line: number) => frameOf(of.places, line);
-  const options = { render: renderSnapshotInTurns, place, policy: policyOf(flags), repeat: flags.repeat };
+  if (entry.kind === 'invalid') return entry.result;
+  const { name, file, source, suiteCase } = entry;
+  const snapshotFile = snapshotFileOf(source, name);
+  const frame = (line: number) => frameOf(source.places, line);
+  const options = { render: renderSnapshotInTurns, place: snapshotFile, policy: policyOf(flags), repeat: flags.repeat };
   try {
     const played = await playCase(suiteCase, server, options);
-    return toCaseResult({ suiteCase, file, snapshot: place.name, frame }, played, wordings[lang]);
+    return toCaseResult({ suiteCase, file, snapshot: snapshotFile.name, frame }, played, wordings[lang]);
   } catch (error) {
     const line = (error as { readonly line?: number | null }).line ?? null;
-    const { status, code, text } = failureOf(error, file, lang);
+    const { status, code, text } = classifyError(error, file, lang);
     return {
       name,
       file,
@@ -116,15 +115,14 @@ async function resultOf(
   }
 }
 
-/** What keeps a case from being played. */
-function failureOf(
+function classifyError(
   error: unknown,
   file: string,
   lang: Language,
 ): Pick<Finding, 'code' | 'text'> & Pick<CaseResult, 'status'> {
-  const told = explainError(error, file, lang);
-  if (told instanceof UsageError) return { status: 'invalid', code: 'refused', text: told.message };
-  if (told instanceof NothingPlayed) return { status: 'inconclusive', code: 'stopped', text: told.message };
+  const explained = explainError(error, file, lang);
+  if (explained instanceof UsageError) return { status: 'invalid', code: 'refused', text: explained.message };
+  if (explained instanceof NothingPlayed) return { status: 'inconclusive', code: 'stopped', text: explained.message };
   return { status: 'bug', code: 'bug', text: bugText(error) };
 }
 

@@ -7,21 +7,21 @@ import { words } from '../../../app/words.js';
 import type { Language } from '../../../model/text.js';
 import { worstStatus } from '../../../report/reporters/reporter.js';
 import { interruptSignal, withoutSignalHandlers } from '../../interrupt.js';
-import { isYaml, patternFolder, scenariosNamed } from '../../scenario-paths.js';
+import { expandTargets, globBaseOf, isYaml } from '../../scenario-paths.js';
 import { writeStderr } from '../../stderr.js';
 import { type SuiteEntry, suiteEntries } from './suite-files.js';
 import type { TestFlags } from './test-flags.js';
 import { openOutputs, runEntries, suiteCodes } from './test-suite.js';
 
 /** Several files are often saved at once. */
-const settlingMilliseconds = 80;
+const debounceMilliseconds = 80;
 
-/** What is to be run next, at the wish of the user or because files have changed. */
-type Wish = 'all' | 'not-passed' | 'update' | 'quit' | { readonly changed: ReadonlySet<string> };
+/** A command from the keyboard, or a set of changed files. */
+type Trigger = 'all' | 'not-passed' | 'update' | 'quit' | { readonly changed: ReadonlySet<string> };
 
 /**
- * Runs the suite, and then again whatever changes: the scenarios whose file, or whose SQL file, has been saved. Keys run
- * more, and end it. Returns the exit code of the last run.
+ * Runs the suite, then reruns each scenario whose YAML or SQL file changes. Keys rerun more cases or quit. Returns the
+ * exit code of the last run.
  */
 export async function watchSuite(
   paths: readonly string[],
@@ -30,27 +30,27 @@ export async function watchSuite(
   engines: readonly Promise<Engine>[],
 ): Promise<number> {
   const servers = (await Promise.all(engines)).map(({ server }) => server);
-  const wishes = new Wishes(placesToWatch(paths));
+  const triggers = new TriggerQueue(foldersToWatch(paths));
   const signal = interruptSignal();
-  signal.addEventListener('abort', () => wishes.make('quit'));
+  signal.addEventListener('abort', () => triggers.request('quit'));
   const { stdin } = process;
-  const press = (key: string) => wishes.press(key);
+  const onKey = (key: string) => triggers.handleKey(key);
   stdin.setRawMode(true);
-  stdin.setEncoding('utf8').on('data', press).resume();
+  stdin.setEncoding('utf8').on('data', onKey).resume();
   let code = 0;
-  let wrong = new Set<string>();
+  let notPassed = new Set<string>();
   try {
-    for (let wish: Wish = 'all'; wish !== 'quit'; wish = await wishes.next()) {
-      const entries = await chosen(paths, flags, lang, wish, wrong);
+    for (let trigger: Trigger = 'all'; trigger !== 'quit'; trigger = await triggers.next()) {
+      const entries = await selectEntries(paths, flags, lang, trigger, notPassed);
       if (entries.length > 0) {
         const outputs = openOutputs(entries, flags, lang);
-        const stopped = AbortSignal.any([signal, wishes.quits]);
-        const used = wish === 'update' ? { ...flags, update: true } : flags;
-        const { results } = await runEntries(entries, used, lang, servers, outputs, stopped);
+        const stopSignal = AbortSignal.any([signal, triggers.quitSignal]);
+        const runFlags = trigger === 'update' ? { ...flags, update: true } : flags;
+        const { results } = await runEntries(entries, runFlags, lang, servers, outputs, stopSignal);
         await outputs.finish();
-        const again = new Set(results.map(({ name }) => name));
-        wrong = new Set([
-          ...[...wrong].filter((name) => !again.has(name)),
+        const rerun = new Set(results.map(({ name }) => name));
+        notPassed = new Set([
+          ...[...notPassed].filter((name) => !rerun.has(name)),
           ...results.flatMap(({ name, status }) => (status === 'passed' ? [] : [name])),
         ]);
         code = suiteCodes[worstStatus(results)];
@@ -59,24 +59,24 @@ export async function watchSuite(
     }
     return signal.aborted ? (signal.reason as number) : code;
   } finally {
-    stdin.setRawMode(false).off('data', press).pause();
-    await wishes.close();
+    stdin.setRawMode(false).off('data', onKey).pause();
+    await triggers.close();
   }
 }
 
-/** The cases that a wish is about; what cannot be found just now is said, and may be there after the next change. */
-async function chosen(
+/** A usage error is printed and does not end the watch, because the next change may fix it. */
+async function selectEntries(
   paths: readonly string[],
   flags: TestFlags,
   lang: Language,
-  wish: Exclude<Wish, 'quit'>,
-  wrong: ReadonlySet<string>,
+  trigger: Exclude<Trigger, 'quit'>,
+  notPassed: ReadonlySet<string>,
 ): Promise<SuiteEntry[]> {
   try {
-    const entries = await withoutSignalHandlers(() => suiteEntries(scenariosNamed(paths), flags, lang));
-    if (wish === 'not-passed') return entries.filter(({ name }) => wrong.has(name));
-    if (typeof wish === 'string') return entries;
-    return entries.filter(({ uses }) => uses.some((path) => wish.changed.has(resolve(path))));
+    const entries = await withoutSignalHandlers(() => suiteEntries(expandTargets(paths), flags, lang));
+    if (trigger === 'not-passed') return entries.filter(({ name }) => notPassed.has(name));
+    if (typeof trigger === 'string') return entries;
+    return entries.filter(({ inputs }) => inputs.some((path) => trigger.changed.has(resolve(path))));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     writeStderr(`inbox-sim: ${error.message}\n`);
@@ -84,23 +84,23 @@ async function chosen(
   }
 }
 
-/** The folders of what is named: new scenarios may come there, and the SQL files of the scenarios lie there. */
-function placesToWatch(paths: readonly string[]): string[] {
-  const found = paths.map((path) => {
-    if (!existsSync(path)) return patternFolder(path);
+/** Watching whole folders also catches new scenarios and SQL files. */
+function foldersToWatch(paths: readonly string[]): string[] {
+  const folders = paths.map((path) => {
+    if (!existsSync(path)) return globBaseOf(path);
     return statSync(path).isDirectory() ? path : dirname(path);
   });
-  return [...new Set(found.map((path) => resolve(path)))];
+  return [...new Set(folders.map((path) => resolve(path)))];
 }
 
-/** What is wished for, one after another; files that change while a run is under way wait for its end. */
-class Wishes {
+/** Collects keypresses and file changes. Those that arrive during a run wait until it ends. */
+class TriggerQueue {
   readonly #quit = new AbortController();
   readonly #changed = new Set<string>();
   readonly #watcher: ReturnType<typeof watch>;
-  #key: Exclude<Wish, object> | null = null;
+  #pendingCommand: Exclude<Trigger, object> | null = null;
   #wake: (() => void) | null = null;
-  #settling: NodeJS.Timeout | null = null;
+  #debounceTimer: NodeJS.Timeout | null = null;
 
   constructor(folders: readonly string[]) {
     this.#watcher = watch([...folders], {
@@ -110,39 +110,39 @@ class Wishes {
     this.#watcher.on('all', (_, path) => {
       if (!isYaml(path) && !/\.sql$/i.test(path)) return;
       this.#changed.add(resolve(path));
-      if (this.#settling) clearTimeout(this.#settling);
-      this.#settling = setTimeout(() => this.#wake?.(), settlingMilliseconds);
+      if (this.#debounceTimer) clearTimeout(this.#debounceTimer);
+      this.#debounceTimer = setTimeout(() => this.#wake?.(), debounceMilliseconds);
     });
   }
 
-  /** Aborted as soon as the user wants to go. */
-  get quits(): AbortSignal {
+  /** Aborted as soon as the user quits. */
+  get quitSignal(): AbortSignal {
     return this.#quit.signal;
   }
 
-  press(key: string): void {
-    // In raw mode Ctrl-C and Ctrl-D are keys like others.
-    if (key === 'q' || key === '\u0003' || key === '\u0004') this.make('quit');
-    else if (key === 'a' || key === '\r') this.make('all');
-    else if (key === 'f') this.make('not-passed');
-    else if (key === 'u') this.make('update');
+  handleKey(key: string): void {
+    // In raw mode, Ctrl-C and Ctrl-D arrive as ordinary characters.
+    if (key === 'q' || key === '\u0003' || key === '\u0004') this.request('quit');
+    else if (key === 'a' || key === '\r') this.request('all');
+    else if (key === 'f') this.request('not-passed');
+    else if (key === 'u') this.request('update');
   }
 
-  make(wish: Exclude<Wish, object>): void {
-    if (this.#key !== 'quit') this.#key = wish;
-    if (wish === 'quit') this.#quit.abort();
+  request(trigger: Exclude<Trigger, object>): void {
+    if (this.#pendingCommand !== 'quit') this.#pendingCommand = trigger;
+    if (trigger === 'quit') this.#quit.abort();
     this.#wake?.();
   }
 
-  async next(): Promise<Wish> {
-    if (this.#key === null && this.#changed.size === 0) {
+  async next(): Promise<Trigger> {
+    if (this.#pendingCommand === null && this.#changed.size === 0) {
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
       this.#wake = null;
     }
-    const key = this.#key;
-    this.#key = null;
+    const key = this.#pendingCommand;
+    this.#pendingCommand = null;
     if (key !== null) return key;
     const changed = new Set(this.#changed);
     this.#changed.clear();
@@ -150,7 +150,7 @@ class Wishes {
   }
 
   close(): Promise<void> {
-    if (this.#settling) clearTimeout(this.#settling);
+    if (this.#debounceTimer) clearTimeout(this.#debounceTimer);
     return this.#watcher.close();
   }
 }

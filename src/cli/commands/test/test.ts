@@ -1,11 +1,11 @@
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
 import { startEngine } from '../../engine.js';
-import { scenariosNamed } from '../../scenario-paths.js';
+import { expandTargets } from '../../scenario-paths.js';
 import { languageOf } from '../../terminal/terminal.js';
 import type { TestFlags } from './test-flags.js';
 
-/** Runs scenarios as a suite: all bundled ones where none is named. Returns the exit code. */
+/** Runs scenarios as a test suite; by default, all lessons. Returns the exit code. */
 export async function test(paths: readonly string[], flags: TestFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {
@@ -14,17 +14,17 @@ export async function test(paths: readonly string[], flags: TestFlags): Promise<
   if (flags.postgres !== undefined && flags.workers > 1) throw new UsageError(words().oneAtATime);
   if (flags.list) {
     const { listCases } = await import('./test-list.js');
-    return listCases(scenariosNamed(paths), flags, lang);
+    return listCases(expandTargets(paths), flags, lang);
   }
-  // PostgreSQL takes longest to start: it begins before this thread reads the scenarios.
+  // PostgreSQL is slow to start, so start it before reading the scenarios.
   const engines = Array.from({ length: flags.workers }, (_, worker) => startEngine(flags, worker));
   try {
     if (flags.watch) {
       const { watchSuite } = await import('./test-watch.js');
       return await watchSuite(paths, flags, lang, engines);
     }
-    const { testSuite } = await import('./test-suite.js');
-    return await testSuite(scenariosNamed(paths), flags, lang, engines);
+    const { runSuite } = await import('./test-suite.js');
+    return await runSuite(expandTargets(paths), flags, lang, engines);
   } finally {
     await Promise.allSettled(engines.map(async (engine) => (await engine).close()));
   }

@@ -1,10 +1,10 @@
-import { head, inLanguage, type Template } from './template.js';
+import { header, inLanguage, type Template } from './template.js';
 
-/** Actors whose every operation is written out: an outbox row that is published twice, because an ack was lost. */
-export const operations: Template = (id, language) => {
+/** Scripted actors publish an outbox row twice, because an ack is lost. */
+export const operationsTemplate: Template = (id, language) => {
   const t = inLanguage(language);
   return `\
-${head(id, language)}title: ${t('The ack of an outbox row is lost', 'Подтверждение строки outbox потеряно')}
+${header(id, language)}title: ${t('The ack of an outbox row is lost', 'Подтверждение строки outbox потеряно')}
 teaches: ${t('A relay that has got no ack must publish again, so that one event can be in the log twice.', 'Паблишер без ack обязан опубликовать ещё раз, поэтому одно событие может оказаться в логе дважды.')}
 
 # ${t('A database is made by SQL, by ./file.sql beside this file, or by the name of a built-in schema.', 'База создаётся из SQL, из ./file.sql рядом с этим файлом или по имени встроенной схемы.')}

@@ -1,10 +1,10 @@
-import { head, inLanguage, type Template } from './template.js';
+import { header, inLanguage, type Template } from './template.js';
 
-/** A program and a fault: the history consumer, whose COMMIT takes effect and whose answer is lost. */
-export const program: Template = (id, language) => {
+/** The history consumer's COMMIT succeeds, but the reply is lost. */
+export const programTemplate: Template = (id, language) => {
   const t = inLanguage(language);
   return `\
-${head(id, language)}title: ${t('The answer to COMMIT is lost', 'Ответ на COMMIT потерян')}
+${header(id, language)}title: ${t('The answer to COMMIT is lost', 'Ответ на COMMIT потерян')}
 teaches: ${t('After a lost answer the consumer may not move its offset; the next delivery finds the marker.', 'После потерянного ответа консьюмер не вправе двигать offset; следующая доставка найдёт маркер.')}
 
 # ${t('history is a built-in schema: the tables inbox and history_events.', 'history — встроенная схема: таблицы inbox и history_events.')}

@@ -1,19 +1,19 @@
 import type { Language } from '../../../../model/text.js';
 
 export const TEMPLATES = ['operations', 'program'] as const;
-/** What a new scenario starts from: operations written out by actors, or a program and a fault. */
+/** `operations` scripts actors step by step; `program` runs a program with a fault. */
 export type TemplateName = (typeof TEMPLATES)[number];
 
-/** Makes the text of a scenario, without its first line. */
+/** Returns the scenario's YAML, without the `$schema` line. */
 export type Template = (id: string, language: Language) => string;
 
-/** Picks the text of one language; a template names both side by side. */
+/** Lets a template keep both translations of a text side by side. */
 export function inLanguage(language: Language): (en: string, ru: string) => string {
   return (en, ru) => ({ en, ru })[language];
 }
 
-/** How to run and check the scenario, and its id: what every template begins with. */
-export function head(id: string, language: Language): string {
+/** The first lines of every template: usage hints and the id. */
+export function header(id: string, language: Language): string {
   const t = inLanguage(language);
   return `\
 # ${t('Run it with    inbox-sim run', 'Запуск:     inbox-sim run')} ./${id}.yaml
@@ -23,7 +23,7 @@ id: ${yamlId(id)}
 `;
 }
 
-/** An id as YAML has to be written, so that no editor takes it for a number or another word of YAML. */
+/** Quotes an id that an editor could read as a number, a boolean or null. */
 function yamlId(id: string): string {
   return /^[a-z]/.test(id) && !/^(true|false|null|yes|no|on|off)$/.test(id) ? id : `"${id}"`;
 }

@@ -1,7 +1,6 @@
-/** Exit codes, which a script can tell the verdict by. */
 export const exitCodes = {
-  asAnnounced: 0,
-  notAsAnnounced: 1,
+  success: 0,
+  unexpected: 1,
   usage: 2,
   inconclusive: 3,
   bug: 70,

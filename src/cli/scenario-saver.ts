@@ -8,24 +8,23 @@ import { visible } from '../report/text/visible.js';
 import { wordings } from '../report/wording/wordings.js';
 import { fileOutput } from './output.js';
 
-/** Writes down what a user has made by hand. */
-export class SavedScenarios {
-  /** The files that it has written, which it may write again. */
-  readonly #paths = new Set<string>();
+/** Saves the steps of `play` or `run --step` as a scenario file. */
+export class ScenarioSaver {
+  readonly #savedPaths = new Set<string>();
 
   constructor(readonly lang: Language) {}
 
-  /** Returns the message for the user; a file that was there before is not overwritten. */
-  async save(name: string, made: Counterexample | null): Promise<string> {
+  /** Returns the message for the user. Overwrites only files that this instance saved earlier. */
+  async save(name: string, scenario: Counterexample | null): Promise<string> {
     const { notSaved, isTaken } = words().stepping;
-    if (!made) return notSaved;
+    if (!scenario) return notSaved;
     const path = resolve(name);
-    if (existsSync(path) && !this.#paths.has(path)) return isTaken(visible(name));
+    if (existsSync(path) && !this.#savedPaths.has(path)) return isTaken(visible(name));
     try {
       const output = fileOutput(name);
-      output.put(made.text);
+      output.write(scenario.text);
       await output.finish();
-      this.#paths.add(path);
+      this.#savedPaths.add(path);
       return wordings[this.lang].exploration.saved(visible(name));
     } catch (error) {
       if (error instanceof UsageError) return error.message;

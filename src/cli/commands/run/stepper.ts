@@ -1,0 +1,297 @@
+import { whyNotPlayed } from '../../../app/error-texts.js';
+import { words } from '../../../app/words.js';
+import { assert, present } from '../../../base/assert.js';
+import { faultOf } from '../../../explore/free-run/move.js';
+import { branchOf } from '../../../explore/free-run/setup.js';
+import {
+  insertBefore,
+  type ManualRun,
+  playByHand,
+  scenarioToSave,
+  stepsAsWritten,
+  stepsUpTo,
+  withFault,
+  withoutNarration,
+} from '../../../explore/stepping/by-hand.js';
+import { type Stop, stopsOf } from '../../../explore/stepping/stops.js';
+import { FAULT_KINDS, faultTexts } from '../../../model/fault.js';
+import type { Language } from '../../../model/text.js';
+import type { DatabaseServer } from '../../../postgres/ports.js';
+import { stepText } from '../../../report/step-text.js';
+import { visible } from '../../../report/text/visible.js';
+import { impossible } from '../../../scenario/grammar/fault.js';
+import type { BranchSpec, Scenario, Step } from '../../../scenario/scenario.js';
+import { type FreeWorld, guestName } from '../../../scenario/scenario-text.js';
+import type { ScheduledStep } from '../../../scenario/schedule.js';
+import { ScenarioSaver } from '../../scenario-saver.js';
+import { writeStderr } from '../../stderr.js';
+import type { Choice, Prompter } from '../../terminal/prompter.js';
+import { armedFaults } from './step-notes.js';
+import type { StepScreen } from './step-screen.js';
+
+/** Prompts only if the scenario has several branches. @throws PromptCancelled */
+export async function chooseBranch({ branches }: Scenario, lang: Language, prompter: Prompter): Promise<BranchSpec> {
+  const [only, ...others] = branches;
+  if (only && others.length === 0) return only;
+  const choices = branches.map((branch) => ({
+    value: branch,
+    name: visible(branch.title?.[lang] ?? branch.name ?? ''),
+  }));
+  return prompter.choose(words().stepping.whichBranch, choices);
+}
+
+/** An undo record: the trace index of a change by the user, and the steps before that change. */
+interface Change {
+  readonly at: number;
+  readonly before: readonly ScheduledStep[];
+}
+
+/** Room for the prompt's prefix and a right margin. */
+const marginColumns = 4;
+
+/** Returns false to quit. */
+type MenuAction = () => Promise<boolean | undefined> | boolean | undefined;
+
+/**
+ * The session of `run --step`. The whole branch is played in advance, so going forward or back only moves through its
+ * trace. A change, such as a new fault, replays the branch with the modified steps.
+ */
+export class Stepper {
+  readonly #saver: ScenarioSaver;
+  #steps: readonly ScheduledStep[];
+  #changes: Change[] = [];
+  #stops: readonly Stop[];
+  /** Equals `#stops.length` at the end of the run. */
+  #stopIndex = 0;
+
+  private constructor(
+    readonly world: FreeWorld,
+    readonly server: DatabaseServer,
+    readonly screen: StepScreen,
+    readonly prompter: Prompter,
+    private played: ManualRun,
+    steps: readonly ScheduledStep[],
+  ) {
+    this.#saver = new ScenarioSaver(screen.lang);
+    this.#steps = steps;
+    this.#stops = stopsOf(played.run.trace);
+  }
+
+  static async begin(
+    world: FreeWorld,
+    server: DatabaseServer,
+    screen: StepScreen,
+    prompter: Prompter,
+  ): Promise<Stepper> {
+    const steps = stepsAsWritten(branchOf(world));
+    const played = await playByHand(world, steps, server);
+    if ('problems' in played && played.refused) throw played.refused;
+    assert('run' in played, 'a valid scenario failed to reload');
+    return new Stepper(world, server, screen, prompter, played, steps);
+  }
+
+  get isChanged(): boolean {
+    return this.#changes.length > 0;
+  }
+
+  get isAtEnd(): boolean {
+    return this.#stopIndex >= this.#stops.length;
+  }
+
+  /** Prompts at each stop until the user quits. @throws PromptCancelled */
+  async run(): Promise<void> {
+    for (;;) {
+      const stop = this.#stops[this.#stopIndex];
+      const { trace } = this.played.run;
+      this.screen.showUpTo(trace, stop?.at ?? trace.length);
+      if (!stop) await this.screen.showVerdict(this.played.run, this.isChanged);
+      this.screen.showSummary();
+      const action = await this.prompter.choose(this.#promptText(stop), this.#menuChoices(stop));
+      if ((await action()) === false) return;
+    }
+  }
+
+  #promptText(stop: Stop | undefined): string {
+    if (!stop) return words().stepping.isOver;
+    const step = present(this.played.run.branch.steps[stop.step], 'step');
+    return [this.#nextLine(stop, step), ...armedFaults(step, stop).map(visible)].join('\n  ');
+  }
+
+  #nextLine(stop: Stop, step: Step): string {
+    const texts = words().stepping;
+    if (stop.done.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
+    const { events } = this.played.scenario;
+    this.screen.showQuestion(step);
+    const text = step.action === 'say' ? texts.remark : visible(stepText({ ...step, faults: [] }, events));
+    // Keep the prompt on one line.
+    const maxLength = this.screen.columns - texts.nextStep('').length - marginColumns;
+    return texts.nextStep(text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);
+  }
+
+  #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {
+    const { choices, noOperation, nobodyElse, runsUntilIdle, isBeginning, nothingChanged } = words().stepping;
+    const others = this.world.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
+    const isUnsplittable = stop && insertBefore(this.#steps, branchOf(this.world), stop, { crash: '' }) === null;
+    const forwardChoices: Choice<MenuAction>[] = stop
+      ? [
+          { value: () => this.#moveTo(this.#stopIndex + 1), name: choices.on },
+          { value: () => this.#moveTo(this.#stopAfter(stop)), name: choices.step },
+          { value: () => this.#moveTo(this.#stops.length), name: choices.end },
+          { value: () => this.#injectFault(stop), name: choices.fault, disabled: stop.next ? false : noOperation },
+          {
+            value: () => this.#insertStep(stop),
+            name: choices.other,
+            disabled: others.length === 0 ? nobodyElse : isUnsplittable ? runsUntilIdle : false,
+          },
+        ]
+      : [];
+    return [
+      ...forwardChoices,
+      { value: () => this.#inspect(stop), name: choices.look },
+      { value: () => this.#goBack(), name: choices.back, disabled: this.#stopIndex === 0 ? isBeginning : false },
+      { value: () => this.#save(), name: choices.save, disabled: this.isChanged ? false : nothingChanged },
+      { value: () => false, name: choices.quit },
+    ];
+  }
+
+  /** The process that acts next cannot go before itself. If it is dead, though, the user may restart it first. */
+  #canGoFirst(process: string, stop: Stop | undefined): boolean {
+    return process !== stop?.actor || !this.screen.isAlive(process);
+  }
+
+  #moveTo(stop: number): undefined {
+    this.#stopIndex = stop;
+  }
+
+  /** The index of the first stop after the given stop's step. */
+  #stopAfter({ step }: Stop): number {
+    const next = this.#stops.findIndex((each, index) => index > this.#stopIndex && each.step !== step);
+    return next < 0 ? this.#stops.length : next;
+  }
+
+  /** Inspecting does not affect later steps: a query runs in a separate replay. */
+  async #inspect(stop: Stop | undefined): Promise<undefined> {
+    const { lookAt, views, runsUntilIdle } = words().stepping;
+    const upTo = stepsUpTo(this.#steps, branchOf(this.world), stop);
+    const disabled = upTo === null && runsUntilIdle;
+    const view = await this.prompter.choose(lookAt, [
+      { value: 'state', name: views.state },
+      { value: 'memory', name: views.memory, disabled },
+      { value: 'sql', name: views.sql },
+      { value: 'query', name: views.query, disabled },
+    ] as const);
+    if (view === 'state') this.screen.showState(this.played.run.trace);
+    else if (view === 'sql') this.screen.showSql(this.played, stop);
+    else if (view === 'memory') await this.#showMemory(upTo ?? []);
+    else await this.#runQuery(upTo ?? []);
+  }
+
+  async #showMemory(upTo: readonly ScheduledStep[]): Promise<void> {
+    await playByHand(this.world, upTo, this.server, ({ processes }) => {
+      this.screen.showMemory([...processes.values()].map(({ name, volatileState }) => [name, volatileState?.memory]));
+    });
+  }
+
+  async #runQuery(upTo: readonly ScheduledStep[]): Promise<void> {
+    const { whichDatabase, query } = words().stepping;
+    const [only, ...others] = this.world.scenario.databases.map(({ name }) => ({ value: name, name }));
+    if (!only) return;
+    const guest = others.length === 0 ? only.value : await this.prompter.choose(whichDatabase, [only, ...others]);
+    const text = await this.prompter.input(query);
+    const step = { yaml: JSON.stringify({ [guestName]: text }) };
+    const result = await playByHand({ ...this.world, guest }, [...upTo, step], this.server);
+    if ('problems' in result) writeStderr(`${whyNotPlayed(result, this.screen.lang)}\n`);
+    else this.screen.showStep(result, upTo.length + 1);
+  }
+
+  async #injectFault(stop: Stop): Promise<undefined> {
+    const { whichFault } = words().stepping;
+    const { operation } = present(stop.next, 'next operation');
+    const possible = FAULT_KINDS.filter((kind) => impossible(operation, faultOf(kind, operation)) === null);
+    const kind = await this.prompter.choose(
+      whichFault(operation),
+      this.#withCancel(
+        possible.map((value) => ({ value, name: faultTexts[value].choice[this.screen.lang], short: value })),
+      ),
+    );
+    if (kind !== null)
+      await this.#applyChange(stop, withFault(this.#steps, branchOf(this.world), stop, faultOf(kind, operation)));
+  }
+
+  async #insertStep(stop: Stop): Promise<undefined> {
+    const { whoFirst, deeds, isDead } = words().stepping;
+    const choices = this.world.scenario.processes.flatMap(({ name }): Choice<ScheduledStep>[] => {
+      if (!this.#canGoFirst(name, stop)) return [];
+      const disabled = !this.screen.isAlive(name) && isDead;
+      return [
+        { value: { run: name }, name: deeds.run(name), disabled },
+        { value: { crash: name }, name: deeds.crash(name), disabled },
+        { value: { restart: name }, name: deeds.restart(name) },
+      ];
+    });
+    const possible = choices.filter(({ disabled }) => !disabled);
+    const others = choices.filter(({ disabled }) => disabled);
+    const other = await this.prompter.choose(whoFirst, [...this.#withCancel(possible), ...others]);
+    if (other)
+      await this.#applyChange(
+        stop,
+        present(insertBefore(this.#steps, branchOf(this.world), stop, other), 'split step'),
+      );
+  }
+
+  /** Replays the branch with `steps`. The trace up to `stop` stays the same. */
+  async #applyChange(stop: Stop, steps: readonly ScheduledStep[]): Promise<void> {
+    const unnarrated = withoutNarration(steps, branchOf(this.world), stop.step);
+    const played = await playByHand(this.world, unnarrated, this.server);
+    if ('problems' in played) {
+      writeStderr(`${words().stepping.impossible}\n${whyNotPlayed(played, this.screen.lang)}\n`);
+      return;
+    }
+    this.#changes.push({ at: stop.at, before: this.#steps });
+    this.#setRun(unnarrated, played);
+    this.screen.seek(played.run.trace, stop.at);
+    // Splitting a step shifts the stops, so continue at the first one from the change on.
+    this.#stopIndex = Math.max(
+      0,
+      this.#stops.findIndex(({ at }) => at >= stop.at),
+    );
+  }
+
+  #setRun(steps: readonly ScheduledStep[], played: ManualRun): void {
+    this.#steps = steps;
+    this.played = played;
+    this.#stops = stopsOf(played.run.trace);
+  }
+
+  async #goBack(): Promise<undefined> {
+    const { backTo, beginning } = words().stepping;
+    const earlier = this.#stops.slice(0, this.#stopIndex).map((stop, index): Choice<Stop> => {
+      const { step, actor, next } = stop;
+      const name =
+        index === 0 ? beginning : [step + 1, actor, next?.operation].filter((part) => part != null).join(' · ');
+      return { value: stop, name };
+    });
+    const stop = await this.prompter.choose(backTo, this.#withCancel(earlier.toReversed()));
+    if (!stop) return;
+    const undone = this.#changes.find(({ at }) => at >= stop.at);
+    if (undone) {
+      this.#changes = this.#changes.slice(0, this.#changes.indexOf(undone));
+      const played = await playByHand(this.world, undone.before, this.server);
+      assert('run' in played, 'previously played steps failed to replay');
+      this.#setRun(undone.before, played);
+    }
+    this.#stopIndex = this.#stops.findIndex(({ at }) => at === stop.at);
+    this.screen.goBack(this.played.run.trace, stop.at);
+  }
+
+  async #save(): Promise<undefined> {
+    const { fileName } = words().stepping;
+    const name = await this.prompter.input(fileName, `${this.world.scenario.id}-by-hand.yaml`);
+    const scenario = await scenarioToSave(this.world, this.#steps, this.server);
+    writeStderr(`${await this.#saver.save(name, scenario)}\n`);
+  }
+
+  #withCancel<T>(choices: readonly Choice<T>[]): Choice<T | null>[] {
+    return [...choices, { value: null, name: words().stepping.nothing }];
+  }
+}

@@ -1,0 +1,29 @@
+import { InvalidArgumentError } from 'commander';
+import { limitRanges } from '../app/limits.js';
+import { words } from '../app/words.js';
+import { formatDuration, parseDuration } from '../base/time.js';
+
+/** Parses a wall-clock duration into milliseconds. @throws InvalidArgumentError */
+export function parseTimeout(text: string): number {
+  const milliseconds = parseDuration(text);
+  const [min, max] = limitRanges.statementTimeout;
+  if (milliseconds !== null && milliseconds >= min && milliseconds <= max) return milliseconds;
+  throw new InvalidArgumentError(words().usage.duration(formatDuration(max)));
+}
+
+/** @throws InvalidArgumentError */
+export function parseMemoryLimit(text: string): number {
+  return parseInteger(text, limitRanges.memoryLimit);
+}
+
+/** @throws InvalidArgumentError */
+export function parseMaxRows(text: string): number {
+  return parseInteger(text, limitRanges.maxRows);
+}
+
+/** The range is inclusive. @throws InvalidArgumentError */
+export function parseInteger(text: string, [min, max]: readonly [number, number]): number {
+  const value = /^\d{1,9}$/.test(text) ? Number(text) : Number.NaN;
+  if (value >= min && value <= max) return value;
+  throw new InvalidArgumentError(words().usage.wholeNumber(min, max));
+}

@@ -1,0 +1,17 @@
+import { setFlagsFromString } from 'node:v8';
+
+/**
+ * How long a WebAssembly function runs as baseline code before V8 optimises it (in V8's own unit; the default is 1.8
+ * million). A short run ends before optimising pays off, and on two cores the compiler slows down the first statements.
+ * A long run reaches the budget anyway.
+ */
+const wasmTieringBudget = 50_000_000;
+
+/** The newest Node known to accept the flag. V8 prints an error to stderr for an unknown flag. */
+const newestSupportedNode = 26;
+
+/** Speeds up the start of PGlite. Call it before the database thread starts. */
+export function postponeOptimisation(): void {
+  if (Number.parseInt(process.versions.node, 10) <= newestSupportedNode)
+    setFlagsFromString(`--wasm-tiering-budget=${wasmTieringBudget}`);
+}
