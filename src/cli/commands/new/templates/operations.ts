@@ -7,7 +7,7 @@ export const operationsTemplate: Template = (id, language) => {
 ${header(id, language)}title: ${t('The ack of an outbox row is lost', 'Подтверждение строки outbox потеряно')}
 teaches: ${t('A relay that has got no ack must publish again, so that one event can be in the log twice.', 'Паблишер без ack обязан опубликовать ещё раз, поэтому одно событие может оказаться в логе дважды.')}
 
-# ${t('A database is made by SQL, by ./file.sql beside this file, or by the name of a built-in schema.', 'База создаётся из SQL, из ./file.sql рядом с этим файлом или по имени встроенной схемы.')}
+# ${t('The schema is inline SQL, a ./file.sql next to this file, or the name of a built-in schema.', 'Схема — это SQL, файл ./file.sql рядом со сценарием или имя встроенной схемы.')}
 databases:
   shop:
     schema: |
@@ -20,18 +20,18 @@ databases:
 topics:
   orders.v1: { partitions: 1 }
 
-# ${t('Actors have no program: the steps write out what they do.', 'У актора нет программы: всё, что он делает, написано в шагах.')}
+# ${t('An actor has no program: it does only what the steps say.', 'У актора нет программы: он делает только то, что написано в шагах.')}
 actors:
   service: { database: shop }
   relay: { database: shop }
 
-# ${t('An invariant of your own is a query that must find nothing.', 'Свой инвариант — запрос, который не должен ничего найти.')}
+# ${t('A custom invariant is a query that must return no rows.', 'Свой инвариант — это запрос, который не должен вернуть ни одной строки.')}
 invariants:
   - name: nothing-waits
     sql: SELECT event_id FROM outbox WHERE published_at IS NULL
     message: ${t('A row of the outbox still waits.', 'Строка outbox всё ещё ждёт.')}
 
-# ${t('A step is one action, and what belongs to it: ask, say, as, fault, expect, ...', 'Шаг — одно действие и то, что к нему относится: ask, say, as, fault, expect, ...')}
+# ${t('A step is one action with optional keys: ask, say, as, fault, expect, ...', 'Шаг — это одно действие и необязательные ключи: ask, say, as, fault, expect, ...')}
 steps:
   - service: BEGIN
     say: ${t('Order and outbox row are written in one transaction.', 'Заказ и строка outbox записаны в одной транзакции.')}
@@ -40,7 +40,7 @@ steps:
   - service: COMMIT
     expect: { tag: COMMIT }
   - relay: SELECT event_id, order_id FROM outbox WHERE published_at IS NULL
-    # ${t('What comes of it is remembered, and can be used as ${pending.first.event_id}.', 'Результат запоминается, дальше он доступен как ${pending.first.event_id}.')}
+    # ${t('Saves the result, so that later steps can use ${pending.first.event_id}.', 'Сохраняет результат: в следующих шагах можно писать ${pending.first.event_id}.')}
     as: pending
     expect: { rows: [[event-1, order-1]] }
   - relay:
@@ -50,17 +50,17 @@ steps:
     expect: { client: no-reply, server: done }
   - relay:
       produce: { topic: orders.v1, key: "\${pending.first.order_id}", value: { event_id: "\${pending.first.event_id}" } }
-    # ${t('What readers are asked before the step.', 'О чём читателя спрашивают перед шагом.')}
+    # ${t('A question to show before the step.', 'Вопрос, который выводится перед шагом.')}
     ask: ${t('The relay sends it again. How many records will the log hold?', 'Паблишер отправляет его ещё раз. Сколько записей будет в логе?')}
     say: ${t('It sends the same event again.', 'Он отправляет то же событие ещё раз.')}
   - relay: UPDATE outbox SET published_at = now() WHERE event_id = \${pending.first.event_id}
     expect: { count: 1 }
 
-# ${t('What must be so when all is over.', 'Что должно быть в конце.')}
+# ${t('The expected state at the end of the run.', 'Ожидаемое состояние в конце сценария.')}
 end:
   log:
     orders.v1: { 0: [event-1, event-1] }
-  # ${t('The invariants that this lesson is meant to violate: none.', 'Инварианты, которые урок нарушает намеренно: таких нет.')}
+  # ${t('The invariants that you expect this scenario to violate; here, none.', 'Инварианты, которые сценарий должен нарушить. Здесь таких нет.')}
   violates: []
 `;
 };

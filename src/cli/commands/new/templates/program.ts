@@ -13,7 +13,7 @@ databases:
 topics:
   tickets.status.v1: { partitions: 3 }
 
-# ${t('What can be published by its name. The key decides about the partition.', 'То, что можно опубликовать по имени. Ключ определяет partition.')}
+# ${t('Steps publish these events by name. The key determines the partition.', 'Шаги публикуют эти события по имени. Ключ определяет партицию.')}
 events:
   event-ticket-1:
     topic: tickets.status.v1
@@ -25,40 +25,40 @@ events:
       to_status: resolved
       changed_at: "2026-10-03T08:00:00Z"
 
-# ${t('committed: the group has read up to there before; without it, reset decides where it begins.', 'committed: до этого места группа уже дочитала; без него место начала определяет reset.')}
+# ${t('committed sets the initial offset per partition. Without it, reset decides where the group starts.', 'committed — начальный offset группы в партиции. Если его нет, действует reset.')}
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 1: 0 } }
 
-# ${t('A process runs a program in one of its variants; inbox is the right one.', 'Процесс исполняет программу в одном из вариантов; inbox — правильный.')}
+# ${t('A process runs one variant of a program; inbox is the correct variant.', 'Процесс выполняет один из вариантов программы; inbox — правильный вариант.')}
 processes:
   history: { program: history, variant: inbox, group: history, database: history }
 
-# ${t('What is judged from everything that has happened.', 'Что проверяется по всему произошедшему.')}
+# ${t('The invariants to check against the whole run.', 'Инварианты, которые проверяются по всему прогону.')}
 invariants: [one-row-per-event, marker-with-row, no-lost-event, contiguous-checkpoint, honest-outcome, drained]
 
-# ${t('A step is one action, and what belongs to it: ask, say, fault, expect, ...', 'Шаг — одно действие и то, что к нему относится: ask, say, fault, expect, ...')}
+# ${t('A step is one action with optional keys: ask, say, fault, expect, ...', 'Шаг — это одно действие и необязательные ключи: ask, say, fault, expect, ...')}
 steps:
   - publisher: { produce: event-ticket-1 }
   - run: history
-    # ${t('The operation that goes wrong, and how.', 'Операция, в которой происходит сбой, и какой.')}
+    # ${t('Which operation fails, and how.', 'В какой операции будет сбой и какой именно.')}
     fault: { commit: lost-reply }
     expect: { outcome: unknown }
     say: ${t('PostgreSQL has committed, and the consumer cannot know.', 'PostgreSQL закоммитил, а консьюмер этого знать не может.')}
   - restart: history
   - run: history
-    # ${t('What readers are asked before the step.', 'О чём читателя спрашивают перед шагом.')}
+    # ${t('A question to show before the step.', 'Вопрос, который выводится перед шагом.')}
     ask: ${t('The record comes again. Will there be a second row?', 'Запись приходит снова. Появится ли вторая строка?')}
     expect: { outcome: already-applied }
     say: ${t('The marker is there, and so is the row.', 'Маркер уже есть, есть и строка.')}
 
-# ${t('What must be so when all is over.', 'Что должно быть в конце.')}
+# ${t('The expected state at the end of the run.', 'Ожидаемое состояние в конце сценария.')}
 end:
   tables:
     history.inbox: [[event-ticket-1]]
     history.history_events: [[event-ticket-1, ticket-42, open, resolved, "2026-10-03 08:00:00+00"]]
   offsets:
     history: { tickets.status.v1: { 1: 1 } }
-  # ${t('The invariants that this lesson is meant to violate: none.', 'Инварианты, которые урок нарушает намеренно: таких нет.')}
+  # ${t('The invariants that you expect this scenario to violate; here, none.', 'Инварианты, которые сценарий должен нарушить. Здесь таких нет.')}
   violates: []
 `;
 };

@@ -19,7 +19,7 @@ export function header(id: string, language: Language): string {
 # ${t('Run it with    inbox-sim run', 'Запуск:     inbox-sim run')} ./${id}.yaml
 # ${t('Check it with  inbox-sim validate', 'Проверка:   inbox-sim validate')} ./${id}.yaml
 id: ${yamlId(id)}
-# ${t('A text may also be written in both languages: {en: ..., ru: ...}', 'Текст можно дать и на двух языках: {en: ..., ru: ...}')}
+# ${t('You can write a text in both languages: {en: ..., ru: ...}', 'Текст можно написать на двух языках: {en: ..., ru: ...}')}
 `;
 }
 
