@@ -130,7 +130,7 @@ describe('run', () => {
       const { code, err } = await cli(['run', './two.yaml'], { cwd: folder });
       expect(code).toBe(2);
       expect(err).toBe(
-        'inbox-sim: ./two.yaml:19: step 6: B asks PostgreSQL for something while A has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. Run it on a real server: --postgres URL.\n',
+        'inbox-sim: ./two.yaml:19: step 6: B sends a statement while A has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. Run it on a real server: --postgres URL.\n',
       );
     });
   });
@@ -173,7 +173,7 @@ describe('--out', () => {
       const { code, err } = await cli(['run', './own.yaml', '--out', 'own.yaml'], { cwd: folder });
       expect([code, err]).toEqual([
         2,
-        'inbox-sim: own.yaml belongs to the scenario itself; the report would overwrite it\n',
+        'inbox-sim: own.yaml is part of the scenario and would be overwritten; choose another output file\n',
       ]);
       expect(readFileSync(join(folder, 'own.yaml'), 'utf8')).toBe(bundledText('duplicate-900'));
     });
@@ -191,7 +191,7 @@ describe('--out', () => {
   test.each([
     ['missing/report.txt', 'missing/report.txt cannot be written: there is no such file or folder'],
     ['folder', 'folder is a folder; --out needs the name of a file'],
-    ['file/report.txt', 'file/report.txt cannot be written: a part of the path is no folder'],
+    ['file/report.txt', 'file/report.txt cannot be written: a part of the path is not a folder'],
   ])('%s is refused, and nothing is left behind', async (target, message) => {
     await inFolder(async (folder) => {
       mkdirSync(join(folder, 'folder'));
@@ -293,7 +293,7 @@ describe('wrong use', () => {
     ],
     [['run', './missing.yaml'], 'inbox-sim: ./missing.yaml cannot be read: there is no such file or folder\n'],
     [['run', '/'], 'inbox-sim: / is a folder; a scenario is a YAML file\n'],
-    [['run', '/dev/zero'], 'inbox-sim: /dev/zero is no plain file; a scenario is a YAML file\n'],
+    [['run', '/dev/zero'], 'inbox-sim: /dev/zero is not a regular file; a scenario is a YAML file\n'],
     [
       ['run', 'evil\u001b[31m.yaml'],
       'inbox-sim: evil\\u{1b}[31m.yaml cannot be read: there is no such file or folder\n',
@@ -310,13 +310,13 @@ describe('wrong use', () => {
       );
       const { code, out, err } = await cli(['run', 'bad.yaml'], { cwd: folder });
       expect([code, out]).toEqual([2, '']);
-      expect(err).toBe(`inbox-sim: bad.yaml is not a scenario yet (2 errors):
+      expect(err).toBe(`inbox-sim: bad.yaml is not a valid scenario (2 errors):
 
 bad.yaml:12:36 error wrong-value: expected a whole number from 1 to 1024; found "x"
  12 |   tickets.status.v1: { partitions: x }
     |                                    ^
 
-bad.yaml:25:1 error unknown-key: "procesess" is not known here; did you mean processes?
+bad.yaml:25:1 error unknown-key: unknown key "procesess"; did you mean processes?
  25 | procesess:
     | ^^^^^^^^^
 
@@ -329,8 +329,8 @@ More about it, with examples: inbox-sim explain wrong-value
     ['not-yaml.yaml', 'a: [1', 'yaml-syntax'],
     ['utf16.yaml', Buffer.from('id: x', 'utf16le'), 'is not UTF-8 text; save it as UTF-8'],
     ['binary.yaml', Buffer.from([0xff, 0xfe, 0x00]), 'is not UTF-8 text; save it as UTF-8'],
-    ['large.yaml', '#'.repeat(2 * 1024 * 1024 + 1), 'has 2.0 MiB; a scenario has at most 2 MiB'],
-    ['empty.yaml', '', 'the file holds no scenario'],
+    ['large.yaml', '#'.repeat(2 * 1024 * 1024 + 1), 'is 2.0 MiB; the limit for a scenario is 2 MiB'],
+    ['empty.yaml', '', 'the file contains no scenario'],
   ])('%s is refused in one piece', async (name, content, message) => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, name), content);
@@ -405,7 +405,7 @@ describe('a package whose data directory is damaged', () => {
       expect({ code, out, err }).toEqual({
         code: 0,
         out: transcript('duplicate-900.en.txt'),
-        err: 'warning: no prepared data directory fits this PGlite, so that initdb has to run, which takes seconds; reinstall inbox-sim, or in a clone run "npm run build".\n',
+        err: 'warning: no prebuilt data directory matches this PGlite version, so initdb must run, which takes a few seconds; reinstall inbox-sim, or in a clone run "npm run build".\n',
       });
     });
   });
@@ -424,10 +424,7 @@ describe('pipes and interrupts', () => {
 
   test('a full device is said', async () => {
     const { code, err } = await shell('$INBOX_SIM list > /dev/full');
-    expect([code, err]).toEqual([
-      2,
-      'inbox-sim: the result cannot be written to the standard output: no space is left on the device\n',
-    ]);
+    expect([code, err]).toEqual([2, 'inbox-sim: cannot write to standard output: no space is left on the device\n']);
   });
 
   test('Ctrl-C in the middle: 130, and no half-written file', async () => {

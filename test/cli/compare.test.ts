@@ -70,7 +70,7 @@ describe('compare', () => {
   test.each([
     [['duplicate-900', 'inbox', 'no-inbux'], 'there is no variant "no-inbux"; did you mean no-inbox?'],
     [['duplicate-900', 'inbx', 'no-inbox'], 'there is no variant "inbx"; did you mean inbox?'],
-    [['duplicate-900', 'inbox', 'inbox'], '"inbox" twice; a comparison needs two variants'],
+    [['duplicate-900', 'inbox', 'inbox'], '"inbox" is given twice; choose two different variants'],
     [['duplicate-90', 'inbox', 'no-inbox'], 'there is no scenario "duplicate-90"; did you mean duplicate-900?'],
     [
       ['duplicate-900', 'inbox', 'charge-once'],
@@ -78,11 +78,11 @@ describe('compare', () => {
     ],
     [
       ['transactional-outbox', 'outbox', 'charge-once'],
-      '"outbox" and "charge-once" are variants of different programs; name two of one program',
+      '"outbox" and "charge-once" are variants of different programs; choose two variants of the same program',
     ],
     [
       ['sticky-replica', 'inbox', 'no-inbox'],
-      'sticky-replica runs no program: its actors write out every operation, so there are no variants to compare; "inbox-sim run sticky-replica" plays it',
+      'sticky-replica runs no program, so there are no variants to compare; use "inbox-sim run sticky-replica"',
     ],
     [
       ['reserved-twice', 'processed-events', 'zzzzzzzzz'],

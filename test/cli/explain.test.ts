@@ -58,7 +58,7 @@ test('errors come in the language that INBOX_SIM_LANG names', async () => {
     const { code, err } = await cli(['show', './x.yaml'], { cwd: folder, env });
     expect(code).toBe(2);
     expect(err).toContain(
-      'inbox-sim: ./x.yaml пока не сценарий (ошибок: 1):\n\n./x.yaml:10:5 ошибка unknown-key: «ruun»',
+      'inbox-sim: ./x.yaml не прошёл проверку (ошибок: 1):\n\n./x.yaml:10:5 ошибка unknown-key: «ruun»',
     );
   });
 });

@@ -63,7 +63,7 @@ describe('explore', () => {
   test('has nothing to save where nothing breaks', async () => {
     await inFolder(async (cwd) => {
       const { code, err } = await cli(['explore', 'duplicate-900', '--save', 'none.yaml'], { cwd });
-      expect([code, err]).toEqual([0, 'inbox-sim: nothing was saved: no schedule was found that breaks anything\n']);
+      expect([code, err]).toEqual([0, 'inbox-sim: nothing was saved: no failing schedule was found\n']);
       expect(existsSync(join(cwd, 'none.yaml'))).toBe(false);
     });
   });
@@ -96,7 +96,7 @@ describe('explore', () => {
       'Expected a number of schedules, such as 5000, or a duration, such as 30s.',
     ],
     [['duplicate-900', '--processes', '0'], 'from 1 to 8'],
-    [['duplicate-900', '--crashes', '2', '--max-faults', '1'], '2 crashes are more than 1 fault'],
+    [['duplicate-900', '--crashes', '2', '--max-faults', '1'], '--crashes 2 exceeds --max-faults 1'],
     [['duplicate-900', '--sample', '5', '--budget', '7'], 'cannot be used with option'],
     [['duplicate-900', '--out', 'a.txt', '--save', './a.txt'], '--out and --save name the same file'],
   ])('refuses %j', async (args, message) => {
@@ -108,7 +108,7 @@ describe('explore', () => {
   test('a token that belongs elsewhere is refused with the reason', async () => {
     const { code, out, err } = await cli(['run', 'duplicate-900', '--replay', '1.b4a732d23a4f.abc']);
     expect([code, out]).toEqual([2, '']);
-    expect(err).toContain('this token does not belong to duplicate-900 as it is now');
+    expect(err).toContain('this token does not match duplicate-900');
   });
 
   test('shows how far it is, and Ctrl-C what is known so far', async () => {

@@ -98,7 +98,7 @@ describe('scenario files', () => {
     const path = join(inside, 'large.yaml');
     writeFileSync(path, '');
     truncateSync(path, 50 * 1024 * 1024);
-    expect(() => readScenario(path)).toThrow(`${path} has 50.0 MiB; a scenario has at most 2 MiB`);
+    expect(() => readScenario(path)).toThrow(`${path} is 50.0 MiB; the limit for a scenario is 2 MiB`);
   });
 
   test('a pipe that nobody writes to is not waited for', async () => {
@@ -106,7 +106,7 @@ describe('scenario files', () => {
       code: 2,
       signal: null,
       out: '',
-      err: 'inbox-sim: ./pipe.yaml is no plain file; a scenario is a YAML file\n',
+      err: 'inbox-sim: ./pipe.yaml is not a regular file; a scenario is a YAML file\n',
     });
   });
 

@@ -61,7 +61,7 @@ describe('the schema that an editor is pointed to', () => {
       const refused = await make(folder, 'two', '--template', 'program');
       expect([refused.code, refused.err]).toEqual([
         2,
-        'inbox-sim: inbox-sim.schema.json is there already and is no schema of inbox-sim; rename it\n',
+        'inbox-sim: inbox-sim.schema.json already exists and is not an inbox-sim schema; rename it\n',
       ]);
       expect(readdirSync(folder).sort()).toEqual(['inbox-sim.schema.json', 'one.yaml']);
     });
@@ -71,16 +71,16 @@ describe('the schema that an editor is pointed to', () => {
 describe('wrong use of new', () => {
   test.each([
     [[], 'a new scenario needs an id: inbox-sim new <id>'],
-    [['one'], 'what shall it start from? Say --template operations or --template program'],
-    [['One', '--template', 'program'], expect.stringMatching(/^"One" is no id; /)],
-    [['../one', '--template', 'program'], expect.stringMatching(/^"\.\.\/one" is no id; /)],
-    [['-', '--template', 'program'], expect.stringMatching(/^"-" is no id; /)],
-    [['a'.repeat(65), '--template', 'program'], expect.stringContaining('is no id')],
+    [['one'], 'a new scenario needs a template: use --template operations or --template program'],
+    [['One', '--template', 'program'], expect.stringMatching(/^"One" is not a valid id; /)],
+    [['../one', '--template', 'program'], expect.stringMatching(/^"\.\.\/one" is not a valid id; /)],
+    [['-', '--template', 'program'], expect.stringMatching(/^"-" is not a valid id; /)],
+    [['a'.repeat(65), '--template', 'program'], expect.stringContaining('is not a valid id')],
     [
       ['one', '--template', 'program', '--dir', 'missing'],
-      'there is no folder missing; create it, or name another one with --dir',
+      'there is no folder missing; create it, or choose another with --dir',
     ],
-    [['one', '--template', 'program', '--dir', 'file'], 'file is no folder; name one with --dir'],
+    [['one', '--template', 'program', '--dir', 'file'], 'file is not a folder; pass a folder to --dir'],
   ])('%j', async (args, message) => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'file'), '');
@@ -96,7 +96,7 @@ describe('wrong use of new', () => {
       const { code, err } = await make(folder, 'one', '--template', 'program');
       expect([code, err]).toEqual([
         2,
-        'inbox-sim: one.yaml is there already; it is not overwritten. Take another id, or another folder with --dir\n',
+        'inbox-sim: one.yaml already exists; choose another id, or another folder with --dir\n',
       ]);
       expect(readFileSync(join(folder, 'one.yaml'), 'utf8')).toBe('mine');
       expect(readdirSync(folder)).toEqual(['one.yaml']);
@@ -143,7 +143,7 @@ test.each([
   [['new'], 'новому сценарию нужен id'],
   [['new', 'one', '--template', 'program', '--dir', 'missing'], 'папки missing нет; создайте её'],
   [['run', 'utf16.yaml'], 'utf16.yaml — не текст в UTF-8'],
-  [['run', 'missing.yaml'], 'missing.yaml не удаётся прочитать: такого файла'],
+  [['run', 'missing.yaml'], 'не удалось прочитать missing.yaml: нет такого файла'],
   [['show', 'missing'], 'сценария "missing" нет'],
   [['run', 'duplicate-900', '--variant', 'none-such'], 'варианта "none-such" нет'],
   [['validate', 'empty'], 'в папке empty нет сценариев'],
@@ -161,8 +161,8 @@ describe('on a terminal', () => {
   test('it asks for what is missing', async () => {
     await inFolder(async (folder) => {
       const { code } = await onTerminal(folder, 'new', [
-        ['Id of the scenario', 'my-own\r'],
-        ['What shall it start from?', '\r'],
+        ['Scenario id', 'my-own\r'],
+        ['Which template?', '\r'],
       ]);
       expect([code, readdirSync(folder).sort()]).toEqual([0, ['inbox-sim.schema.json', 'my-own.yaml']]);
     });
@@ -173,7 +173,7 @@ describe('on a terminal', () => {
     ['D', '\u0004'],
   ])('Ctrl-%s at a prompt ends it with 130 and a word, and nothing is written', async (_, key) => {
     await inFolder(async (folder) => {
-      const { code, out } = await onTerminal(folder, 'new --template program', [['Id of the scenario', key]]);
+      const { code, out } = await onTerminal(folder, 'new --template program', [['Scenario id', key]]);
       expect([code, out, readdirSync(folder)]).toEqual([
         130,
         expect.stringContaining('interrupted; nothing was written'),

@@ -40,7 +40,7 @@ describe('play', () => {
         'save mine.yaml',
       ]);
       expect({ code, err }).toEqual({ code: 0, err: '' });
-      expect(out.replaceAll('\n', ' ')).toContain('quote a text that begins with "*" or "&"');
+      expect(out.replaceAll('\n', ' ')).toContain('quote a string that starts with "*" or "&"');
       expect(readFileSync(join(cwd, 'mine.yaml'), 'utf8')).toContain('say: "*hello*"');
     });
   });

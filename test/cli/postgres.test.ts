@@ -94,10 +94,14 @@ describe('a server that cannot be used', () => {
     return url.href;
   };
   test.each([
-    ['no URL', () => 'localhost', 'the URL of --postgres: is no URL of a server; it looks like postgres://'],
-    ['nobody there', () => at((url) => (url.port = '1')), '127.0.0.1:1/postgres: nobody listens there'],
-    ['no such host', () => at((url) => (url.hostname = 'no.such.host.invalid')), 'there is no such host'],
-    ['a wrong password', () => at((url) => (url.password = 'wrong-one')), 'does not take the password or the user'],
+    ['no URL', () => 'localhost', 'the --postgres URL: invalid URL; expected postgres://'],
+    ['nobody there', () => at((url) => (url.port = '1')), '127.0.0.1:1/postgres: connection refused'],
+    ['no such host', () => at((url) => (url.hostname = 'no.such.host.invalid')), 'host not found'],
+    [
+      'a wrong password',
+      () => at((url) => (url.password = 'wrong-one')),
+      'authentication failed; check the user and password',
+    ],
     ['no such database', () => at((url) => (url.pathname = '/nope')), '/nope: there is no such database'],
   ])('%s: code 2, the reason, and no credentials', async (_, url, message) => {
     for (const command of ['run', 'test']) {
@@ -110,7 +114,7 @@ describe('a server that cannot be used', () => {
 
   test('in Russian', async () => {
     const { err } = await cli(['run', 'duplicate-900', '--lang', 'ru', '--postgres', 'postgres://a:b@127.0.0.1:1/x']);
-    expect(err).toBe('inbox-sim: 127.0.0.1:1/x: там никто не слушает; сервер запущен?\n');
+    expect(err).toBe('inbox-sim: 127.0.0.1:1/x: соединение отклонено; сервер запущен?\n');
   });
 });
 

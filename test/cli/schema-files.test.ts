@@ -29,7 +29,7 @@ test('a schema and its rows as pg_dump writes them', async () => {
 
     writeFileSync(join(cwd, 'shop.sql'), '-- Data\n\nCOPY public.t (a) FROM stdin;\n1\n\\.\n');
     expect((await cli(['run', 'dumped.yaml'], { cwd })).err).toContain(
-      'refused-statement: ./shop.sql:3: COPY is refused',
+      'refused-statement: ./shop.sql:3: COPY is not allowed',
     );
   });
 });

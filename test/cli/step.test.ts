@@ -224,7 +224,7 @@ describe('run --step', () => {
         /Next: publisher: produce event-ticket-900\n1 continue\n2 to the end of this step[\s\S]*A number from 1 to/,
       );
       terminal.press('99\r');
-      await terminal.shown(/That cannot be chosen now\.[\s\S]*A number from 1 to/);
+      await terminal.shown(/That option is not available now\.[\s\S]*A number from 1 to/);
       terminal.press('3\r');
       await terminal.shown(/End of the scenario\n1 inspect \.\.\./);
       terminal.press('\u0004');

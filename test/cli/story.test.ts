@@ -90,7 +90,7 @@ test.each([
   ['right: 1', 'right: 3', 'expected a whole number from 1 to 2'],
   ['[One, Two]', '[One]', 'expected 2 to 9 answers'],
   [', because: The marker is there', '', 'because'],
-  ['{commit: {kind', '{begin: {kind', '"connection: kept" only beside lost-reply of a commit'],
+  ['{commit: {kind', '{begin: {kind', '"connection: kept" only with lost-reply on a commit'],
 ])('%s written as "%s" is refused', async (right, wrong, message) => {
   const { code, err } = await run([], branched.replace(right, wrong));
   expect([code, err.split('\n').filter((line) => line.includes(' error '))]).toEqual([

@@ -27,7 +27,7 @@ test('a bug ends one case, is told with what a report of it needs, and comes to 
       code: 'bug',
       line: null,
       text: expect.stringMatching(
-        /^this is a bug in inbox-sim or its database engine: Bug: the world is upside down\nPlease report it with the command line and: inbox-sim \d+\.\d+\.\d+, Node \S+, \w+\.$/,
+        /^this is a bug in inbox-sim or its database engine: Bug: the world is upside down\nPlease report it with the command you ran and these versions: inbox-sim \d+\.\d+\.\d+, Node \S+, \w+\.$/,
       ),
       frame: [],
     },

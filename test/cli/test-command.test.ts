@@ -233,8 +233,12 @@ describe('which cases', () => {
 
   test.each([
     ['a pattern that nothing matches', ['*.yaml', 'x/*.yaml'], 'no file matches x/*.yaml'],
-    ['a folder without scenarios', ['empty'], 'empty holds no scenario: no file ends in .yaml or .yml'],
-    ['a filter that nothing matches', ['.', '--filter', 'z'], 'no case is called like --filter z; --list shows them'],
+    ['a folder without scenarios', ['empty'], 'empty contains no scenarios (.yaml or .yml files)'],
+    [
+      'a filter that nothing matches',
+      ['.', '--filter', 'z'],
+      'no case matches --filter z; use --list without --filter to see all cases',
+    ],
   ])('%s', async (_, args, message) => {
     await suite({ ...files, 'empty/readme.md': '' }, async (run) => {
       expect(await run(...args)).toEqual({ code: 2, signal: null, out: '', err: `inbox-sim: ${message}\n` });
@@ -256,7 +260,7 @@ describe('what goes wrong', () => {
         '✗ d.yaml · invalid',
       ]);
       expect(out).toContain(
-        '  b.yaml:2\n   2 | step: []\n     | ^^^^\n    unknown-key: "step" is not known here; did you mean steps?\n',
+        '  b.yaml:2\n   2 | step: []\n     | ^^^^\n    unknown-key: unknown key "step"; did you mean steps?\n',
       );
       expect(out).toContain('  missing.yaml\n    missing.yaml cannot be read: there is no such file or folder\n');
       expect(out.replace(/\s+/g, ' ')).toContain('d.yaml:1 1 | id: a the id "a" is already used by a.yaml;');
@@ -373,7 +377,10 @@ describe('reporters', () => {
     [['--workers', 'many'], 'Expected a whole number from 1 to 16.'],
     [['--filter', '('], 'Expected a regular expression.'],
     [['--watch'], '--watch needs a terminal'],
-    [['--reporter', 'tap:./a.yaml'], './a.yaml belongs to the scenario itself; the report would overwrite it'],
+    [
+      ['--reporter', 'tap:./a.yaml'],
+      './a.yaml is part of the scenario and would be overwritten; choose another output file',
+    ],
     [['--reporter', 'junit:no/folder/x.xml'], 'no/folder/x.xml cannot be written: there is no such file or folder'],
   ])('%j is a usage error', async (args, message) => {
     await suite({ 'a.yaml': tiny('a') }, async (run) => {

@@ -101,7 +101,7 @@ describe('validate', () => {
   test('a folder without a scenario is refused', async () => {
     await inFolder(async (folder) => {
       const { code, err } = await cli(['validate', '.'], { cwd: folder });
-      expect([code, err]).toEqual([2, 'inbox-sim: . holds no scenario: no file ends in .yaml or .yml\n']);
+      expect([code, err]).toEqual([2, 'inbox-sim: . contains no scenarios (.yaml or .yml files)\n']);
     });
   });
 });

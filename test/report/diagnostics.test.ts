@@ -82,7 +82,7 @@ test('many errors, long texts and long lists of names stay readable', () => {
     'More about it, with examples: inbox-sim explain unknown-name',
     '',
   ]);
-  expect(lines.find((line) => line.includes('"nobody"'))).toMatch(/known here: e0x, .*, e29x, \.\.\.$/);
+  expect(lines.find((line) => line.includes('"nobody"'))).toMatch(/available: e0x, .*, e29x, \.\.\.$/);
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThan(1100);
 });
 

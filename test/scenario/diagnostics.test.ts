@@ -40,9 +40,9 @@ function diagnose(text: string): string[] {
 test('what the head lacks hides nothing of the rest', () => {
   const text = 'id: NO\nteaches: t\nsteps:\n  - run: p\n';
   expect(diagnose(text)).toEqual([
-    'x.yaml:1:1 error missing-key: "title" is missing here; add it',
-    'x.yaml:1:5 error wrong-value: expected an id of at most 64 small letters, digits and "-"; found "NO"',
-    'x.yaml:4:10 error unknown-name: there is no process "p"; nothing is known here yet, define it first',
+    'x.yaml:1:1 error missing-key: "title" is required here; add it',
+    'x.yaml:1:5 error wrong-value: expected an id of at most 64 lowercase letters, digits and "-"; found "NO"',
+    'x.yaml:4:10 error unknown-name: there is no process "p"; define it first',
   ]);
 });
 
@@ -53,14 +53,19 @@ test('the scenario that the others are made of is right', () => {
 type Case = [code: DiagnosticCode, from: string, to: string, said: string];
 
 const cases: Case[] = [
-  ['unknown-key', 'teaches:', 'taeches:', '3:1 error unknown-key: "taeches" is not known here; did you mean teaches?'],
+  ['unknown-key', 'teaches:', 'taeches:', '3:1 error unknown-key: unknown key "taeches"; did you mean teaches?'],
   [
     'odd-character',
     'teaches: ',
     'teaches:\u00a0',
-    '3:9 error odd-character: here stands a no-break space (U+00A0); type an ordinary space',
+    '3:9 error odd-character: found a no-break space (U+00A0); type an ordinary space',
   ],
-  ['missing-key', 'title: {en: A title, ru: Название}\n', '', '1:1 error missing-key: "title" is missing here; add it'],
+  [
+    'missing-key',
+    'title: {en: A title, ru: Название}\n',
+    '',
+    '1:1 error missing-key: "title" is required here; add it',
+  ],
   [
     'wrong-type',
     'topics: {t: {partitions: 2}}',
@@ -73,7 +78,7 @@ const cases: Case[] = [
     '[A title]',
     '2:8 error wrong-type: expected a mapping with en, ru; found a list',
   ],
-  ['missing-key', ', ru: Название', '', '2:8 error missing-key: "ru" is missing here; add it'],
+  ['missing-key', ', ru: Название', '', '2:8 error missing-key: "ru" is required here; add it'],
   [
     'wrong-value',
     'partitions: 2',
@@ -84,13 +89,13 @@ const cases: Case[] = [
     'wrong-value',
     'id: right',
     'id: Not Right',
-    '1:5 error wrong-value: expected an id of at most 64 small letters, digits and "-"; found "Not Right"',
+    '1:5 error wrong-value: expected an id of at most 64 lowercase letters, digits and "-"; found "Not Right"',
   ],
   [
     'unknown-name',
     'value: {event_id: e1}}',
     'value: {event_id: e1}, partition: 2}',
-    '7:60 error unknown-name: there is no partition "2" of t; known here: 0, 1',
+    '7:60 error unknown-name: there is no partition "2" of t; available: 0, 1',
   ],
   [
     'unknown-name',
@@ -127,7 +132,7 @@ const cases: Case[] = [
     'unknown-name',
     'database: history}',
     'database: history, partitions: [2]}',
-    '11:67 error unknown-name: there is no partition "2" of t; known here: 0, 1',
+    '11:67 error unknown-name: there is no partition "2" of t; available: 0, 1',
   ],
   [
     'unknown-name',
@@ -136,7 +141,7 @@ const cases: Case[] = [
     '12:14 error unknown-name: there is no invariant "draned"; did you mean drained?',
   ],
   ['unknown-name', 'produce: e1', 'produce: e2', '14:26 error unknown-name: there is no event "e2"; did you mean e1?'],
-  ['unknown-name', 'run: p\n', 'run: q\n', '15:10 error unknown-name: there is no process "q"; known here: p'],
+  ['unknown-name', 'run: p\n', 'run: q\n', '15:10 error unknown-name: there is no process "q"; available: p'],
   [
     'unknown-name',
     'outcome: unknown',
@@ -159,13 +164,13 @@ const cases: Case[] = [
     'unknown-name',
     'offsets: {g: {t: {0: 1}}}',
     'offsets: {g: {t: {7: 1}}}',
-    '21:21 error unknown-name: there is no partition "7" of t; known here: 0, 1',
+    '21:21 error unknown-name: there is no partition "7" of t; available: 0, 1',
   ],
   [
     'unknown-name',
     'violates: [drained]',
     'violates: [honest-outcome]',
-    '22:14 error unknown-name: there is no listed invariant "honest-outcome"; known here: drained',
+    '22:14 error unknown-name: there is no listed invariant "honest-outcome"; available: drained',
   ],
   [
     'unknown-name',
@@ -189,37 +194,37 @@ const cases: Case[] = [
     'impossible-fault',
     'commit: lost-reply',
     'fetch: {delay: 5s}',
-    '16:20 error impossible-fault: fetch cannot meet the fault delay: a fetch that has no answer yet is an empty poll; leave the step out, or use lost-request',
+    '16:20 error impossible-fault: fetch does not support the fault delay: a delayed fetch is the same as an empty poll; remove the step or use lost-request',
   ],
   [
     'impossible-fault',
     'commit: lost-reply',
     'rollback: {error: 40001}',
-    '16:23 error impossible-fault: rollback cannot meet the fault error: ROLLBACK fails only with its session, not with 40001; use 57P01, lost-request or lost-reply',
+    '16:23 error impossible-fault: rollback does not support the fault error: ROLLBACK fails only if the session is lost, never with 40001; use 57P01, lost-request or lost-reply',
   ],
   [
     'impossible-fault',
     'commit: lost-reply',
     'commit: {error: 4000}',
-    '16:21 error impossible-fault: commit cannot meet the fault error: "4000" is no SQLSTATE of an error (five digits or capital letters, not of class 00, 01 or 02)',
+    '16:21 error impossible-fault: commit does not support the fault error: "4000" is not an error SQLSTATE (five digits or capital letters, not of class 00, 01 or 02)',
   ],
   [
     'impossible-fault',
     'commit: lost-reply',
     'commit: {error: "00000"}',
-    '16:21 error impossible-fault: commit cannot meet the fault error: "00000" is no SQLSTATE of an error (five digits or capital letters, not of class 00, 01 or 02)',
+    '16:21 error impossible-fault: commit does not support the fault error: "00000" is not an error SQLSTATE (five digits or capital letters, not of class 00, 01 or 02)',
   ],
   [
     'impossible-fault',
     'commit: lost-reply',
     'fetch: {kind: lost-reply, noticed: later}',
-    '16:20 error impossible-fault: fetch cannot meet the fault lost-reply: "noticed" is about a PostgreSQL session, and nothing keeps one open here; leave it out',
+    '16:20 error impossible-fault: fetch does not support the fault lost-reply: "noticed" applies only to a PostgreSQL session, and this operation has none; remove "noticed"',
   ],
   [
     'wrong-value',
     'commit: lost-reply',
     'commit: error',
-    '16:21 error wrong-value: expected {error: ...} with what it is; found "error"',
+    '16:21 error wrong-value: expected {error: ...} with a value; found "error"',
   ],
   [
     'wrong-value',
@@ -231,7 +236,7 @@ const cases: Case[] = [
     'wrong-value',
     'commit: lost-reply',
     'commit: {kind: crash-after, noticed: later}',
-    '16:50 error wrong-value: expected "noticed" only beside lost-request or lost-reply, which alone close a connection unseen',
+    '16:50 error wrong-value: expected "noticed" only with lost-request or lost-reply: no other fault closes a connection silently',
   ],
   [
     'wrong-value',
@@ -243,7 +248,7 @@ const cases: Case[] = [
     'not-one-action',
     '  - run: p\n',
     '  - {run: p, crash: p}\n  - run: p\n',
-    '15:14 error not-one-action: a step has exactly one action, this one has run, crash; make a step of each',
+    '15:14 error not-one-action: a step must have exactly one action, but this one has run, crash; split it into separate steps',
   ],
   [
     'not-one-action',
@@ -261,19 +266,19 @@ const cases: Case[] = [
     'modifier-not-here',
     '{say: over, label: over}',
     '{advance: 5s, fault: {commit: lost-reply}}',
-    '18:19 error modifier-not-here: "fault" has nothing to say about advance; leave it out, or move it to the step that it belongs to',
+    '18:19 error modifier-not-here: "fault" does not apply to advance; remove it or move it to the right step',
   ],
   [
     'unknown-key',
     'publisher: {produce: e1}',
     'publisher: produce',
-    '14:5 error unknown-key: "publisher" is neither an actor nor a word that begins a step; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
+    '14:5 error unknown-key: "publisher" is not an actor or a step keyword; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
   ],
   [
     'unknown-key',
     'run: p\n',
     'rn: p\n',
-    '15:5 error unknown-key: "rn" is neither an actor nor a word that begins a step; did you mean run?',
+    '15:5 error unknown-key: "rn" is not an actor or a step keyword; did you mean run?',
   ],
   [
     'wrong-value',
@@ -291,19 +296,19 @@ const cases: Case[] = [
     'process-acts',
     'publisher: {produce: e1}',
     'p: {produce: e1}',
-    '14:5 error process-acts: p is a process and does what its program says; write "run: p", or let an actor do produce',
+    '14:5 error process-acts: p is a process and can only run its program; write "run: p", or use an actor for produce',
   ],
   [
     'unknown-name',
     'publisher: {produce: e1}',
     'p: {seek: {partition: 5, offset: 0}}',
-    '14:27 error unknown-name: there is no assigned partition "5"; known here: 0, 1',
+    '14:27 error unknown-name: there is no assigned partition "5"; available: 0, 1',
   ],
   [
     'unknown-key',
     'publisher: {produce: e1}',
     'publisher: {seek: {partition: 1, offset: 0}}',
-    '14:5 error unknown-key: "publisher" is neither an actor nor a word that begins a step; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
+    '14:5 error unknown-key: "publisher" is not an actor or a step keyword; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
   ],
   [
     'unknown-name',
@@ -315,43 +320,38 @@ const cases: Case[] = [
     'duplicate-name',
     '  - run: p\n',
     '  - {say: again, label: over}\n  - run: p\n',
-    '19:24 error duplicate-name: the label "over" is there twice; give each its own',
+    '19:24 error duplicate-name: duplicate label "over"; change or remove one of the two',
   ],
   [
     'reserved-name',
     'databases: {history:',
     'databases: {postgres: {schema: history}, history:',
-    '4:13 error reserved-name: "postgres" has a meaning of its own here; choose another name',
+    '4:13 error reserved-name: "postgres" is a reserved word; choose another name',
   ],
   [
     'reserved-name',
     '  p: {program',
     '  run: {program: history, group: g, database: history}\n  p: {program',
-    '11:3 error reserved-name: "run" has a meaning of its own here; choose another name',
+    '11:3 error reserved-name: "run" is a reserved word; choose another name',
   ],
   [
     'yaml-syntax',
     'teaches: something',
     'teaches: some: thing',
-    '3:14 error yaml-syntax: this is not YAML: a colon with a blank behind it makes a key of what stands before it; quote the whole text, or write it below after "|"',
+    '3:14 error yaml-syntax: invalid YAML: ": " turns the text before it into a key; quote the whole string, or use a "|" block',
   ],
   [
     'yaml-syntax',
     'teaches: something',
     'teaches: something\nteaches: something',
-    '4:1 error yaml-syntax: this is not YAML: this key stands twice in one mapping; keep one of them, or give each its own name',
+    '4:1 error yaml-syntax: invalid YAML: duplicate key; remove or rename one of the two',
   ],
-  [
-    'unknown-key',
-    'fault: {commit',
-    'falt: {commit',
-    '16:5 error unknown-key: "falt" is not known here; did you mean fault?',
-  ],
+  ['unknown-key', 'fault: {commit', 'falt: {commit', '16:5 error unknown-key: unknown key "falt"; did you mean fault?'],
   [
     'process-acts',
     '{say: over, label: over}',
     '{p: run}',
-    '18:6 error process-acts: p is a process and does what its program says; write "run: p", or let an actor do SQL',
+    '18:6 error process-acts: p is a process and can only run its program; write "run: p", or use an actor for SQL',
   ],
   [
     'wrong-value',
@@ -363,49 +363,49 @@ const cases: Case[] = [
     'wrong-value',
     'commit: lost-reply',
     'commit: [{kind: lost-reply}, {error: 40001}]',
-    '16:21 error wrong-value: expected one fault for each occurrence, and there are two for occurrence 1',
+    '16:21 error wrong-value: expected one fault per occurrence, but occurrence 1 has two',
   ],
   [
     'wrong-value',
     '{say: over, label: over}',
     '{advance: 999999999d}',
-    '18:5 error wrong-value: expected at most 36525 days in all steps together',
+    '18:5 error wrong-value: expected at most 36525 days across all steps',
   ],
   [
     'duplicate-name',
     'database: history}',
     'database: history, partitions: [1, 1]}',
-    '11:70 error duplicate-name: the partition "1" is there twice; give each its own',
+    '11:70 error duplicate-name: duplicate partition "1"; change or remove one of the two',
   ],
   [
     'unknown-key',
     'publisher: {produce: e1}',
     'broker: {produce: e1}',
-    '14:14 error unknown-key: "produce" is not known here; known here: refuse, accept, pause-replication, resume-replication, fail-over',
+    '14:14 error unknown-key: unknown key "produce"; available: refuse, accept, pause-replication, resume-replication, fail-over',
   ],
   [
     'yaml-syntax',
     'teaches: something',
     'teaches: something\n---\na: b',
-    '4:1 error yaml-syntax: this is not YAML: there are several documents (lines with ---); a scenario is one file with one document',
+    '4:1 error yaml-syntax: invalid YAML: the file has several documents, separated by ---; put each scenario in its own file',
   ],
   [
     'yaml-syntax',
     '  - run: p\n',
     '\t- run: p\n',
-    '15:1 error yaml-syntax: this is not YAML: a tab cannot indent; use spaces',
+    '15:1 error yaml-syntax: invalid YAML: tabs are not allowed in indentation; use spaces',
   ],
   [
     'too-deep',
     'teaches: something',
     `teaches: ${'['.repeat(101)}`,
-    '3:109 error too-deep: the nesting goes deeper than 100 levels; write it flatter',
+    '3:109 error too-deep: more than 100 levels of nesting; flatten the structure',
   ],
   [
     'wrong-value',
     'database: history}\n',
     'database: history}\n  q: {program: history, variant: no-inbox, group: g, database: history}\n',
-    '12:3 error wrong-value: expected a database of its own: no-inbox needs another schema than inbox of p; found "history"',
+    '12:3 error wrong-value: expected a separate database: no-inbox needs a different schema than inbox, which p runs; found "history"',
   ],
   [
     'wrong-value',
@@ -417,67 +417,67 @@ const cases: Case[] = [
     'unquoted-text',
     '{en: A title, ru: Название}',
     '{en: A title, with a comma, ru: Название}',
-    '2:22 error unquoted-text: "with a comma" has no colon and no value; if it belongs to the text before it, quote that text: a comma in braces ends it',
+    '2:22 error unquoted-text: "with a comma" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string',
   ],
   [
     'missing-key',
     'invariants: [drained]',
     'invariants: [drained, {name: mine, sql: SELECT 1, database: history}]',
-    '12:23 error missing-key: "message" is missing here; add it',
+    '12:23 error missing-key: "message" is required here; add it',
   ],
   [
     'missing-parameter',
     'invariants: [drained]',
     'invariants: [drained, {name: mine, sql: SELECT $1, database: history, message: m}]',
-    '12:48 error missing-parameter: an invariant has no parameters; write the value itself in the place of $1',
+    '12:48 error missing-parameter: an invariant has no parameters; replace $1 with a literal value',
   ],
   [
     'missing-key',
     'invariants: [drained]',
     'actors: {a: {consumer: {max.poll.records: 1}}}\ninvariants: [drained]',
-    '12:25 error missing-key: "group" is missing here; add it',
+    '12:25 error missing-key: "group" is required here; add it',
   ],
   [
     'missing-key',
     'invariants: [drained]',
     'actors: {a: {partitions: []}}\ninvariants: [drained]',
-    '12:10 error missing-key: "group" is missing here; add it',
+    '12:10 error missing-key: "group" is required here; add it',
   ],
   [
     'missing-key',
     'invariants: [drained]',
     'actors: {a: {subscribe: false}}\ninvariants: [drained]',
-    '12:25 error missing-key: "group" is missing here; add it',
+    '12:25 error missing-key: "group" is required here; add it',
   ],
   [
     'wrong-value',
     'invariants: [drained]',
     'actors: {a: {group: g, subscribe: true, partitions: []}}\ninvariants: [drained]',
-    '12:35 error wrong-value: expected no "partitions" beside "subscribe": the group gives them out',
+    '12:35 error wrong-value: expected "partitions" or "subscribe", not both: the group assigns partitions to its members',
   ],
   [
     'wrong-value',
     'databases: {history: {schema: history}}',
     'databases: {history: {schema: history, roles: {source: {table: inbox, group: g}}}}',
-    '4:78 error wrong-value: expected "group" only in a "marker" or an "effect": no group writes a source',
+    '4:78 error wrong-value: expected "group" only in a "marker" or an "effect": consumer groups do not write to a source',
   ],
   [
     'reserved-name',
     'invariants: [drained]',
     'actors: {a: {memory: {each: 1}}}\ninvariants: [drained]',
-    '12:23 error reserved-name: "each" has a meaning of its own here; choose another name',
+    '12:23 error reserved-name: "each" is a reserved word; choose another name',
   ],
   [
     'schema-file',
     'schema: history',
     'schema: ./mine.sql',
-    '4:31 error schema-file: ./mine.sql cannot be used: there are no files here; write the SQL into the scenario',
+    '4:31 error schema-file: cannot use ./mine.sql: files are not available here; put the SQL in the scenario',
   ],
   [
     'refused-statement',
     'schema: history}',
     'schema: "CREATE TABLE inbox (a int); SELECT pg_read_file(\'x\');"}',
-    '4:67 error refused-statement: pg_read_file is refused in a schema: it reads the files of the machine; give the rows to the database with "rows"',
+    '4:67 error refused-statement: pg_read_file is not allowed in a schema: it reads files on the server; list the rows in the database\'s "rows"',
   ],
   [
     'not-simulated',
@@ -489,25 +489,25 @@ const cases: Case[] = [
     'not-simulated',
     'database: history}',
     'database: history, consumer: {auto.offset.reset: latest}}',
-    '11:65 error not-simulated: "auto.offset.reset" is not simulated: write it on the group: {reset: earliest}',
+    '11:65 error not-simulated: "auto.offset.reset" is not simulated: set it on the group: {reset: earliest}',
   ],
   [
     'knobs-conflict',
     'program: history, group: g, database: history}',
     'program: relay, topic: t, database: history, strategy: cdc, interval: 5s}',
-    '11:77 error knobs-conflict: a relay cannot have "interval: 5s" with "strategy: cdc": cdc streams from a slot and does not poll; remove "interval"',
+    '11:77 error knobs-conflict: relay cannot combine "interval: 5s" with "strategy: cdc": cdc streams from a slot and does not poll; remove "interval"',
   ],
   [
     'knobs-conflict',
     'program: history, group: g, database: history}',
     'program: relay, topic: t, database: history, strategy: claim, mark: before-send}',
-    '11:75 error knobs-conflict: a relay cannot have "mark: before-send" with "strategy: claim": claim keeps its transaction open until the record is sent, so it cannot commit the mark earlier; use after-ack or on-enqueue',
+    '11:75 error knobs-conflict: relay cannot combine "mark: before-send" with "strategy: claim": claim keeps its transaction open until the record is sent, so it cannot commit the mark earlier; use after-ack or on-enqueue',
   ],
   [
     'knobs-conflict',
     'program: history, group: g, database: history}',
     'program: relay, topic: t, database: history, variant: xmin, strategy: flag}',
-    '11:77 error knobs-conflict: a relay cannot have "strategy: flag" with "variant: xmin": the variant says it otherwise',
+    '11:77 error knobs-conflict: relay cannot combine "strategy: flag" with "variant: xmin": the variant says it otherwise',
   ],
   [
     'unknown-name',
@@ -525,25 +525,25 @@ const cases: Case[] = [
     'unknown-key',
     'database: history}',
     'database: history, strategy: flag}',
-    '11:54 error unknown-key: "strategy" is not known here; known here: program, variant, database, group, partitions, subscribe, consumer, on-unknown',
+    '11:54 error unknown-key: unknown key "strategy"; available: program, variant, database, group, partitions, subscribe, consumer, on-unknown',
   ],
   [
     'missing-key',
     'program: history, group: g, database: history}',
     'program: relay, database: history}',
-    '11:6 error missing-key: "topic" is missing here; add it',
+    '11:6 error missing-key: "topic" is required here; add it',
   ],
   [
     'wrong-value',
     '- run: p\n',
     '- run: {process: p, request: {order_id: x}}\n',
-    '15:20 error wrong-value: expected a service that takes requests, and p is none; leave "request" out; found "p"',
+    '15:20 error wrong-value: expected a process that accepts requests, but p does not; remove "request"; found "p"',
   ],
   [
     'unknown-name',
     '- {say: over, label: over}',
     '- recreate-slot: p',
-    '18:20 error unknown-name: there is no replication slot of "p"; nothing is known here yet, define it first',
+    '18:20 error unknown-name: there is no replication slot for "p"; define it first',
   ],
   [
     'conflicting-settings',
@@ -555,7 +555,7 @@ const cases: Case[] = [
     'conflicting-settings',
     'database: history}',
     'database: history, subscribe: true, consumer: {session.timeout.ms: 5s}}',
-    '11:82 error conflicting-settings: session.timeout.ms of a member must lie between group.min.session.timeout.ms (6s) and group.max.session.timeout.ms (30min) of the broker',
+    '11:82 error conflicting-settings: session.timeout.ms of a member must be between group.min.session.timeout.ms (6s) and group.max.session.timeout.ms (30min) of the broker',
   ],
   [
     'unknown-name',
@@ -567,7 +567,7 @@ const cases: Case[] = [
     'wrong-value',
     'partitions: 2',
     'partitions: 2, config: {retention.ms: soon}',
-    '5:52 error wrong-value: expected a duration such as 500ms or 7d, in milliseconds a whole number from -1 to 9007199254740991; found "soon"',
+    '5:52 error wrong-value: expected a duration such as 500ms or 7d, or a whole number, from -1 to 9007199254740991 ms; found "soon"',
   ],
 ];
 
@@ -579,7 +579,7 @@ describe('each mistake is said where it stands', () => {
 
   test.each(['', '# nothing\n', '---\n', '\ufeff'])('empty: %j', (text) => {
     expect(diagnose(text)).toEqual([
-      'x.yaml:1:1 error empty: the file holds no scenario; it needs at least id and title',
+      'x.yaml:1:1 error empty: the file contains no scenario; it needs at least id and title',
     ]);
   });
 
@@ -611,7 +611,7 @@ test('a frame shows the line with a caret under the place, tabs and control char
  11 |   p: {program: "a\\tb",  x: 1, group: g, database: history}
     |                ^^^^^^
 
-x.yaml:11:24 error unknown-key: "\\u{7}x" is not known here; known here: program, variant, database, group, partitions, subscribe, consumer, topic, producer, on-unknown, strategy, batch, interval, mark, event-id, write, remembers
+x.yaml:11:24 error unknown-key: unknown key "\\u{7}x"; available: program, variant, database, group, partitions, subscribe, consumer, topic, producer, on-unknown, strategy, batch, interval, mark, event-id, write, remembers
  11 |   p: {program: "a\\tb",  x: 1, group: g, database: history}
     |                        ^^
 
@@ -621,10 +621,10 @@ More about it, with examples: inbox-sim explain wrong-value
 });
 
 test.each([
-  ['outside', 'it lies outside of the folder of the scenario; put it beside the scenario'],
-  ['missing', 'there is no such file beside the scenario; look at the name'],
-  ['unreadable', 'it cannot be read; look whether it is a file, and at its permissions'],
-  ['too-large', 'it is larger than 2 MiB; leave out what the scenario does not need'],
+  ['outside', "it is outside the scenario's folder; move it next to the scenario"],
+  ['missing', 'no such file next to the scenario; check the name'],
+  ['unreadable', 'it is not readable; check that it is a file and that you have read permission'],
+  ['too-large', 'it is larger than 2 MiB; remove what the scenario does not need'],
   ['not-text', 'it is not UTF-8 text; save it as UTF-8'],
 ] as const)('a schema file that is %s is told so', (problem, said) => {
   const text = right.replace('schema: history', 'schema: ./mine.sql');
@@ -632,7 +632,7 @@ test.each([
   const [line] = renderDiagnostics('x.yaml', text, loaded.kind === 'diagnostics' ? loaded.diagnostics : [], 'en').split(
     '\n',
   );
-  expect(line).toBe(`x.yaml:4:31 error schema-file: ./mine.sql cannot be used: ${said}`);
+  expect(line).toBe(`x.yaml:4:31 error schema-file: cannot use ./mine.sql: ${said}`);
 });
 
 describe('what is read as what', () => {
@@ -719,52 +719,47 @@ describe('a replica', () => {
   const primary = "  d: {schema: 'CREATE TABLE t (a int)'}";
 
   test.each([
-    ['r: {replica-of: e, lag: 1s}', '6:19 error unknown-name: there is no database "e"; known here: d'],
+    ['r: {replica-of: e, lag: 1s}', '6:19 error unknown-name: there is no database "e"; available: d'],
     [
       'r: {replica-of: r, lag: 1s}',
-      '6:19 error wrong-value: expected the name of another database: none is a replica of itself; found "r"',
+      '6:19 error wrong-value: expected the name of another database: a database cannot replicate itself; found "r"',
     ],
     [
       'r: {replica-of: d, lag: 1s, schema: history}',
-      '6:39 error wrong-value: expected only "lag" beside "replica-of": a replica has the schema and the rows of its primary',
+      '6:39 error wrong-value: expected only "lag" with "replica-of": a replica gets its schema and rows from the primary',
     ],
     [
       'r: {replica-of: d, lag: 1s, rows: {t: [[1]]}}',
-      '6:38 error wrong-value: expected only "lag" beside "replica-of": a replica has the schema and the rows of its primary',
+      '6:38 error wrong-value: expected only "lag" with "replica-of": a replica gets its schema and rows from the primary',
     ],
-    ['r: {replica-of: d}', '6:19 error missing-key: "lag" is missing here; add it'],
+    ['r: {replica-of: d}', '6:19 error missing-key: "lag" is required here; add it'],
     ['r: {replica-of: d, lag: 0s}', '6:27 error wrong-value: expected a lag above 0, such as 500ms, or manual'],
     [
       'r: {replica-of: d, lag: soon}',
       '6:27 error wrong-value: expected a duration such as 500ms, 2s, 10m, 3h or 8d, or manual; found "soon"',
     ],
-    [
-      "r: {schema: 'CREATE TABLE t (a int)', lag: 1s}",
-      '6:46 error wrong-value: expected "lag" only beside "replica-of"',
-    ],
-    ['r: {}', '6:3 error missing-key: "schema" or "replica-of" is missing here; add it'],
+    ["r: {schema: 'CREATE TABLE t (a int)', lag: 1s}", '6:46 error wrong-value: expected "lag" only with "replica-of"'],
+    ['r: {}', '6:3 error missing-key: "schema" or "replica-of" is required here; add it'],
   ])('%s', (replica, expected) => {
     expect(said(`${primary}\n  ${replica}`)).toEqual([expected]);
   });
 
   test('of a replica is none', () => {
     expect(said(`  s: {replica-of: r, lag: 1s}\n  r: {replica-of: d, lag: manual}\n${primary}`)).toEqual([
-      '5:19 error wrong-value: expected a database that is no replica itself: cascading replication is not simulated; found "r"',
+      '5:19 error wrong-value: expected a primary database: cascading replication is not simulated; found "r"',
     ]);
   });
 
   test('is what "replay" and "lsn" speak of', () => {
     const steps = (step: string) =>
       said(`${primary}\n  r: {replica-of: d, lag: manual}\n  e: {schema: history}`, `steps:\n  - ${step}`);
-    expect(steps('replay: d')).toEqual(['9:13 error unknown-name: there is no replica "d"; known here: r']);
+    expect(steps('replay: d')).toEqual(['9:13 error unknown-name: there is no replica "d"; available: r']);
     expect(steps('check: {lsn: {e: 0/1}}')).toEqual([
-      '9:19 error wrong-value: expected a replica, or a database that has one: no other has a position here; found "e"',
+      '9:19 error wrong-value: expected a replica or its primary: other databases have no simulated LSN; found "e"',
     ]);
-    expect(steps('check: {lsn: {d: 1}}')).toEqual([
-      '9:22 error wrong-value: expected a position as PostgreSQL writes one, such as 0/2; found "1"',
-    ]);
+    expect(steps('check: {lsn: {d: 1}}')).toEqual(['9:22 error wrong-value: expected an LSN such as 0/2; found "1"']);
     expect(steps('replay: r\n    reads: x')).toEqual([
-      '10:5 error modifier-not-here: "reads" has nothing to say about replay; leave it out, or move it to the step that it belongs to',
+      '10:5 error modifier-not-here: "reads" does not apply to replay; remove it or move it to the right step',
     ]);
   });
 });

@@ -232,7 +232,7 @@ describe('too much of something', () => {
     const names = Array.from({ length: limits.shownNames + 1 }, (_, index) => `x${index}`);
     expect(first).toMatchObject({ code: 'unknown-name', args: { known: names } });
     const sentence = first && diagnosticSentence(first, 'en');
-    expect(sentence).toBe(`there is no event "nobody"; known here: ${names.slice(0, -1).join(', ')}, ...`);
+    expect(sentence).toBe(`there is no event "nobody"; available: ${names.slice(0, -1).join(', ')}, ...`);
   });
 });
 

@@ -43,22 +43,22 @@ test.each<Row>([
     'retention.ms: soon',
     '',
     'wrong-value at soon',
-    'expected a duration such as 500ms or 7d, in milliseconds a whole number from -1 to 9007199254740991; found "soon"',
-    'здесь нужно: длительность, например 500ms или 7d, в миллисекундах — целое число от -1 до 9007199254740991; найдено: «soon»',
+    'expected a duration such as 500ms or 7d, or a whole number, from -1 to 9007199254740991 ms; found "soon"',
+    'ожидается длительность, например 500ms или 7d, или целое число миллисекунд, в пределах от -1 до 9007199254740991; найдено: «soon»',
   ],
   [
     '',
     'enable.auto.commit: yes',
     'wrong-value at yes',
     'expected true or false; found "yes"',
-    'здесь нужно: true или false; найдено: «yes»',
+    'ожидается true или false; найдено: «yes»',
   ],
   [
     '',
     'fetch.min.bytes: 1',
     'not-simulated at fetch.min.bytes',
-    '"fetch.min.bytes" is not simulated: a fetch takes what is there, whatever its size',
-    '«fetch.min.bytes» не симулируется: fetch берёт всё, что есть, какого бы размера оно ни было',
+    '"fetch.min.bytes" is not simulated: a fetch returns the available records regardless of their size',
+    '«fetch.min.bytes» не симулируется: fetch возвращает доступные записи независимо от размера',
   ],
   [
     '',
@@ -72,7 +72,7 @@ test.each<Row>([
     'max.poll.records: 0',
     'wrong-value at 0',
     'expected a whole number from 1 to 2147483647; found "0"',
-    'здесь нужно: целое число от 1 до 2147483647; найдено: «0»',
+    'ожидается целое число от 1 до 2147483647; найдено: «0»',
   ],
 ])('topic {%s}, consumer {%s}: %s', (topic, consumer, at, english, russian) => {
   const source = text(topic, consumer);

@@ -5,35 +5,35 @@ import { parts } from './diagnostic-parts.js';
 import { refusals } from './refusals.js';
 
 const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => string } = {
-  'yaml-syntax': ({ problem, message }) => `this is not YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
-  'too-deep': ({ limit }) => `the nesting goes deeper than ${limit} levels; write it flatter`,
-  empty: () => 'the file holds no scenario; it needs at least id and title',
+  'yaml-syntax': ({ problem, message }) => `invalid YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
+  'too-deep': ({ limit }) => `more than ${limit} levels of nesting; flatten the structure`,
+  empty: () => 'the file contains no scenario; it needs at least id and title',
   'unknown-key': ({ key, step, nearest, known }) => {
-    if (!step) return `"${key}" is not known here${meant(nearest, known)}`;
+    if (!step) return `unknown key "${key}"${meant(nearest, known)}`;
     const hint = nearest.length > 0 ? meant(nearest, []) : `; define it in "actors", or use one of ${listed(known)}`;
-    return `"${key}" is neither an actor nor a word that begins a step${hint}`;
+    return `"${key}" is not an actor or a step keyword${hint}`;
   },
   'unquoted-text': ({ rest }) =>
-    `"${rest}" has no colon and no value; if it belongs to the text before it, quote that text: a comma in braces ends it`,
+    `"${rest}" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string`,
   'look-alike-letter': ({ name, meant, letter, alphabet }) =>
-    `the "${letter}" (${codePoint(letter)}) in "${name}" is a ${alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin'} letter, while ${meant} has a ${alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic'} one that looks the same; type it anew`,
+    `the "${letter}" (${codePoint(letter)}) in "${name}" is a ${alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin'} letter, while ${meant} has a ${alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic'} one that looks the same; retype it`,
   'actor-runs': ({ actor, example }) =>
-    `${actor} is an actor and runs no program; its operations are steps of their own, such as "${actor}: ${example}"`,
+    `${actor} is an actor and has no program to run; write each operation as a step, such as "${actor}: ${example}"`,
   'operation-as-sql': ({ actor, found, right }) =>
-    `"${found}" is no SQL, and no operation is written so; write "${actor}: ${right}"`,
+    `"${found}" is not valid SQL or a valid operation; write "${actor}: ${right}"`,
   'comment-cuts-text': () =>
-    'a "#" behind a blank begins a comment of YAML and cuts the statement within a quote; quote the whole statement, or write it below after "|"',
+    '"#" after a space starts a YAML comment, which cuts off this statement inside SQL quotes; quote the whole statement, or use a "|" block',
   'odd-character': ({ kind, character }) =>
     kind === 'fence'
-      ? 'this line belongs to the page that the text was copied from; delete it'
-      : `here stands ${parts.oddCharacter(character)}; ${parts.insteadOfOdd[kind]}`,
+      ? 'this line is a Markdown code fence, not YAML; delete it'
+      : `found ${parts.oddCharacter(character)}; ${parts.insteadOfOdd[kind]}`,
   'each-missing': () =>
-    `${'${each}'} is the row or the record that a step with "each" is at; add "each: name" to this step, with the name of what it goes through`,
-  'duplicate-name': ({ what, name }) => `the ${parts.named[what]} "${name}" is there twice; give each its own`,
-  'missing-key': ({ keys }) => `${keys.map((key) => `"${key}"`).join(' or ')} is missing here; add it`,
+    `${'${each}'} is only available in a step with "each"; add "each: name" to loop over the rows or records saved under that name`,
+  'duplicate-name': ({ what, name }) => `duplicate ${parts.named[what]} "${name}"; change or remove one of the two`,
+  'missing-key': ({ keys }) => `${keys.map((key) => `"${key}"`).join(' or ')} is required here; add it`,
   'actor-lacks': lacking,
   'process-acts': ({ process, action }) =>
-    `${process} is a process and does what its program says; write "run: ${process}", or let an actor do ${action}`,
+    `${process} is a process and can only run its program; write "run: ${process}", or use an actor for ${action}`,
   'wrong-type': ({ expected, found }) => expectation(expected, found),
   'wrong-value': ({ expected, found }) => expectation(expected, found),
   'unknown-name': ({ what, name, of, nearest, known }) =>
@@ -41,41 +41,40 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'not-one-action': ({ actions }) =>
     actions.length === 0
       ? 'a step needs one action: an actor with SQL or an operation, or a word such as run, crash, restart, advance, check, say'
-      : `a step has exactly one action, this one has ${actions.join(', ')}; make a step of each`,
+      : `a step must have exactly one action, but this one has ${actions.join(', ')}; split it into separate steps`,
   'impossible-fault': ({ operation, fault, why, detail }) =>
-    `${operation} cannot meet the fault ${fault}: ${parts.impossible[why](detail)}`,
+    `${operation} does not support the fault ${fault}: ${parts.impossible[why](detail)}`,
   'fault-not-in-step': ({ operation, known }) =>
     known.length === 0
-      ? `this step sends no "${operation}"; put the fault on the step that sends it`
+      ? `this step does not send "${operation}"; move the fault to the step that does`
       : `this step never sends "${operation}"; its operations are ${known.join(', ')}`,
-  'reserved-name': ({ name }) => `"${name}" has a meaning of its own here; choose another name`,
+  'reserved-name': ({ name }) => `"${name}" is a reserved word; choose another name`,
   'wrong-expression': ({ found, why }) => {
-    if (why === 'event')
-      return 'an event is written out before anybody remembers anything; write its values themselves';
-    if (why === 'invariant') return 'an invariant knows no memory of an actor; write the values themselves';
-    return `"${found}" is no expression; write ${'${name}'} or ${'${name.first.column}'}, and ${'$${'} for the characters themselves`;
+    if (why === 'event') return 'expressions are not allowed in an event; use literal values';
+    if (why === 'invariant') return 'expressions are not allowed in an invariant; use literal values';
+    return `"${found}" is not a valid expression; write ${'${name}'} or ${'${name.first.column}'}, or escape it as ${'$${'}`;
   },
   'quoted-expression': ({ found }) =>
-    `${found} is plain text because of its quotes; leave the quotes out, the value becomes a parameter`,
+    `${found} is quoted, so it is not substituted; remove the quotes to pass the value as a parameter`,
   'missing-parameter': ({ parameter, given }) => {
-    if (given === null) return `an invariant has no parameters; write the value itself in the place of ${parameter}`;
+    if (given === null) return `an invariant has no parameters; replace ${parameter} with a literal value`;
     const there = given === 0 ? 'the step has no "params"' : `"params" has ${counted(given, 'value')}`;
-    return `nothing is given for ${parameter}: ${there}; add the value there, or write ${'${name}'} in the place of ${parameter}`;
+    return `no value for ${parameter}: ${there}; add the value to "params", or write ${'${name}'} instead of ${parameter}`;
   },
   'not-remembered': ({ actor, name, nearest, known }) =>
-    `${actor} remembers nothing called "${name}" at this step${nearest.length === 0 && known.length === 0 ? `; keep it with "as: ${name}" in an earlier step of ${actor}` : meant(nearest, known)}`,
+    `${actor} has no saved value "${name}" at this step${nearest.length === 0 && known.length === 0 ? `; save it with "as: ${name}" in an earlier step of ${actor}` : meant(nearest, known)}`,
   'modifier-not-here': ({ modifier, action }) =>
-    `"${modifier}" has nothing to say about ${action}; leave it out, or move it to the step that it belongs to`,
+    `"${modifier}" does not apply to ${action}; remove it or move it to the right step`,
   'expectation-not-here': ({ key, action }) =>
-    `"${key}" can never come of ${action}; leave it out, or move it to the step that it belongs to`,
+    `"${key}" cannot be expected from ${action}; remove it or move it to the right step`,
   'refused-statement': ({ why, words, place, file }) =>
-    `${file === undefined ? '' : `${file}: `}${words} is refused ${place === 'step' ? 'in a step' : 'in a schema'}: ${refusals[why].why}; ${refusals[why].instead}${file !== undefined && why === 'copy' ? ' ("pg_dump --inserts" writes INSERT)' : ''}`,
-  'several-statements': () => 'a second statement begins here; a step has one, so make a step of each',
-  'schema-file': ({ file, problem }) => `${file} cannot be used: ${parts.fileProblem[problem]}`,
+    `${file === undefined ? '' : `${file}: `}${words} is not allowed ${place === 'step' ? 'in a step' : 'in a schema'}: ${refusals[why].why}; ${refusals[why].instead}${file !== undefined && why === 'copy' ? ' ("pg_dump --inserts" writes INSERT)' : ''}`,
+  'several-statements': () => 'a step can have only one SQL statement; move this one to a separate step',
+  'schema-file': ({ file, problem }) => `cannot use ${file}: ${parts.fileProblem[problem]}`,
   'not-simulated': ({ setting, value, reason }) =>
     `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
   'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
-  'knobs-conflict': ({ program, knob, other, why }) => `a ${program} cannot have "${knob}" with "${other}": ${why.en}`,
+  'knobs-conflict': ({ program, knob, other, why }) => `${program} cannot combine "${knob}" with "${other}": ${why.en}`,
   'fault-never-fires': neverFires,
   'never-produced': ({ event }) => `no step sends "${event}"; produce it, or leave it out`,
   'postgres-spelling': ({ found, right }) =>
@@ -117,7 +116,7 @@ export const en = {
   warning: 'warning',
   /** How many there are, such as "3 errors". */
   errors: (count: number) => `${count} ${count === 1 ? 'error' : 'errors'}`,
-  notYet: (file: string, errors: string) => `${file} is not a scenario yet (${errors}):`,
+  notYet: (file: string, errors: string) => `${file} is not a valid scenario (${errors}):`,
   /** In the place of those that are not shown. */
   further: (count: number) => `... and ${count} more; mend these first`,
   /** The last line of a check of several files. */
@@ -139,11 +138,11 @@ function lacking({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string
     case 'database':
       return `${actor} has no database for ${action}; write {${actor}: {database: ...}} in "actors"`;
     case 'group':
-      return `${actor} reads for no group and cannot ${action}; write {${actor}: {group: ...}} in "actors"`;
+      return `${actor} has no consumer group, so it cannot ${action}; write {${actor}: {group: ...}} in "actors"`;
     case 'record':
-      return `${actor} reads for no group and has no record that "${action}" could be about; write {${actor}: {group: ...}} in "actors", or leave "${action}" out`;
+      return `${actor} has no consumer group, so there is no record for "${action}" to refer to; write {${actor}: {group: ...}} in "actors", or remove "${action}"`;
     case 'subscribe':
-      return `${actor} is no member that could ${action}: it reads partitions of its own choice; write "subscribe: true" beside its group`;
+      return `${actor} cannot ${action}: it assigns its partitions manually and is not a group member; add "subscribe: true" next to its "group"`;
   }
 }
 
@@ -169,7 +168,7 @@ function times(count: number): string {
 
 function meant(nearest: readonly string[], known: readonly string[]): string {
   if (nearest.length > 0) return `; did you mean ${nearest.join(', ').replace(/, ([^,]*)$/, ' or $1')}?`;
-  return known.length > 0 ? `; known here: ${listed(known)}` : '; nothing is known here yet, define it first';
+  return known.length > 0 ? `; available: ${listed(known)}` : '; define it first';
 }
 
 function listed(names: readonly string[]): string {

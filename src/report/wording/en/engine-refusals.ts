@@ -8,49 +8,47 @@ export const engineRefusals: Readonly<
   Record<EngineRefusal['reason'], (session: string, other: string, why: string) => string>
 > = {
   setting: (session, setting) =>
-    `${session} has changed ${setting}, which belongs to the simulator: sessions know their database and the virtual clock by their settings. Leave ${setting} as it is.`,
+    `${session} changed ${setting}, which the simulator manages: it keeps each session's database and clock in settings. Do not change ${setting}.`,
   isolation: (session, other) =>
-    `${session} asks PostgreSQL for something while ${other} has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. ${advice}`,
+    `${session} sends a statement while ${other} has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. ${advice}`,
   deferred: (session, other) =>
-    `${session} asks PostgreSQL for something while ${other} has a transaction open in a database with deferred constraints; the embedded PostgreSQL would check them too early. ${advice}`,
+    `${session} sends a statement while ${other} has a transaction open in a database with deferred constraints; the embedded PostgreSQL would check them too early. ${advice}`,
   'comes-back': (session) =>
-    `${session} goes on with its transaction after another session has spoken, and something of it would be lost in the embedded PostgreSQL: a transaction id that somebody has seen, a cursor, a setting or an advisory lock behind a savepoint, an emptied or locked table. There it can only commit or roll back. ${advice}`,
+    `${session} continues its transaction after another session ran a statement, but the embedded PostgreSQL would lose part of its state: a transaction id that was already read, a cursor, a setting or an advisory lock after a savepoint, or a truncated or locked table. The transaction can only commit or roll back. ${advice}`,
   'not-parked': (session) =>
-    `the transaction of ${session} holds something that the embedded PostgreSQL cannot keep while another session speaks. ${advice}`,
+    `the transaction of ${session} has state that the embedded PostgreSQL cannot keep while another session runs a statement. ${advice}`,
   'too-many': (session) =>
-    `${session} has one open transaction more than the embedded PostgreSQL can keep. End some of them first, or run it on a real server: --postgres URL.`,
+    `${session} exceeds the embedded PostgreSQL's limit on open transactions. End some of them first, or run it on a real server: --postgres URL.`,
   waits: (session, other, why) => {
     const whom = other === '' ? 'another session' : other;
-    const reason = why === '' ? 'might come to something else than on a server' : why;
-    return `a statement of ${session} would have to wait for ${whom}, which the embedded PostgreSQL does not do here: the statement ${reason}. ${advice}`;
+    const reason = why === '' ? 'might give a different result than on a real server' : why;
+    return `a statement of ${session} would have to wait for ${whom}, but the embedded PostgreSQL cannot simulate this wait: the statement ${reason}. ${advice}`;
   },
   'lock-waits': (session, other) =>
-    `${session} asks PostgreSQL for something while ${other} has a transaction open, and this build of the embedded PostgreSQL does not show when a statement waits. ${advice}`,
+    `${session} sends a statement while ${other} has a transaction open, and this build of the embedded PostgreSQL cannot detect lock waits. ${advice}`,
   views: (session, other) =>
-    `${session} asks for the server's view of its sessions while ${other} has a transaction open; the embedded PostgreSQL has one session for all. ${advice}`,
+    `${session} queries the state of the server's sessions while ${other} has a transaction open; the embedded PostgreSQL runs all sessions on one backend. ${advice}`,
   'server-only': (session, words) =>
-    `${session} uses ${words}, which belongs to a session of its own; the embedded PostgreSQL has one session for all. ${advice}`,
+    `${session} uses ${words}, which needs a dedicated backend; the embedded PostgreSQL runs all sessions on one backend. ${advice}`,
   'own-schema': (session, database) =>
-    `${session} names its own database ${database} in a statement, and on a server that schema has another name. Leave the name of the schema out.`,
+    `${session} uses its database name ${database} as a schema, but on a server that schema has a different name. Remove the schema prefix.`,
   'locked-table': (session) =>
-    `${session} keeps everybody from a table, so that its rows cannot be read. End its transaction first.`,
-  'saved-state': () => 'rows cannot be put back on a server.',
+    `${session} holds an ACCESS EXCLUSIVE lock on a table, so the simulator cannot read the rows. End its transaction first.`,
+  'saved-state': () => 'saving and restoring a database is not supported on a real server.',
 };
 
 export const waitObstacles: Readonly<Record<WaitObstacle['kind'], (words: string) => string>> = {
   statement: (words) => `is ${words}, and only INSERT, UPDATE, DELETE and SELECT ... FOR UPDATE can wait`,
-  clause: (words) =>
-    `has ${words}, and only a statement about one table can wait; another table can stand in a subquery`,
-  query: () =>
-    'has a subquery that refers to the row outside, locks rows, or calls a function that can change its answer',
-  function: (words) => `calls ${words}, which may answer something else when the wait is over`,
+  clause: (words) => `has ${words}, and only a single-table statement can wait; read other tables in a subquery`,
+  query: () => 'has a subquery that refers to the outer row, locks rows, or calls a function whose result can change',
+  function: (words) => `calls ${words}, which may return a different value after the wait`,
   table: (words) => `writes to ${words}, which has triggers, rules or partitions`,
-  view: (words) => `goes through the view ${words}; name the table instead`,
+  view: (words) => `goes through the view ${words}; use the table instead`,
   range: (words) => `has ${words}; use WHERE and LIMIT instead`,
-  sequence: () => 'draws numbers from a sequence for several rows; insert the rows one by one',
-  parent: (words) => `refers to a row of ${words} whose key was written again during the wait`,
+  sequence: () => 'takes values from a sequence for several rows; insert the rows one by one',
+  parent: (words) => `refers to a row of ${words} whose key was rewritten during the wait`,
   'key-share': () => 'has FOR KEY SHARE, and one of its rows was updated during the wait; use FOR SHARE',
-  'no-key': (words) => `is about ${words}, a table without a primary key`,
+  'no-key': (words) => `uses ${words}, a table without a primary key`,
   'key-column': (words) => `sets ${words}, a column of a unique key`,
-  rows: () => 'has changed or locked other rows before it comes to this one; take the rows one by one',
+  rows: () => 'changes or locks other rows before it reaches the locked one; process the rows one by one',
 };

@@ -14,7 +14,7 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
 /** Errors that stop a run. `postgresSays` and `note` also appear in the `notes` of `runScenario()`. */
 export const failure = {
   postgresSays: (message: string) => `PostgreSQL says: ${message}`,
-  refused: (words: string) => `${words} is refused`,
+  refused: (words: string) => `${words} is not allowed`,
   changesSomething: (message: string) =>
     `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
   noQuery: 'an invariant must be a query, but this statement has no result set',

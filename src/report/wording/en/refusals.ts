@@ -1,28 +1,28 @@
 import type { RefusalCode } from '../../../model/refusal.js';
 
-const definition = 'write it in the "schema" of the database';
-const leaveOut = 'leave it out';
+const definition = 'define it in the database\'s "schema"';
+const leaveOut = 'remove it';
 
 export const refusals: Readonly<Record<RefusalCode, { readonly why: string; readonly instead: string }>> = {
   copy: {
-    why: 'it wants data that nobody sends, or a file of the machine',
-    instead: 'insert the rows, or give them to the database with "rows"',
+    why: 'it needs a data stream from the client or a file on the server',
+    instead: 'use INSERT, or list the rows in the database\'s "rows"',
   },
-  'schema-change': { why: 'the tables of a database stand before the first step', instead: definition },
-  'temporary-table': { why: 'it belongs to one backend, which all sessions share here', instead: definition },
+  'schema-change': { why: 'the schema cannot change once the steps start', instead: definition },
+  'temporary-table': { why: 'all sessions share one backend, so they would share the table too', instead: definition },
   'select-into': {
     why: 'it creates a table',
-    instead: `for a table ${definition}; for a value remember the row with "as"`,
+    instead: `if you need a table, ${definition}; to save a value, use "as"`,
   },
   'session-setting': {
     why: 'it outlives the transaction, and one backend serves all sessions',
     instead: 'use SET LOCAL within the transaction',
   },
   'search-path': {
-    why: 'it is what a session knows its database by',
-    instead: 'name the database of the actor in "actors"',
+    why: "the simulator uses search_path to select the session's database",
+    instead: 'set the actor\'s database in "actors"',
   },
-  notification: { why: 'nothing listens here', instead: 'let the reader poll with a SELECT, or send a record' },
+  notification: { why: 'notifications are not simulated', instead: 'poll with SELECT, or send a Kafka record' },
   'prepared-statement': {
     why: 'it belongs to one backend, which all sessions share here',
     instead: 'write the statement out, with "params" for $1, $2',
@@ -40,26 +40,26 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
     instead: 'use RETURNING with "as"',
   },
   'transaction-id': {
-    why: 'as a number or a text a transaction id depends on what ran before',
-    instead: 'use pg_current_xact_id() and pg_current_snapshot(), and leave their types as they are',
+    why: 'a transaction id read as a number or text depends on what ran before',
+    instead: 'use pg_current_xact_id() and pg_current_snapshot() without a cast',
   },
-  role: { why: 'roles and their rights are no part of a scenario', instead: leaveOut },
+  role: { why: 'roles and privileges are not simulated', instead: leaveOut },
   'two-phase-commit': {
-    why: 'prepared transactions are what the simulator parks open ones with',
-    instead: 'write the two transactions out: two commits that can fail one without the other',
+    why: 'the simulator reserves prepared transactions for switching between sessions',
+    instead: 'use two ordinary transactions, whose commits can fail independently',
   },
-  library: { why: 'it loads a file of the machine', instead: leaveOut },
-  maintenance: { why: 'the engine does it by itself, and nothing in a scenario depends on it', instead: leaveOut },
-  server: { why: 'it is about the server as a whole, not about the database of a scenario', instead: leaveOut },
-  extension: { why: 'the engine has no extensions', instead: 'use what PostgreSQL itself has' },
-  schema: { why: 'a database of a scenario is one schema', instead: 'make another entry in "databases"' },
+  library: { why: 'it loads a library file on the server', instead: leaveOut },
+  maintenance: { why: 'the simulator handles maintenance, and no scenario depends on it', instead: leaveOut },
+  server: { why: "it affects the whole server, not just the scenario's database", instead: leaveOut },
+  extension: { why: 'extensions are not available', instead: 'use built-in PostgreSQL features' },
+  schema: { why: 'each database in a scenario is a single schema', instead: 'add another entry to "databases"' },
   'server-file': {
-    why: 'it reads the files of the machine',
-    instead: 'give the rows to the database with "rows"',
+    why: 'it reads files on the server',
+    instead: 'list the rows in the database\'s "rows"',
   },
-  sleep: { why: 'the clock of a scenario is virtual', instead: 'make a step "advance: 5s"' },
+  sleep: { why: 'scenarios run on a simulated clock', instead: 'add a step such as "advance: 5s"' },
   'other-server': {
-    why: 'there is no way from one database to another',
-    instead: 'read with one actor, remember with "as", and write with another step',
+    why: 'one database cannot connect to another',
+    instead: 'read in one step, save the result with "as", and write in another step',
   },
 };

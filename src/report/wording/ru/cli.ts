@@ -8,7 +8,7 @@ import { usage } from './usage.js';
 
 export const ru = {
   reasons: {
-    ENOENT: 'такого файла или такой папки нет',
+    ENOENT: 'нет такого файла или папки',
     EACCES: 'нет прав доступа',
     EPERM: 'нет прав доступа',
     EROFS: 'файловая система доступна только для чтения',
@@ -17,19 +17,19 @@ export const ru = {
     ENOTDIR: 'часть пути — не папка',
     ENAMETOOLONG: 'слишком длинное имя',
   },
-  cannotRead: (name, reason) => `${name} не удаётся прочитать: ${reason}`,
-  cannotWrite: (name, reason) => `${name} не удаётся записать: ${reason}`,
-  noStandardOutput: (reason) => `не удаётся записать результат в стандартный вывод: ${reason}`,
-  outIsScenario: (name) => `${name} — часть самого сценария; отчёт перезаписал бы её`,
+  cannotRead: (name, reason) => `не удалось прочитать ${name}: ${reason}`,
+  cannotWrite: (name, reason) => `не удалось записать ${name}: ${reason}`,
+  noStandardOutput: (reason) => `не удалось записать результат в stdout: ${reason}`,
+  outIsScenario: (name) => `${name} входит в сценарий и был бы перезаписан; укажите другой файл для отчёта`,
   outIsFolder: (name) => `${name} — папка; для --out нужно имя файла`,
 
   noScenario: (name, near, path) =>
     `сценария "${name}" нет; ${near === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${near}?`}${
-      path === null ? '' : ` Файл указывают путём: ${path}`
+      path === null ? '' : ` Если это файл, укажите путь: ${path}`
     }`,
   scenarioIsFolder: (name) => `${name} — папка, а сценарий — это файл YAML`,
   noPlainFile: (name) => `${name} — не обычный файл, а сценарий — это файл YAML`,
-  tooLarge: (name, mebibytes, most) => `${name} занимает ${mebibytes} MiB, а сценарий — не больше ${most} MiB`,
+  tooLarge: (name, mebibytes, most) => `${name} занимает ${mebibytes} MiB, а лимит для сценария — ${most} MiB`,
   notUtf8: (name) => `${name} — не текст в UTF-8; сохраните его в UTF-8`,
   nothingMatches: (pattern) => `под ${pattern} не подходит ни один файл`,
   noScenarioIn: (folder) => `в папке ${folder} нет сценариев: ни одного файла .yaml или .yml`,
@@ -37,33 +37,34 @@ export const ru = {
     `варианта "${name}" нет; ${near === '' ? (known === '' ? 'в этом сценарии вариантов нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${near}?`}`,
   variantElsewhere: (name, program, own) =>
     `"${name}" — вариант программы ${program}, а этот сценарий её не запускает; он запускает ${own}.`,
-  variantTwice: (name) => `"${name}" назван дважды; для сравнения нужны два варианта`,
-  variantsOfTwo: (one, other) => `"${one}" и "${other}" — варианты разных программ; назовите два варианта одной`,
+  variantTwice: (name) => `"${name}" указан дважды; выберите два разных варианта`,
+  variantsOfTwo: (one, other) =>
+    `"${one}" и "${other}" — варианты разных программ; выберите два варианта одной программы`,
   nothingToCompare: (scenario) =>
-    `в ${scenario} нет программ: каждую операцию расписывают акторы, и сравнивать нечего; запустить его — "inbox-sim run ${scenario}"`,
+    `в ${scenario} нет программ, поэтому сравнивать нечего; используйте "inbox-sim run ${scenario}"`,
   noBranch: (name, near, known) =>
     `ветки "${name}" нет; ${near === '' ? (known === '' ? 'в этом сценарии веток нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${near}?`}`,
   replicaNotExplored: (scenario, replica) =>
-    `${scenario} так проверить нельзя: его база ${replica} — реплика, а её отставание зависит от времени, которое здесь стоит`,
+    `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание зависит от времени, которое при переборе не идёт`,
   moreCrashes: (crashes, faults) =>
     `--crashes ${crashes} больше, чем --max-faults ${faults}; падение — тоже сбой, увеличьте и --max-faults`,
-  sameFile: (flag, other) => `${flag} и ${other} называют один и тот же файл; каждому нужен свой`,
+  sameFile: (flag, other) => `${flag} и ${other} указывают на один файл; задайте разные`,
   nothingToSave: 'ничего не сохранено: не нашлось расписания, которое что-нибудь ломает',
   replay: {
-    'no-token': () => 'это не токен от "inbox-sim explore"; скопируйте его целиком, от цифры в начале до конца',
-    'other-version': () =>
-      'этот токен создан другой версией inbox-sim; пусть "inbox-sim explore" найдёт расписание заново',
+    'no-token': () =>
+      'некорректный токен; скопируйте его из вывода "inbox-sim explore" целиком, вместе с цифрой в начале',
+    'other-version': () => 'этот токен создан другой версией inbox-sim; получите новый через "inbox-sim explore"',
     'other-scenario': (scenario) =>
-      `этот токен не подходит к ${scenario} в его нынешнем виде: он создан для другого сценария, или файл с тех пор изменили; пусть "inbox-sim explore" найдёт расписание заново`,
+      `этот токен не подходит к ${scenario}: он создан для другого сценария, или файл с тех пор изменили; получите новый через "inbox-sim explore"`,
   },
-  noCaseFor: (filter) => `под --filter ${filter} ничего не подходит; что есть, показывает --list`,
+  noCaseFor: (filter) => `под --filter ${filter} не подходит ни один тест; все тесты покажет --list без --filter`,
   noCaseOfVariant: (variant) => `ни у одного из этих сценариев нет программы с вариантом "${variant}"`,
   needsTerminal: (flag) => `для ${flag} нужен терминал`,
   oneAtATime:
-    'на сервере сценарии идут по одному: они видят друг друга в его рекомендательных блокировках и в его самой старой транзакции; уберите --workers или --postgres',
-  watching: 'Слежу за файлами. Клавиши: a запускает все, f не прошедшие, u сохраняет снимки, q выход.',
+    'на сервере сценарии выполняются по одному: иначе они мешали бы друг другу через advisory locks и открытые транзакции; уберите --workers или --postgres',
+  watching: 'Слежу за файлами. Клавиши: a — запустить все, f — упавшие, u — обновить снимки, q — выйти.',
   noArchive:
-    'предупреждение: к этому PGlite не подходит ни один подготовленный каталог данных, поэтому запускается initdb, а это секунды; переустановите inbox-sim, а в клоне выполните "npm run build".',
+    'предупреждение: для этой версии PGlite нет готового каталога данных, поэтому несколько секунд уйдёт на initdb; переустановите inbox-sim, а в клоне выполните "npm run build".',
 
   help,
   usage,
@@ -78,21 +79,21 @@ export const ru = {
   },
 
   needsId: 'новому сценарию нужен id: inbox-sim new <id>',
-  needsTemplate: (flags) => `с чего начать? Укажите ${flags.join(' или ')}`,
+  needsTemplate: (flags) => `новому сценарию нужен шаблон: укажите ${flags.join(' или ')}`,
   wrongId: (id) =>
-    `"${id}" не подходит как id: в нём до 64 строчных латинских букв, цифр и "-", а начинается он с буквы или цифры`,
+    `"${id}" не подходит как id: допустимо до 64 строчных латинских букв, цифр и "-", первый символ — буква или цифра`,
   noFolder: (name) => `папки ${name} нет; создайте её или укажите другую в --dir`,
   notFolder: (name) => `${name} — не папка; укажите папку в --dir`,
-  isThere: (name) => `${name} уже существует и не будет перезаписан. Возьмите другой id или другую папку в --dir`,
+  isThere: (name) => `${name} уже существует; укажите другой id или другую папку в --dir`,
   schemaNameTaken: (name) => `${name} уже существует, и это не схема inbox-sim; переименуйте его`,
   askId: 'Id сценария, он же имя файла',
-  askTemplate: 'С чего начать?',
+  askTemplate: 'Какой шаблон взять?',
   templates: {
-    operations: 'operations: акторы, чьи SQL и операции Kafka написаны в шагах',
+    operations: 'operations: вы сами пишете в шагах SQL и операции Kafka',
     program: 'program: консьюмер с готовой программой и сбой',
   },
   nothingWritten: 'прервано; ничего не записано',
 
   bug: (message, versions) =>
-    `это ошибка в самом inbox-sim или в его СУБД: ${message}\nСообщите о ней, приложив командную строку и: ${versions}.`,
+    `это ошибка в самом inbox-sim или в его СУБД: ${message}\nСообщите о ней, указав команду запуска и версии: ${versions}.`,
 } satisfies typeof en;

@@ -3,9 +3,9 @@ import { codePoint } from '../../text/code-point.js';
 import type * as en from '../en/diagnostic-parts.js';
 
 const plain = {
-  text: 'текст',
+  text: 'строка',
   list: 'список',
-  mapping: 'набор пар «ключ: значение»',
+  mapping: 'словарь',
   nothing: 'пустое значение',
   boolean: 'true или false',
   duration: 'длительность, например 500ms, 2s, 10m, 3h или 8d',
@@ -13,14 +13,14 @@ const plain = {
   'value-or-null': 'значение или null',
   template: `значение или выражение, например ${'${name.first.column}'}`,
   'template-or-null': `значение, выражение (например, ${'${name.first.column}'}) или null`,
-  payload: 'набор пар «ключ: значение», текст или null',
+  payload: 'словарь, строка или null',
   setting: 'число, длительность, true, false или слово',
   'setting-name': 'имя настройки, как в Kafka',
-  name: 'имя до 100 знаков из букв, цифр, ".", "_" и "-"',
-  'actor-name': 'имя до 100 знаков из букв, цифр, "_" и "-"',
-  'database-name': 'имя до 51 знака из строчных латинских букв, цифр и "_"',
-  'invariant-name': 'имя до 64 знаков из строчных латинских букв, цифр и "-"',
-  'scenario-id': 'id до 64 знаков из строчных латинских букв, цифр и "-"',
+  name: 'имя до 100 символов из букв, цифр, ".", "_" и "-"',
+  'actor-name': 'имя до 100 символов из букв, цифр, "_" и "-"',
+  'database-name': 'имя до 51 символа из строчных латинских букв, цифр и "_"',
+  'invariant-name': 'имя до 64 символов из строчных латинских букв, цифр и "-"',
+  'scenario-id': 'id до 64 символов из строчных латинских букв, цифр и "-"',
   'topic-name': 'имя топика: до 249 латинских букв, цифр, ".", "_" и "-", но не просто "." или ".."',
   'partition-number': 'номер partition — целое число от 0',
   offset: 'offset — целое число от 0',
@@ -31,34 +31,35 @@ const plain = {
   'records-of-partitions': '{топик: {partition: [событие, ...]}}, например {t: {0: [e1]}}',
   'partitions-of-members': '{группа: {участник: [partition, ...]}}, например {g: {C1: [0]}}',
   'partition-beside-offset':
-    'ещё и partition, например {partition: 0, offset: 1}: одного offset хватает, только если у актора одна partition и нет "subscribe"',
+    'ещё и partition, например {partition: 0, offset: 1}: её можно не указывать, только если у актора одна partition и нет "subscribe"',
   'reset-policy': 'earliest, latest, none или by_duration: с длительностью ISO 8601, например by_duration:PT1H',
   'database-table': 'база.таблица',
   violates: 'список инвариантов или по такому списку для каждого варианта',
-  'local-text': 'текст или пара текстов en и ru',
+  'local-text': 'строка или словарь с ключами en и ru',
   fault: 'сбой',
-  'faults-by-operation': 'сбои по операциям, например {commit: lost-reply}',
+  'faults-by-operation': 'словарь «операция: сбой», например {commit: lost-reply}',
   'one-kind-of-fault': 'ровно один из ключей kind, error, delay и late-reply',
-  'connection-kept': '"connection: kept" только рядом с lost-reply у commit и без "noticed"',
-  'noticed-beside-lost': '"noticed" только рядом с lost-request или lost-reply: лишь они незаметно рвут соединение',
+  'connection-kept': '"connection: kept" только вместе с lost-reply на commit и без "noticed"',
+  'noticed-beside-lost':
+    '"noticed" только вместе с lost-request или lost-reply: только эти сбои незаметно рвут соединение',
   step: 'шаг, например "run: history" (с двоеточием)',
-  'sql-statement': 'SQL-запрос, а не пустой текст',
-  'invariant-query': 'запрос, который начинается с SELECT, WITH, VALUES или TABLE: инвариант только смотрит',
+  'sql-statement': 'SQL-запрос, а не пустая строка',
+  'invariant-query': 'запрос, который начинается с SELECT, WITH, VALUES или TABLE: инвариант не должен менять данные',
   'event-or-topic': 'ровно один из ключей "event" и "topic"',
   'offset-or-offsets': 'ровно один из ключей "offset" и "offsets"',
   'one-broker-change': 'ровно одно изменение брокера, например {fail-over: a-topic}',
-  'partition-with-offset': '"partition" только рядом с "offset": в "offsets" partitions уже названы',
-  'occurrence-of-operation': '"occurrence" только рядом с операцией: idle наступает один раз',
-  'pending-in-source': '"pending" только в "source": остальные таблицы публикации не ждут',
-  'group-not-in-source': '"group" только в "marker" или "effect": в "source" ни одна группа не пишет',
-  'only-lag-beside-replica': 'рядом с "replica-of" только "lag": схема и строки у реплики те же, что у основной базы',
-  'lag-of-replica': '"lag" только рядом с "replica-of"',
-  'other-primary': 'имя другой базы: репликой самой себя база не бывает',
-  'no-cascade': 'база, которая сама не реплика: каскадная репликация не моделируется',
+  'partition-with-offset': '"partition" только вместе с "offset": в "offsets" partitions уже перечислены',
+  'occurrence-of-operation': '"occurrence" только вместе с операцией: idle наступает один раз',
+  'pending-in-source': '"pending" только в "source": строки других таблиц не публикуются',
+  'group-not-in-source': '"group" только в "marker" или "effect": консьюмеры не пишут в "source"',
+  'only-lag-beside-replica': 'только "lag", если задан "replica-of": схему и данные реплика получает с основной базы',
+  'lag-of-replica': '"lag" только вместе с "replica-of"',
+  'other-primary': 'имя другой базы: база не может быть своей репликой',
+  'no-cascade': 'основная база, а не реплика: каскадная репликация не симулируется',
   'some-lag': 'отставание больше 0, например 500ms, или manual',
-  lsn: 'позиция, как её пишет PostgreSQL, например 0/2',
-  'lsn-of-replica': 'реплика или база, у которой есть реплика: у других здесь нет позиции',
-  'partitions-without-subscribe': 'без "partitions" рядом с "subscribe": partitions раздаёт группа',
+  lsn: 'LSN, например 0/2',
+  'lsn-of-replica': 'реплика или её основная база: у остальных баз LSN не симулируется',
+  'partitions-without-subscribe': 'либо "partitions", либо "subscribe": при подписке partitions назначает группа',
 } satisfies typeof en.parts.plain;
 
 function expected(it: Expected): string {
@@ -67,43 +68,43 @@ function expected(it: Expected): string {
     case 'whole':
       return `целое число от ${it.least} до ${it.most}`;
     case 'whole-or-duration':
-      return `длительность, например 500ms или 7d, в миллисекундах — целое число от ${it.least} до ${it.most}`;
+      return `длительность, например 500ms или 7d, или целое число миллисекунд, в пределах от ${it.least} до ${it.most}`;
     case 'words':
-      return `одно из слов ${it.words.join(', ')}`;
+      return `одно из значений ${it.words.join(', ')}`;
     case 'mapping-with':
-      return `набор ключей из ${it.keys.join(', ')}`;
+      return `словарь с ключами ${it.keys.join(', ')}`;
     case 'either':
       return it.of.map(expected).join(', или ');
     case 'one-or-more':
       return `${expected(it.of)}, или список таких значений`;
     case 'with-detail':
-      return `{${it.kind}: ...} с уточнением`;
+      return `{${it.kind}: ...} со значением`;
     case 'one-for-occurrence':
-      return `один сбой на каждую операцию по счёту, а для номера ${it.occurrence} их два`;
+      return `один сбой на каждый occurrence, а для occurrence ${it.occurrence} их два`;
     case 'arrival':
       return `длительность, например 5s, "later" или метка более позднего шага${it.labels.length > 0 ? ` (здесь ${it.labels.join(', ')})` : ''}`;
     case 'answers':
       return `от 2 до ${it.most} ответов`;
     case 'more-than':
-      return `больше partitions, чем есть (${it.count}): Kafka не убирает partitions`;
+      return `больше partitions, чем сейчас (${it.count}): в Kafka их число нельзя уменьшить`;
     case 'value-for-columns':
-      return `значение и для ${it.columns.join(', ')}: в этой строке их не хватает; где значения нет, напишите null`;
+      return `значение и для ${it.columns.join(', ')}: строка слишком короткая; если значения нет, напишите null`;
     case 'at-most-databases':
-      return `баз не больше ${it.count}`;
+      return `не больше ${it.count} баз`;
     case 'at-most-steps':
-      return `не больше ${it.count} шагов во всех ветках вместе`;
+      return `не больше ${it.count} шагов в сумме по всем веткам`;
     case 'at-most-days':
-      return `во всех шагах вместе не больше ${it.count} дней`;
+      return `не больше ${it.count} дней в сумме по всем шагам`;
     case 'own-database':
-      return `своя база: варианту ${it.variant} нужна не та схема, что варианту ${it.other} процесса ${it.otherProcess}`;
+      return `отдельная база: у варианта ${it.variant} и варианта ${it.other} процесса ${it.otherProcess} разные схемы`;
     case 'actor-action':
       return `SQL-запрос или операция актора ${it.actor}, например {produce: an-event}`;
     case 'one-operation':
-      return `ровно одна операция актора ${it.actor}, с уточнениями внутри неё, например {produce: {event: an-event, count: 3}}`;
+      return `ровно одна операция актора ${it.actor} с вложенными параметрами, например {produce: {event: an-event, count: 3}}`;
     case 'service':
       return `сервис, который принимает запросы, а ${it.process} их не принимает; уберите "request"`;
     case 'process-action':
-      return `операция процесса ${it.process}, например {seek: {partition: 0, offset: 0}}; чтобы он поработал, напишите "run: ${it.process}"`;
+      return `операция процесса ${it.process}, например {seek: {partition: 0, offset: 0}}; чтобы запустить его программу, напишите "run: ${it.process}"`;
   }
 }
 
@@ -113,9 +114,9 @@ export const parts = {
   found: (found) => {
     if (typeof found !== 'string') return `«${found.text}»`;
     const kinds = {
-      mapping: 'набор пар «ключ: значение»',
+      mapping: 'словарь',
       list: 'список',
-      alias: 'alias (в сценариях нет якорей и alias; напишите значение целиком)',
+      alias: 'alias (якоря и alias не поддерживаются; напишите значение целиком)',
       nothing: 'пустое значение',
       other: 'что-то другое',
     };
@@ -135,7 +136,7 @@ export const parts = {
     table: 'таблицы',
     session: 'сессии',
     invariant: 'инварианта',
-    'listed-invariant': 'инварианта в списке "invariants"',
+    'listed-invariant': 'среди "invariants" инварианта',
     label: 'метки',
     partition: 'partition',
     'partition-of-topic': 'partition',
@@ -145,7 +146,7 @@ export const parts = {
     fault: 'сбоя',
     outcome: 'результата обработки',
     'knob-value': 'значения',
-    'end-of-run': 'места остановки',
+    'end-of-run': 'точки остановки',
     'broker-change': 'изменения брокера',
     'broker-error': 'ошибки брокера',
     'client-view': 'состояния клиента',
@@ -154,65 +155,64 @@ export const parts = {
     setting: 'настройки',
   },
   yaml: {
-    'key-does-not-fit':
-      'ключ начинается там, где его быть не может; проверьте отступ и возьмите в кавычки текст, в котором есть ": "',
+    'key-does-not-fit': 'здесь не может быть ключа; проверьте отступ и возьмите в кавычки текст, в котором есть ": "',
     'key-over-lines': 'ключ должен стоять на одной строке; проверьте отступ и двоеточие после ключа',
     'no-colon': 'после ключа в начале этой строки нет двоеточия; напишите "ключ: значение"',
     'colon-in-text':
-      'двоеточие с пробелом превращает текст перед ним в ключ; возьмите весь текст в кавычки или напишите его ниже, после "|"',
+      'двоеточие с пробелом превращает текст перед ним в ключ; возьмите весь текст в кавычки или используйте блок "|"',
     'key-without-value': 'ключу нужны двоеточие и значение; если это продолжение текста выше, проверьте отступ',
-    'key-of-parts': 'ключ — это текст, а не список и не набор пар; напишите его без скобок или возьмите в кавычки',
+    'key-of-parts': 'ключ должен быть строкой, а не списком или словарём; уберите скобки или возьмите ключ в кавычки',
     'item-without-dash':
       'каждый элемент списка начинается с "- "; сделайте отступ, как у ключей элемента выше, или поставьте дефис',
-    'same-key-twice': 'этот ключ встречается дважды; оставьте один или дайте каждому своё имя',
-    indentation: 'отступ не подходит к строкам выше; ставьте для одного уровня одно и то же число пробелов',
+    'same-key-twice': 'этот ключ встречается дважды; удалите или переименуйте один из них',
+    indentation: 'отступ не совпадает со строками выше; на одном уровне число пробелов должно быть одинаковым',
     tab: 'для отступа нельзя использовать табуляцию; поставьте пробелы',
-    'unclosed-quote': 'эта кавычка открыта и не закрыта; закройте её',
-    'unclosed-bracket': 'выше открыта и не закрыта скобка; закройте её или поищите пропущенную запятую',
-    'text-start': 'текст не может начинаться с этого знака; возьмите его в кавычки',
-    alias: 'в сценариях нет якорей и alias; возьмите в кавычки текст, который начинается с "*" или "&"',
-    'merge-key': 'в сценариях нет merge keys; выпишите поля или возьмите "<<" в кавычки, если это имя',
-    nul: 'в тексте не может быть символа U+0000, в PostgreSQL его нет; уберите его',
-    surrogate: 'половина суррогатной пары не символ; напишите его целиком',
-    tag: 'в сценариях нет тегов; возьмите в кавычки текст, который начинается с "!"',
-    'several-documents': 'здесь несколько документов (строки ---); сценарий — это один файл с одним документом',
-    'out-of-place': 'этому здесь не место; проверьте скобки, кавычки и отступы перед ним',
+    'unclosed-quote': 'кавычка не закрыта; добавьте закрывающую',
+    'unclosed-bracket': 'выше не закрыта скобка; закройте её или поищите пропущенную запятую',
+    'text-start': 'с этого символа может начинаться только строка в кавычках; добавьте кавычки',
+    alias: 'якоря и alias не поддерживаются; возьмите в кавычки текст, который начинается с "*" или "&"',
+    'merge-key': 'merge keys не поддерживаются; скопируйте поля или возьмите "<<" в кавычки, если это имя',
+    nul: 'PostgreSQL не допускает символ U+0000 в строках; удалите его',
+    surrogate: 'неполная суррогатная пара; напишите символ целиком',
+    tag: 'теги не поддерживаются; возьмите в кавычки текст, который начинается с "!"',
+    'several-documents': 'в файле несколько документов, разделённых ---; вынесите каждый сценарий в отдельный файл',
+    'out-of-place': 'неожиданный текст; проверьте скобки, кавычки и отступы перед ним',
   },
   impossible: {
     'broker-error': (detail) =>
-      `брокер отвечает на неё, ничего не сделав, только так: ${detail}; если эффект мог остаться, используйте lost-reply`,
+      `брокер отклоняет такой запрос только с ошибками ${detail}; если запрос мог выполниться, используйте lost-reply`,
     sqlstate: (detail) =>
-      `«${detail}» не SQLSTATE ошибки (пять цифр или заглавных латинских букв, не класс 00, 01 или 02)`,
+      `«${detail}» не подходит как SQLSTATE ошибки (нужно пять цифр или заглавных латинских букв, не класс 00, 01 или 02)`,
     'rollback-error': (detail) =>
-      `ROLLBACK не проходит только вместе с сессией, а не с ${detail}; используйте 57P01, lost-request или lost-reply`,
-    'effect-error': (detail) => `«${detail}» не имя ошибки; напишите до 60 латинских букв, цифр и "_"`,
-    'fetch-delay': () =>
-      'fetch, на который ещё не ответили, — это пустой poll; уберите шаг или используйте lost-request',
+      `ROLLBACK падает только при потере сессии и не может вернуть ${detail}; используйте 57P01, lost-request или lost-reply`,
+    'effect-error': (detail) => `«${detail}» не подходит как имя ошибки; допустимо до 60 латинских букв, цифр и "_"`,
+    'fetch-delay': () => 'fetch с задержкой не отличается от пустого poll; уберите шаг или используйте lost-request',
     'member-delay': () =>
-      'до этого ответа участник группы ничего другого не делает; поставьте шаг туда, где ответ должен прийти',
-    noticed: () => '"noticed" касается сессии PostgreSQL, а здесь открытых сессий нет; уберите этот ключ',
+      'участник группы заблокирован, пока не получит ответ; перенесите шаг туда, где ответ должен прийти',
+    noticed: () => '"noticed" относится только к сессии PostgreSQL, а у этой операции её нет; уберите этот ключ',
   },
   notSimulated: {
-    'batch-of-one': 'здесь каждая запись — отдельный batch',
+    'batch-of-one': 'каждая запись отправляется отдельным батчем',
     'classic-protocol': 'группы здесь работают по классическому протоколу, не по KIP-848',
     compaction: 'симулируемый лог удаляет только по времени и размеру, без compaction',
     'default-only': 'здесь действует значение Kafka по умолчанию',
-    fetching: 'fetch берёт всё, что есть, какого бы размера оно ни было',
-    network: 'у запросов здесь нет своей сети; какой из них потерян или опоздал, говорит сбой',
-    'no-client-code': 'чужого кода в клиентах здесь нет',
+    fetching: 'fetch возвращает доступные записи независимо от размера',
+    network: 'в симуляции нет сети; чтобы потерять или задержать запрос, задайте сбой',
+    'no-client-code': 'клиенты не загружают плагины',
     'no-deletion': 'топики здесь не удаляются',
-    'no-files': 'файлов лога здесь никто не видит',
-    'no-influence': 'от неё здесь ничего не зависит',
-    'no-size-limit': 'место здесь не кончается',
-    'of-topic': 'напишите это в "config" топика, под тем именем, которое есть у топиков',
+    'no-files': 'лог не хранится в файлах',
+    'no-influence': 'эта настройка здесь ни на что не влияет',
+    'no-size-limit': 'такого лимита на размер здесь нет',
+    'of-topic': 'задайте соответствующую настройку в "config" топика',
     'one-cluster': 'кластер здесь один, и брокер в нём один',
     'one-follower': 'у partition здесь не больше одного фолловера, и до сбоя он не отстаёт',
-    'one-topic': 'группа читает здесь один топик, по его имени',
+    'one-topic': 'группа подписывается ровно на один топик, по имени',
     'range-only': 'симулируется только range assignor',
-    repeatable: 'запуск должен повторяться в точности',
+    repeatable: 'запуск должен быть воспроизводимым',
     'round-robin': 'напишите вместо этого "partitioner.class: round-robin"',
-    'said-by-group': 'напишите это у группы: {reset: earliest}',
-    'said-by-scenario': 'это говорит сам сценарий: назовите группу процесса или актора, перечислите топики',
+    'said-by-group': 'задайте это в группе: {reset: earliest}',
+    'said-by-scenario':
+      'это задаётся в сценарии; укажите "group" у процесса или актора, а топики перечислите в "topics"',
     'share-groups': 'share groups (KIP-932) не симулируются',
     transactions: 'транзакции Kafka не симулируются',
     uncompressed: 'записи здесь хранятся без сжатия',
@@ -232,18 +232,18 @@ export const parts = {
     } (${codePoint(character)})`,
   insteadOfOdd: {
     blank: 'поставьте обычный пробел',
-    unseen: 'удалите его, хотя его и не видно',
+    unseen: 'удалите этот невидимый символ',
     colon: 'поставьте обычное двоеточие',
     dash: 'поставьте "-"',
   },
   conflict: {
     heartbeat: 'heartbeat.interval.ms должен быть меньше session.timeout.ms',
     'session-timeout':
-      'session.timeout.ms участника группы должен лежать между group.min.session.timeout.ms (6s) и group.max.session.timeout.ms (30min) брокера',
+      'session.timeout.ms участника группы должен быть между group.min.session.timeout.ms (6s) и group.max.session.timeout.ms (30min) брокера',
     'idempotence-acks': 'идемпотентному продюсеру нужно "acks: all"',
     'idempotence-retries': 'идемпотентному продюсеру нужно retries больше 0',
     'idempotence-in-flight':
-      'у идемпотентного продюсера не больше 5 запросов в пути (max.in.flight.requests.per.connection)',
+      'идемпотентный продюсер допускает не больше 5 in-flight запросов (max.in.flight.requests.per.connection)',
   },
   fileProblem: {
     outside: 'он лежит вне папки сценария; положите его рядом со сценарием',
@@ -251,6 +251,6 @@ export const parts = {
     unreadable: 'он не читается; проверьте, что это файл, и права на него',
     'too-large': 'он больше 2 MiB; уберите то, что сценарию не нужно',
     'not-text': 'это не текст в UTF-8; сохраните его в UTF-8',
-    'not-available': 'файлов здесь нет; напишите SQL прямо в сценарии',
+    'not-available': 'файлы здесь недоступны; напишите SQL прямо в сценарии',
   },
 } satisfies typeof en.parts;
