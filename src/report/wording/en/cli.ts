@@ -5,8 +5,8 @@ import { server } from './server.js';
 import { stepping } from './stepping.js';
 import { usage } from './usage.js';
 
-/** Why the system does not let a file be read or written, by its code. */
-type FileProblem = 'ENOENT' | 'EACCES' | 'EPERM' | 'EROFS' | 'ENOSPC' | 'EISDIR' | 'ENOTDIR' | 'ENAMETOOLONG';
+/** The file system error codes that have a translation. */
+type FileErrorCode = 'ENOENT' | 'EACCES' | 'EPERM' | 'EROFS' | 'ENOSPC' | 'EISDIR' | 'ENOTDIR' | 'ENAMETOOLONG';
 
 const replay: Readonly<Record<'no-token' | 'other-version' | 'other-scenario', (scenario: string) => string>> = {
   'no-token': () => 'invalid replay token; copy the whole token from "inbox-sim explore", including the leading number',
@@ -16,7 +16,7 @@ const replay: Readonly<Record<'no-token' | 'other-version' | 'other-scenario', (
     `this token does not match ${scenario}: it was made for another scenario, or the file has been edited since; run "inbox-sim explore" again to get a new one`,
 };
 
-/** What the command line itself says. Names come ready to be shown. */
+/** Errors, help and prompts of the command line. Callers escape the names that they pass. */
 export const en = {
   reasons: {
     ENOENT: 'there is no such file or folder',
@@ -27,7 +27,7 @@ export const en = {
     EISDIR: 'it is a folder',
     ENOTDIR: 'a part of the path is not a folder',
     ENAMETOOLONG: 'the name is too long',
-  } satisfies Record<FileProblem, string>,
+  } satisfies Record<FileErrorCode, string>,
   cannotRead: (name: string, reason: string) => `${name} cannot be read: ${reason}`,
   cannotWrite: (name: string, reason: string) => `${name} cannot be written: ${reason}`,
   noStandardOutput: (reason: string) => `cannot write to standard output: ${reason}`,
@@ -35,29 +35,29 @@ export const en = {
     `${name} is part of the scenario and would be overwritten; choose another output file`,
   outIsFolder: (name: string) => `${name} is a folder; --out needs the name of a file`,
 
-  /** `near` has names like the wanted one; `path` is how to name a file that is called so. */
-  noScenario: (name: string, near: string, path: string | null) =>
-    `there is no scenario "${name}"; ${near === '' ? '"inbox-sim list" shows them all.' : `did you mean ${near}?`}${
+  /** `suggestions` lists similar ids; `path` shows how to refer to a file with that name. */
+  noScenario: (name: string, suggestions: string, path: string | null) =>
+    `there is no scenario "${name}"; ${suggestions === '' ? '"inbox-sim list" shows them all.' : `did you mean ${suggestions}?`}${
       path === null ? '' : ` To use a file, give its path: ${path}`
     }`,
   scenarioIsFolder: (name: string) => `${name} is a folder; a scenario is a YAML file`,
   noPlainFile: (name: string) => `${name} is not a regular file; a scenario is a YAML file`,
-  tooLarge: (name: string, mebibytes: string, most: number) =>
-    `${name} is ${mebibytes} MiB; the limit for a scenario is ${most} MiB`,
+  tooLarge: (name: string, mebibytes: string, max: number) =>
+    `${name} is ${mebibytes} MiB; the limit for a scenario is ${max} MiB`,
   notUtf8: (name: string) => `${name} is not UTF-8 text; save it as UTF-8`,
   nothingMatches: (pattern: string) => `no file matches ${pattern}`,
   noScenarioIn: (folder: string) => `${folder} contains no scenarios (.yaml or .yml files)`,
-  noVariant: (name: string, near: string, known: string) =>
-    `there is no variant "${name}"; ${near === '' ? `this scenario has ${known === '' ? 'none' : known}.` : `did you mean ${near}?`}`,
-  variantElsewhere: (name: string, program: string, own: string) =>
-    `"${name}" is a variant of the program ${program}, which this scenario does not run; it runs ${own}.`,
+  noVariant: (name: string, suggestions: string, known: string) =>
+    `there is no variant "${name}"; ${suggestions === '' ? `this scenario has ${known === '' ? 'none' : known}.` : `did you mean ${suggestions}?`}`,
+  variantElsewhere: (name: string, program: string, used: string) =>
+    `"${name}" is a variant of the program ${program}, which this scenario does not run; it runs ${used}.`,
   variantTwice: (name: string) => `"${name}" is given twice; choose two different variants`,
   variantsOfTwo: (one: string, other: string) =>
     `"${one}" and "${other}" are variants of different programs; choose two variants of the same program`,
   nothingToCompare: (scenario: string) =>
     `${scenario} runs no program, so there are no variants to compare; use "inbox-sim run ${scenario}"`,
-  noBranch: (name: string, near: string, known: string) =>
-    `there is no branch "${name}"; ${near === '' ? (known === '' ? 'this scenario has none.' : `this scenario has ${known}.`) : `did you mean ${near}?`}`,
+  noBranch: (name: string, suggestions: string, known: string) =>
+    `there is no branch "${name}"; ${suggestions === '' ? (known === '' ? 'this scenario has none.' : `this scenario has ${known}.`) : `did you mean ${suggestions}?`}`,
   replicaNotExplored: (scenario: string, replica: string) =>
     `${scenario} cannot be explored: its database ${replica} is a replica, and replication lag depends on the clock, which "explore" does not advance`,
   moreCrashes: (crashes: number, faults: number) =>
@@ -80,11 +80,10 @@ export const en = {
   stepping,
   menu,
   sandbox,
-  /** How questions are answered. */
+  /** Hints shown with prompts. */
   talk: {
-    /** The keys of a menu. */
     keys: '↑ ↓ and Enter',
-    number: (most: number) => `A number from 1 to ${most}`,
+    number: (max: number) => `A number from 1 to ${max}`,
     notNow: 'That option is not available now.',
   },
 

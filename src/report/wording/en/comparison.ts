@@ -1,9 +1,8 @@
-/** What `compare` says. */
+/** Texts of `compare`. */
 export const comparison = {
   /** Above the step in which two variants begin to differ. */
   firstDifference: 'the first difference',
   noDifference: 'Both variants do the same in every step.',
-  /** `sameLeft` says that the final states match; `left` is the heading above their differences. */
   sameLeft: 'The final state is the same.',
   left: 'final state',
   notTaken: 'not reached',

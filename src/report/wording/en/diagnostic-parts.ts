@@ -3,6 +3,7 @@ import type { Expected, Found, Named, PlainExpectation } from '../../../model/ex
 import type { NotSimulated, SettingConflict } from '../../../model/kafka-setting.js';
 import { codePoint } from '../../text/code-point.js';
 
+/** Each text follows the word "expected". */
 const plain: Readonly<Record<PlainExpectation, string>> = {
   text: 'a string',
   list: 'a list',
@@ -62,49 +63,49 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'partitions-without-subscribe': '"partitions" or "subscribe", not both: the group assigns partitions to its members',
 };
 
-function expected(it: Expected): string {
-  if (typeof it === 'string') return plain[it];
-  switch (it.is) {
+function describeExpected(expected: Expected): string {
+  if (typeof expected === 'string') return plain[expected];
+  switch (expected.is) {
     case 'whole':
-      return `a whole number from ${it.least} to ${it.most}`;
+      return `a whole number from ${expected.least} to ${expected.most}`;
     case 'whole-or-duration':
-      return `a duration such as 500ms or 7d, or a whole number, from ${it.least} to ${it.most} ms`;
+      return `a duration such as 500ms or 7d, or a whole number, from ${expected.least} to ${expected.most} ms`;
     case 'words':
-      return it.words.join(', ');
+      return expected.words.join(', ');
     case 'mapping-with':
-      return `a mapping with ${it.keys.join(', ')}`;
+      return `a mapping with ${expected.keys.join(', ')}`;
     case 'either':
-      return it.of.map(expected).join(', or ');
+      return expected.of.map(describeExpected).join(', or ');
     case 'one-or-more':
-      return `${expected(it.of)}, or a list of these`;
+      return `${describeExpected(expected.of)}, or a list of these`;
     case 'with-detail':
-      return `{${it.kind}: ...} with a value`;
+      return `{${expected.kind}: ...} with a value`;
     case 'one-for-occurrence':
-      return `one fault per occurrence, but occurrence ${it.occurrence} has two`;
+      return `one fault per occurrence, but occurrence ${expected.occurrence} has two`;
     case 'arrival':
-      return `a duration such as 5s, "later", or the label of a later step${it.labels.length > 0 ? ` (here ${it.labels.join(', ')})` : ''}`;
+      return `a duration such as 5s, "later", or the label of a later step${expected.labels.length > 0 ? ` (here ${expected.labels.join(', ')})` : ''}`;
     case 'answers':
-      return `2 to ${it.most} answers`;
+      return `2 to ${expected.most} answers`;
     case 'more-than':
-      return `more partitions than the current ${it.count}: Kafka cannot remove partitions`;
+      return `more partitions than the current ${expected.count}: Kafka cannot remove partitions`;
     case 'value-for-columns':
-      return `a value for ${it.columns.join(', ')} as well: this row is too short; write null for a missing value`;
+      return `a value for ${expected.columns.join(', ')} as well: this row is too short; write null for a missing value`;
     case 'at-most-databases':
-      return `at most ${it.count} databases`;
+      return `at most ${expected.count} databases`;
     case 'at-most-steps':
-      return `at most ${it.count} steps across all branches`;
+      return `at most ${expected.count} steps across all branches`;
     case 'at-most-days':
-      return `at most ${it.count} days across all steps`;
+      return `at most ${expected.count} days across all steps`;
     case 'own-database':
-      return `a separate database: ${it.variant} needs a different schema than ${it.other}, which ${it.otherProcess} runs`;
+      return `a separate database: ${expected.variant} needs a different schema than ${expected.other}, which ${expected.otherProcess} runs`;
     case 'actor-action':
-      return `an SQL statement or an operation of ${it.actor}, such as {produce: an-event}`;
+      return `an SQL statement or an operation of ${expected.actor}, such as {produce: an-event}`;
     case 'one-operation':
-      return `exactly one operation of ${it.actor}, with its options nested inside, such as {produce: {event: an-event, count: 3}}`;
+      return `exactly one operation of ${expected.actor}, with its options nested inside, such as {produce: {event: an-event, count: 3}}`;
     case 'service':
-      return `a process that accepts requests, but ${it.process} does not; remove "request"`;
+      return `a process that accepts requests, but ${expected.process} does not; remove "request"`;
     case 'process-action':
-      return `an operation of ${it.process}, such as {seek: {partition: 0, offset: 0}}; to run its program, write "run: ${it.process}"`;
+      return `an operation of ${expected.process}, such as {seek: {partition: 0, offset: 0}}; to run its program, write "run: ${expected.process}"`;
   }
 }
 
@@ -122,10 +123,11 @@ const impossible: Readonly<Record<ImpossibleFault, (detail: string) => string>> 
   noticed: () => '"noticed" applies only to a PostgreSQL session, and this operation has none; remove "noticed"',
 };
 
-/** The parts that sentences about a scenario are made of. */
+/** Fragments that `diagnostics.ts` assembles into messages. */
 export const parts = {
   plain,
-  expected,
+  expected: describeExpected,
+  /** Do not reword: the `no-event-id` warning puts these texts into the `notes` of `runScenario()`. */
   found: (found: Exclude<Found, null>) => {
     if (typeof found !== 'string') return `"${found.text}"`;
     const kinds = {
@@ -137,7 +139,7 @@ export const parts = {
     };
     return kinds[found];
   },
-  /** As it stands behind "there is no". */
+  /** Nouns that follow "there is no" or "duplicate". */
   named: {
     topic: 'topic',
     database: 'database',
@@ -170,7 +172,7 @@ export const parts = {
     slot: 'replication slot for',
     setting: 'setting',
   } satisfies Record<Named, string>,
-  /** What the parser's own words leave open: how to mend it. */
+  /** These replace the parser's messages, which do not say how to fix the problem. */
   yaml: {
     'key-does-not-fit': 'unexpected key; check the indentation, and quote any string that contains ": "',
     'key-over-lines': 'a key must be on one line; check the indentation and the colon after the key',
@@ -221,7 +223,7 @@ export const parts = {
     transactions: 'Kafka transactions are not simulated',
     uncompressed: 'records are stored uncompressed here',
   } satisfies Record<NotSimulated, string>,
-  /** The name of a character that a pasted text has brought along, with its article and its number. */
+  /** Names a character that typically comes from pasted text, with its article and code point. */
   oddCharacter: (character: string) =>
     `${
       {
@@ -235,7 +237,7 @@ export const parts = {
         '\u2022': 'a bullet',
       }[character] ?? 'a look-alike character'
     } (${codePoint(character)})`,
-  insteadOfOdd: {
+  oddCharacterFix: {
     blank: 'type an ordinary space',
     unseen: 'delete this invisible character',
     colon: 'type an ordinary colon',

@@ -9,8 +9,9 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'too-deep': ({ limit }) => `more than ${limit} levels of nesting; flatten the structure`,
   empty: () => 'the file contains no scenario; it needs at least id and title',
   'unknown-key': ({ key, step, nearest, known }) => {
-    if (!step) return `unknown key "${key}"${meant(nearest, known)}`;
-    const hint = nearest.length > 0 ? meant(nearest, []) : `; define it in "actors", or use one of ${listed(known)}`;
+    if (!step) return `unknown key "${key}"${suggest(nearest, known)}`;
+    const hint =
+      nearest.length > 0 ? suggest(nearest, []) : `; define it in "actors", or use one of ${formatNames(known)}`;
     return `"${key}" is not an actor or a step keyword${hint}`;
   },
   'unquoted-text': ({ rest }) =>
@@ -26,18 +27,18 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'odd-character': ({ kind, character }) =>
     kind === 'fence'
       ? 'this line is a Markdown code fence, not YAML; delete it'
-      : `found ${parts.oddCharacter(character)}; ${parts.insteadOfOdd[kind]}`,
+      : `found ${parts.oddCharacter(character)}; ${parts.oddCharacterFix[kind]}`,
   'each-missing': () =>
     `${'${each}'} is only available in a step with "each"; add "each: name" to loop over the rows or records saved under that name`,
   'duplicate-name': ({ what, name }) => `duplicate ${parts.named[what]} "${name}"; change or remove one of the two`,
   'missing-key': ({ keys }) => `${keys.map((key) => `"${key}"`).join(' or ')} is required here; add it`,
-  'actor-lacks': lacking,
+  'actor-lacks': describeLack,
   'process-acts': ({ process, action }) =>
     `${process} is a process and can only run its program; write "run: ${process}", or use an actor for ${action}`,
-  'wrong-type': ({ expected, found }) => expectation(expected, found),
-  'wrong-value': ({ expected, found }) => expectation(expected, found),
+  'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
+  'wrong-value': ({ expected, found }) => describeMismatch(expected, found),
   'unknown-name': ({ what, name, of, nearest, known }) =>
-    `there is no ${parts.named[what]} "${name}"${of === undefined ? '' : ` of ${of}`}${meant(nearest, known)}`,
+    `there is no ${parts.named[what]} "${name}"${of === undefined ? '' : ` of ${of}`}${suggest(nearest, known)}`,
   'not-one-action': ({ actions }) =>
     actions.length === 0
       ? 'a step needs one action: an actor with SQL or an operation, or a word such as run, crash, restart, advance, check, say'
@@ -58,11 +59,11 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     `${found} is quoted, so it is not substituted; remove the quotes to pass the value as a parameter`,
   'missing-parameter': ({ parameter, given }) => {
     if (given === null) return `an invariant has no parameters; replace ${parameter} with a literal value`;
-    const there = given === 0 ? 'the step has no "params"' : `"params" has ${counted(given, 'value')}`;
-    return `no value for ${parameter}: ${there}; add the value to "params", or write ${'${name}'} instead of ${parameter}`;
+    const reason = given === 0 ? 'the step has no "params"' : `"params" has ${pluralize(given, 'value')}`;
+    return `no value for ${parameter}: ${reason}; add the value to "params", or write ${'${name}'} instead of ${parameter}`;
   },
   'not-remembered': ({ actor, name, nearest, known }) =>
-    `${actor} has no saved value "${name}" at this step${nearest.length === 0 && known.length === 0 ? `; save it with "as: ${name}" in an earlier step of ${actor}` : meant(nearest, known)}`,
+    `${actor} has no saved value "${name}" at this step${nearest.length === 0 && known.length === 0 ? `; save it with "as: ${name}" in an earlier step of ${actor}` : suggest(nearest, known)}`,
   'modifier-not-here': ({ modifier, action }) =>
     `"${modifier}" does not apply to ${action}; remove it or move it to the right step`,
   'expectation-not-here': ({ key, action }) =>
@@ -75,7 +76,9 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
   'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
   'knobs-conflict': ({ program, knob, other, why }) => `${program} cannot combine "${knob}" with "${other}": ${why.en}`,
-  'fault-never-fires': neverFires,
+
+  // The rest are warnings. Do not reword them: they reach the `notes` of `runScenario()`, which users may store.
+  'fault-never-fires': describeUnreachableFault,
   'never-produced': ({ event }) => `no step sends "${event}"; produce it, or leave it out`,
   'postgres-spelling': ({ found, right }) =>
     `PostgreSQL prints ${found} as ${right}; write it so, or quote ${found} where a text is meant`,
@@ -110,30 +113,32 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     'nothing is judged here, so that every run is inconclusive; add "invariants", "end" or an "expect"',
 };
 
-/** Everything that is said about a scenario that is not right. */
+/** Scenario diagnostics. Do not reword `warning`, `further` and `explain`: they reach `notes` with the warnings. */
 export const en = {
   error: 'error',
   warning: 'warning',
-  /** How many there are, such as "3 errors". */
   errors: (count: number) => `${count} ${count === 1 ? 'error' : 'errors'}`,
   notYet: (file: string, errors: string) => `${file} is not a valid scenario (${errors}):`,
-  /** In the place of those that are not shown. */
+  /** Replaces the diagnostics over the display limit. */
   further: (count: number) => `... and ${count} more; mend these first`,
-  /** The last line of a check of several files. */
+  /** The last line of `validate` for several files. */
   totals: (files: number, wrong: number, warnings: number) =>
-    `${counted(files, 'scenario')}, ${wrong} with errors, ${counted(warnings, 'warning')}`,
+    `${pluralize(files, 'scenario')}, ${wrong} with errors, ${pluralize(warnings, 'warning')}`,
   /** The line below all diagnostics. */
   explain: (code: DiagnosticCode) => `More about it, with examples: inbox-sim explain ${code}`,
   refusals,
   sentences,
 };
 
-function expectation(expected: DiagnosticArgs['wrong-type']['expected'], found: DiagnosticArgs['wrong-type']['found']) {
-  const wanted = `expected ${parts.expected(expected)}`;
-  return found === null ? wanted : `${wanted}; found ${parts.found(found)}`;
+function describeMismatch(
+  expected: DiagnosticArgs['wrong-type']['expected'],
+  found: DiagnosticArgs['wrong-type']['found'],
+) {
+  const message = `expected ${parts.expected(expected)}`;
+  return found === null ? message : `${message}; found ${parts.found(found)}`;
 }
 
-function lacking({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
+function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
   switch (lack) {
     case 'database':
       return `${actor} has no database for ${action}; write {${actor}: {database: ...}} in "actors"`;
@@ -146,38 +151,45 @@ function lacking({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string
   }
 }
 
-function neverFires({ operation, fault, why, occurrence, who, most }: DiagnosticArgs['fault-never-fires']): string {
-  const it = `the fault ${fault} can never fire`;
+function describeUnreachableFault({
+  operation,
+  fault,
+  why,
+  occurrence,
+  who,
+  most,
+}: DiagnosticArgs['fault-never-fires']): string {
+  const prefix = `the fault ${fault} can never fire`;
   switch (why) {
     case 'once':
-      return `${it}: this step sends ${operation} ${times(most)}, and the fault waits for number ${occurrence}; correct "occurrence"`;
+      return `${prefix}: this step sends ${operation} ${formatTimes(most)}, and the fault waits for number ${occurrence}; correct "occurrence"`;
     case 'unit':
-      return `${it}: one unit of work sends ${operation} ${times(most)} at most, and the fault waits for number ${occurrence}; correct "occurrence", or run until idle`;
+      return `${prefix}: one unit of work sends ${operation} ${formatTimes(most)} at most, and the fault waits for number ${occurrence}; correct "occurrence", or run until idle`;
     case 'variant':
-      return `${it}: the program of ${who} sends no ${operation} in this variant; choose one of its operations`;
+      return `${prefix}: the program of ${who} sends no ${operation} in this variant; choose one of its operations`;
     case 'pause':
-      return `${it}: this run pauses before ${operation} is sent; put the fault on the run that goes on`;
+      return `${prefix}: this run pauses before ${operation} is sent; put the fault on the run that goes on`;
     case 'dead':
-      return `${it}: ${who} is dead at this step; put "restart: ${who}" before it`;
+      return `${prefix}: ${who} is dead at this step; put "restart: ${who}" before it`;
   }
 }
 
-function times(count: number): string {
+function formatTimes(count: number): string {
   return count === 1 ? 'once' : `${count} times`;
 }
 
-function meant(nearest: readonly string[], known: readonly string[]): string {
+function suggest(nearest: readonly string[], known: readonly string[]): string {
   if (nearest.length > 0) return `; did you mean ${nearest.join(', ').replace(/, ([^,]*)$/, ' or $1')}?`;
-  return known.length > 0 ? `; available: ${listed(known)}` : '; define it first';
+  return known.length > 0 ? `; available: ${formatNames(known)}` : '; define it first';
 }
 
-function listed(names: readonly string[]): string {
+function formatNames(names: readonly string[]): string {
   const shown = names.slice(0, limits.shownNames).join(', ');
   return names.length > limits.shownNames ? `${shown}, ...` : shown;
 }
 
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? '' : 's'}`;
+function pluralize(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 export type DiagnosticWording = typeof en;

@@ -17,18 +17,18 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   refusal: { one: 'reason for refusing a statement', many: 'reasons for refusing a statement' },
 };
 
-/** Everything that `explain` says. */
+/** Texts of `explain`. */
 export const en = {
   /** `one` follows the name of a term; `many` is a heading in the list. */
   kinds,
   wrong: 'Wrong:',
   right: 'Right:',
   example: 'Example:',
-  /** Below an example that is a part of a scenario. */
+  /** Follows an example that is not a complete scenario. */
   restLeftOut: '(The rest of the scenario is left out.)',
   /** Points to the scenario that demonstrates the term. */
   shownBy: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
-  /** Why a statement is refused, as sentences. */
+  /** Turns an entry of `refusals.ts` into full sentences. */
   refused: (why: string, instead: string) => `The statement is refused because ${why}. What to do: ${instead}.`,
   heading: 'inbox-sim explain <term or code> explains:',
   unknown: (term: string, nearest: readonly string[]) =>

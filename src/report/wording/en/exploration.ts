@@ -1,25 +1,23 @@
 import type { EngineRefusal } from '../../../postgres/ports.js';
 
-const times = (count: number, one: string, more = `${one}s`) => `${count} ${count === 1 ? one : more}`;
+const pluralize = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
 
-/** What `explore` says. Numbers come ready to be shown. */
+/** Texts of `explore`. Callers format the numbers that they pass as strings. */
 export const exploration = {
-  /** Within which bound: so many faults of these kinds, and so many crashes among them where that is fewer. */
+  /** The limits of the search. `crashes` is null unless it is lower than `faults`. */
   bound: (faults: number, kinds: string, crashes: number | null) =>
-    `At most ${times(faults, 'fault')} in a schedule (${kinds})${crashes === null ? '' : `, at most ${times(crashes, 'crash', 'crashes')} among them`}.`,
+    `At most ${pluralize(faults, 'fault')} in a schedule (${kinds})${crashes === null ? '' : `, at most ${pluralize(crashes, 'crash', 'crashes')} among them`}.`,
   noFaults: 'No faults: only the order of the operations varies.',
   complete: (schedules: string, states: string, played: string, queries: string) =>
     `Complete. Schedules: ${schedules}; states: ${states}; schedules played: ${played}; queries: ${queries}.`,
   incomplete: (schedules: string, states: string, played: string, queries: string) =>
     `Not complete. Schedules so far: ${schedules}; states: ${states}; schedules played: ${played}; queries: ${queries}.`,
-  /** There are more states than `states`, which is all that are kept. */
   full: (states: string) =>
     `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
   refused: (count: number, reasons: readonly EngineRefusal['reason'][]) =>
-    `In ${times(count, 'case')} the embedded PostgreSQL could not continue like a real server (${reasons.join(', ')}), so the result there is unknown.`,
-  /** So many schedules were given up. */
+    `In ${pluralize(count, 'case')} the embedded PostgreSQL could not continue like a real server (${reasons.join(', ')}), so the result there is unknown.`,
   endless: (count: number) =>
-    `The search gave up on ${times(count, 'schedule')} in which a process keeps repeating the same work.`,
+    `The search gave up on ${pluralize(count, 'schedule')} in which a process keeps repeating the same work.`,
   leftOut: (steps: string) => `These steps depend on time or on a fixed order and were skipped: ${steps}.`,
   neverStruck: (kinds: string) => `These faults apply to no operation here: ${kinds}.`,
   nothingExplored: 'Nothing was explored.',
@@ -41,7 +39,7 @@ export const exploration = {
   },
 
   shortest: (faults: number, steps: number) =>
-    `The shortest way to break it: ${faults === 0 ? 'no fault' : times(faults, 'fault')}, ${times(steps, 'step')}`,
+    `The shortest way to break it: ${faults === 0 ? 'no fault' : pluralize(faults, 'fault')}, ${pluralize(steps, 'step')}`,
   drained: 'Then every process restarts and runs until idle.',
   /** Follows a violation that appears only after the final restart. */
   afterwards: ' (after the restart)',
@@ -65,7 +63,7 @@ export const exploration = {
     violated: (invariants: string) => `Violated: ${invariants}.`,
     incomplete: 'The search is not complete; a larger --budget may find more.',
   },
-  /** How to see the schedule again, and how to keep it. */
+  /** Precedes the command that replays the schedule. */
   replay: 'Replay:',
   saved: (file: string) => `Saved as ${file}. Use it with "inbox-sim run" or "inbox-sim test".`,
   progress: (played: string, states: string, rate: string, found: boolean) =>

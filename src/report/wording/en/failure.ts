@@ -11,14 +11,14 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   'server-gone': () => 'the connection to the server was lost',
 };
 
-/** Errors that stop a run. `postgresSays` and `note` also appear in the `notes` of `runScenario()`. */
+/** Errors that stop a run. Do not reword `postgresSays` and `note`: they reach the `notes` of `runScenario()`. */
 export const failure = {
   postgresSays: (message: string) => `PostgreSQL says: ${message}`,
   refused: (words: string) => `${words} is not allowed`,
   changesSomething: (message: string) =>
     `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
   noQuery: 'an invariant must be a query, but this statement has no result set',
-  /** Where its own words stand elsewhere. */
+  /** For reports, which never include PostgreSQL's own message. */
   postgresRefuses: 'PostgreSQL rejects this SQL; see stderr for its message.',
   transactionLeftOpen: 'the schema leaves a transaction open',
   noTable: (table: string, known: string) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,

@@ -1,4 +1,4 @@
-/** What the menu says. */
+/** Texts of the main menu. */
 export const menu = {
   what: 'What would you like to do?',
   next: (lesson: string) => `next lesson: ${lesson}`,
@@ -6,7 +6,7 @@ export const menu = {
   search: 'find a scenario ...',
   sandbox: 'the sandbox: type steps of your own',
   explore: 'try every order and every fault ...',
-  /** Says it in the other language. */
+  /** Switches the language, so it is written in the other one. */
   language: 'по-русски',
   quit: 'quit',
   back: 'back',

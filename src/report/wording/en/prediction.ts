@@ -46,23 +46,23 @@ const because: Readonly<Record<string, string>> = {
   offset: 'The offset moves only when a consumer commits it, and names the next record to read',
 };
 
-/** What `run --predict` says. */
+/** Texts of `run --predict`. */
 export const prediction = {
   title: 'Quiz: what happens next?',
   branch: (number: number, of: number) => `Branch ${number} of ${of}${number > 1 ? ': the story starts over' : ''}`,
   yourAnswer: 'Your answer',
-  /** Stands before the step that is asked about, which is named in the words of the scenario language. */
+  /** Introduces a question; `step` is written in the scenario language. */
   next: (step: string) => `Next step: ${step}`,
   ask,
-  /** What an answer means, by the kind of question and its code; a number says it all by itself. */
+  /** Answer labels, keyed by question kind and answer code. Numeric answers need no label. */
   option,
   right: 'Right.',
-  /** The answer was another one, or none was given. */
+  /** Shown after a wrong or missing answer. */
   itIs: (answer: string) => `The answer is: ${answer}`,
-  /** Why an answer is the right one, by the kind of question and the answer; of numbers by the kind alone. */
+  /** Explains the correct answer. Keyed by question kind and answer code, or by kind alone for numeric answers. */
   because,
   score: (right: number, all: number) => `Right answers: ${right} of ${all}.`,
-  /** A line of a file or a pipe that is none of the answers. */
+  /** For a line of redirected input that matches no answer. */
   noAnswer: (line: string, answers: string) => `"${line}" is none of the answers; they are ${answers}`,
   nothingToAsk: 'Nothing in this scenario can be predicted: it has no decisive step.',
 };

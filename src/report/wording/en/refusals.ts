@@ -1,18 +1,25 @@
 import type { RefusalCode } from '../../../model/refusal.js';
 
-const definition = 'define it in the database\'s "schema"';
-const leaveOut = 'remove it';
+const defineInSchema = 'define it in the database\'s "schema"';
+const removeIt = 'remove it';
 
+/**
+ * Why a SQL statement is not allowed, and what to use instead. Do not reword the codes listed in `SERVER_ONLY`: the
+ * `server-only` warning puts their texts into the `notes` of `runScenario()`, which users may store.
+ */
 export const refusals: Readonly<Record<RefusalCode, { readonly why: string; readonly instead: string }>> = {
   copy: {
     why: 'it needs a data stream from the client or a file on the server',
     instead: 'use INSERT, or list the rows in the database\'s "rows"',
   },
-  'schema-change': { why: 'the schema cannot change once the steps start', instead: definition },
-  'temporary-table': { why: 'all sessions share one backend, so they would share the table too', instead: definition },
+  'schema-change': { why: 'the schema cannot change once the steps start', instead: defineInSchema },
+  'temporary-table': {
+    why: 'all sessions share one backend, so they would share the table too',
+    instead: defineInSchema,
+  },
   'select-into': {
     why: 'it creates a table',
-    instead: `if you need a table, ${definition}; to save a value, use "as"`,
+    instead: `if you need a table, ${defineInSchema}; to save a value, use "as"`,
   },
   'session-setting': {
     why: 'it outlives the transaction, and one backend serves all sessions',
@@ -43,14 +50,14 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
     why: 'a transaction id read as a number or text depends on what ran before',
     instead: 'use pg_current_xact_id() and pg_current_snapshot() without a cast',
   },
-  role: { why: 'roles and privileges are not simulated', instead: leaveOut },
+  role: { why: 'roles and privileges are not simulated', instead: removeIt },
   'two-phase-commit': {
     why: 'the simulator reserves prepared transactions for switching between sessions',
     instead: 'use two ordinary transactions, whose commits can fail independently',
   },
-  library: { why: 'it loads a library file on the server', instead: leaveOut },
-  maintenance: { why: 'the simulator handles maintenance, and no scenario depends on it', instead: leaveOut },
-  server: { why: "it affects the whole server, not just the scenario's database", instead: leaveOut },
+  library: { why: 'it loads a library file on the server', instead: removeIt },
+  maintenance: { why: 'the simulator handles maintenance, and no scenario depends on it', instead: removeIt },
+  server: { why: "it affects the whole server, not just the scenario's database", instead: removeIt },
   extension: { why: 'extensions are not available', instead: 'use built-in PostgreSQL features' },
   schema: { why: 'each database in a scenario is a single schema', instead: 'add another entry to "databases"' },
   'server-file': {

@@ -20,23 +20,22 @@ export const en = {
   variant: 'variant',
   wrongOnPurpose: 'wrong on purpose',
   branch: (name: string, number: number, of: number) => `Branch ${number} of ${of}: ${name}`,
-  /** What readers are asked before a step. */
+  /** The author's question before a step. */
   question: (text: string) => `Question: ${text}`,
   end: 'end',
   noRows: 'no rows',
   nothingCommitted: 'nothing in the log and nothing committed',
-  /** Directly behind a text that is cut. */
+  /** Appended to truncated text. */
   furtherCharacters: (count: number) => `… (${count} more ${count === 1 ? 'character' : 'characters'})`,
   furtherPartitions: (count: number) => `... ${count} more partitions`,
   rowsAbove: (count: number) => `... ${count} more above`,
   furtherRows: (count: number) => `... ${count} more`,
   uncommitted: (session: string) => `not committed, visible only to ${session}:`,
 
-  /** Headings of steps. */
   step,
   story,
 
-  /** What brokers and clients do of their own accord. */
+  /** Background activity of servers and client libraries. */
   news: {
     queued: (place: string) => `queued for ${place}; not sent to the broker yet`,
     effect: (effect: string, event: string | null) =>
@@ -61,7 +60,7 @@ export const en = {
         return `${process} has not polled within max.poll.interval.ms; its client takes it out of group ${group}`;
       return `${process} learns that it is out of group ${group}: ${cause}`;
     },
-    /** `partitions` is empty where there are fewer partitions than members. */
+    /** `partitions` can be empty if the group has more members than partitions. */
     assigned: (process: string, partitions: string) => `${process} gets ${partitions || 'no partition'}`,
     givenUp: (process: string, cause: 'revoked' | 'lost') =>
       cause === 'lost' ? `${process} has lost its partitions` : `${process} gives up its partitions`,
@@ -79,14 +78,14 @@ export const en = {
       `the client of ${process} commits offset ${offset} of ${partition} in the background`,
     commitRefused: (process: string, code: string, exception: string) =>
       `a commit of ${process} is refused: ${code} (${exception})`,
-    /** `timeout` is the setting of PostgreSQL whose time was over. */
+    /** `timeout` names the PostgreSQL timeout setting that expired. */
     sessionEnded: (session: string, timeout: string | undefined) =>
       `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
     brokerAway: 'the broker is down',
   },
   ledger: 'effects outside the databases',
 
-  /** What an operation came to, beside its name. */
+  /** The reply to an operation, printed after its name. */
   reply: {
     noReply: 'no reply',
     crashed: 'dies',
@@ -99,7 +98,7 @@ export const en = {
     offset: (offset: number) => `offset ${offset}`,
     nothingNew: 'nothing new',
     late: 'arrives late',
-    /** `by` names the sessions that it waits for. */
+    /** `by` names the blocking sessions. */
     blocked: (by: string) => `blocked (by ${by})`,
   },
   note: {
@@ -108,12 +107,12 @@ export const en = {
     sessionGone: 'the session is gone',
     clientAndServer: (server: string) => `the client knows nothing; the server has: ${server}`,
     died: (server: string) => `the process is gone; the server has: ${server}`,
-    /** What the server has after `operation`, or that it has nothing. */
+    /** The result of `operation` at the server. */
     serverHas: (operation: Operation, done: boolean) => (done ? describeOperation(operation).serverHas.en : 'nothing'),
     fault: (text: string) => `fault: ${text}`,
     pending: 'the server has nothing of it yet',
     rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
-    /** The client keeps the error of the broker to itself. */
+    /** The Kafka client does not pass the broker's error to the application. */
     unseenError: 'the application sees no error',
   },
   outcome: 'outcome',
@@ -139,7 +138,7 @@ export const en = {
   unmetRows: (line: number, subject: string) => `line ${line}: ${subject} (- expected, + found):`,
   line: (line: number, what: string) => `line ${line}: ${what}`,
   subjects,
-  /** `found` is the code of an error where the scenario names none. */
+  /** `found` is an error code. */
   unexpectedError: (found: string) => `no error expected, found ${found}`,
   unmet: (subject: string, expected: string, found: string) => `${subject}: expected ${expected}, found ${found}`,
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
@@ -160,9 +159,8 @@ export const en = {
   comparison,
   exploration,
   prediction,
-  /** What keeps a scenario from being played to its end. */
   failure,
-  /** What `show` says besides. */
+  /** Labels that only `show` prints. */
   script: {
     databases: 'databases',
     builtIn: (schema: string) => `built-in schema ${schema}`,

@@ -1,7 +1,7 @@
-/** What `play` says. */
+/** Texts of `play`. */
 export const sandbox = {
   welcome: 'Nothing has happened yet. Type a step, or "help"; Tab completes.',
-  /** What can be typed besides steps, by its word. */
+  /** Help for the commands that are not steps. */
   commands: {
     help: 'show this help',
     look: 'show all tables, logs and offsets',

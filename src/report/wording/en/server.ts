@@ -1,8 +1,8 @@
 import { oldestVersion, type UnavailableReason } from '../../../postgres/server/unavailable.js';
 
-/** What is said of a server that `--postgres` names. */
+/** Connection errors for `--postgres`. Each follows the server's address and a colon. */
 export const server = {
-  /** In place of a host that nothing is known of. */
+  /** Replaces the address if the URL cannot be parsed. */
   url: 'the --postgres URL',
   problems: {
     'bad-url': 'invalid URL; expected postgres://user:password@host:5432/database',

@@ -9,7 +9,7 @@ export const skipped: Readonly<Record<StepSkipped['why'], (subject: string, hold
     'not-frozen': (subject) => `skipped: ${subject} is not frozen`,
     endless: (subject) => `stopped: ${subject} keeps finding work and would never finish`,
     'never-came': (subject) => `the unit of work ended without reaching ${subject}`,
-    'no-value': (subject, holds) => `skipped: ${subject} has no value here${holds ? held(holds) : ''}`,
+    'no-value': (subject, holds) => `skipped: ${subject} has no value here${holds ? describeSavedValue(holds) : ''}`,
     'transaction-open': (subject) =>
       `the scenario's own invariants cannot be checked while ${subject} has a transaction open; end it first`,
     'no-session': (subject) => `skipped: ${subject} has no session open`,
@@ -22,9 +22,9 @@ export const skipped: Readonly<Record<StepSkipped['why'], (subject: string, hold
   };
 
 /** Describes the saved value, so the author can correct the expression. */
-function held({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
-  const one = what === 'rows' ? 'row' : 'record';
+function describeSavedValue({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
+  const noun = what === 'rows' ? 'row' : 'record';
   if (count === 0) return `: there are no ${what}`;
   const parts = `${what === 'rows' ? 'the columns' : 'the fields'} ${columns.join(', ')}`;
-  return `: there ${count === 1 ? `is 1 ${one}` : `are ${count} ${what}`} with ${parts}; write first, last or a number from 0, then one of these names`;
+  return `: there ${count === 1 ? `is 1 ${noun}` : `are ${count} ${what}`} with ${parts}; write first, last or a number from 0, then one of these names`;
 }

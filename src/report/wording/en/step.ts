@@ -3,11 +3,11 @@ import { skipped } from './skipped.js';
 /** Texts around steps. The heading of each step word is in its module, in `src/scenario/steps`. */
 export const step = {
   drain: 'every process finishes, restarts once and runs until idle',
-  /** Where nobody runs a program. */
+  /** Replaces `drain` in a scenario without processes. */
   nothingToDrain: 'the steps are over',
   arrivals: 'delayed requests and replies arrive',
   skipped,
-  /** Of what befalls a step within a later one. */
+  /** Labels an event that belongs to an earlier step. */
   ofStep: (step: number, text: string) => `step ${step}: ${text}`,
   position: (partition: string, offset: number, cause: 'committed' | 'reset' | 'seek', reset: string) =>
     `continues from offset ${offset} of ${partition} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,

@@ -1,10 +1,10 @@
-const deeds: Readonly<Record<'run' | 'crash' | 'restart', (process: string) => string>> = {
+const actions: Readonly<Record<'run' | 'crash' | 'restart', (process: string) => string>> = {
   run: (process) => `run ${process}`,
   crash: (process) => `crash ${process}`,
   restart: (process) => `restart ${process}`,
 };
 
-/** What `run --step` says. */
+/** Texts of `run --step`. */
 export const stepping = {
   /** The prompt in the middle of a step. */
   next: (actor: string | null, operation: string) => `Next: ${actor} · ${operation}`,
@@ -28,7 +28,7 @@ export const stepping = {
   whichBranch: 'Which branch?',
   whichFault: (operation: string) => `What happens to ${operation}?`,
   whoFirst: 'What happens first?',
-  deeds,
+  deeds: actions,
   lookAt: 'What do you want to see?',
   views: {
     state: 'tables, log and offsets',
@@ -45,7 +45,7 @@ export const stepping = {
   fileName: 'File name',
   /** Returns to the previous menu. */
   nothing: 'cancel',
-  /** Why something cannot be chosen now. */
+  /** The next six explain why a menu item is disabled. */
   noOperation: 'this step sends no request',
   nobodyElse: 'there is no other process',
   isDead: 'it has crashed',
@@ -55,6 +55,6 @@ export const stepping = {
   impossible: 'This change conflicts with the rest of the scenario and was not made.',
   notSaved: 'Not saved: these steps do not pass when they run as a scenario.',
   isTaken: (name: string) => `${name} already exists. Choose another name.`,
-  /** A step in which the author only says something. */
+  /** Describes a `say` step. */
   remark: "the author's remark",
 };

@@ -1,9 +1,9 @@
 import type { Operation } from '../../../model/names.js';
 import { describeOperation } from '../../../programs/operations.js';
 
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** The words of the report for people, `src/report/story`. */
+/** Texts of the `run` report, which `src/report/story` lays out. */
 export const story = {
   topic: (name: string) => `topic ${name}`,
   database: (name: string) => `database ${name}`,
@@ -17,7 +17,7 @@ export const story = {
   inLog: (log: string) => `in ${log}`,
   repeats: (offset: number, isSame: boolean) =>
     `the same event_id as at offset ${offset}, ${isSame ? 'and the same' : 'but another'} payload`,
-  rows: (count: number) => (count === 0 ? 'no rows' : counted(count, 'row')),
+  rows: (count: number) => (count === 0 ? 'no rows' : pluralize(count, 'row')),
   nothingChanged: 'no rows changed',
   markerNew: 'true: new event',
   markerKnown: 'false: already seen',
@@ -58,28 +58,28 @@ export const story = {
   broker: 'the broker',
   server: {
     name: 'the server',
-    done: (who: string, operation: Operation) => `${who} ${describeOperation(operation).done.en}`,
-    offset: (who: string, offset: number) => `${who} has stored offset ${offset}`,
-    nothing: (who: string) => `${who} never got the request`,
-    refused: (who: string) => `${who} has not carried out the request`,
-    pending: (who: string) => `${who} has not got the request yet`,
-    blocked: (who: string) => `${who} still waits for a lock`,
+    done: (server: string, operation: Operation) => `${server} ${describeOperation(operation).done.en}`,
+    offset: (server: string, offset: number) => `${server} has stored offset ${offset}`,
+    nothing: (server: string) => `${server} never got the request`,
+    refused: (server: string) => `${server} has not carried out the request`,
+    pending: (server: string) => `${server} has not got the request yet`,
+    blocked: (server: string) => `${server} still waits for a lock`,
   },
 
-  furtherColumns: (count: number) => `... ${counted(count, 'more column')}`,
+  furtherColumns: (count: number) => `... ${pluralize(count, 'more column')}`,
   updated: (columns: string) => `updated ${columns}`,
   unchanged: 'unchanged',
   tables: 'tables',
   groups: 'consumer groups',
-  size: (table: string, rows: number) => `${table} ${rows === 0 ? 'empty' : counted(rows, 'row')}`,
-  logSize: (log: string, records: number) => `${log} ${records === 0 ? 'empty' : counted(records, 'record')}`,
-  effects: (count: number) => counted(count, 'effect'),
-  inKafka: (records: number) => `${counted(records, 'record')} in Kafka`,
+  size: (table: string, rows: number) => `${table} ${rows === 0 ? 'empty' : pluralize(rows, 'row')}`,
+  logSize: (log: string, records: number) => `${log} ${records === 0 ? 'empty' : pluralize(records, 'record')}`,
+  effects: (count: number) => pluralize(count, 'effect'),
+  inKafka: (records: number) => `${pluralize(records, 'record')} in Kafka`,
   committed: (offset: number | null) => (offset === null ? 'no offset committed' : `group at offset ${offset}`),
   ledgerColumns: ['effect', 'event', 'done by'],
   groupAt: (group: string, offset: number | null) =>
     `group ${group} ${offset === null ? 'has no offset' : `at offset ${offset}`}`,
-  lags: (replica: string, commits: number) => `${replica} is ${counted(commits, 'commit')} behind`,
+  lags: (replica: string, commits: number) => `${replica} is ${pluralize(commits, 'commit')} behind`,
   openTransaction: (session: string, tables: string) =>
     `${session} still has a transaction open${tables === '' ? '' : `; not committed: ${tables}`}`,
 

@@ -15,7 +15,7 @@ const notRun: Readonly<Record<'interrupted' | 'bail', (count: number) => string>
   bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
 };
 
-/** What a suite of scenarios says. Names come ready to be shown. */
+/** Texts of `test`. Callers escape the names that they pass. */
 export const suite = {
   status,
   written: 'snapshot written',

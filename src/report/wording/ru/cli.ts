@@ -23,27 +23,27 @@ export const ru = {
   outIsScenario: (name) => `${name} входит в сценарий и был бы перезаписан; укажите другой файл для отчёта`,
   outIsFolder: (name) => `${name} — папка; для --out нужно имя файла`,
 
-  noScenario: (name, near, path) =>
-    `сценария "${name}" нет; ${near === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${near}?`}${
+  noScenario: (name, suggestions, path) =>
+    `сценария "${name}" нет; ${suggestions === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${suggestions}?`}${
       path === null ? '' : ` Если это файл, укажите путь: ${path}`
     }`,
   scenarioIsFolder: (name) => `${name} — папка, а сценарий — это файл YAML`,
   noPlainFile: (name) => `${name} — не обычный файл, а сценарий — это файл YAML`,
-  tooLarge: (name, mebibytes, most) => `${name} занимает ${mebibytes} MiB, а лимит для сценария — ${most} MiB`,
+  tooLarge: (name, mebibytes, max) => `${name} занимает ${mebibytes} MiB, а лимит для сценария — ${max} MiB`,
   notUtf8: (name) => `${name} — не текст в UTF-8; сохраните его в UTF-8`,
   nothingMatches: (pattern) => `под ${pattern} не подходит ни один файл`,
   noScenarioIn: (folder) => `в папке ${folder} нет сценариев: ни одного файла .yaml или .yml`,
-  noVariant: (name, near, known) =>
-    `варианта "${name}" нет; ${near === '' ? (known === '' ? 'в этом сценарии вариантов нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${near}?`}`,
-  variantElsewhere: (name, program, own) =>
-    `"${name}" — вариант программы ${program}, а этот сценарий её не запускает; он запускает ${own}.`,
+  noVariant: (name, suggestions, known) =>
+    `варианта "${name}" нет; ${suggestions === '' ? (known === '' ? 'в этом сценарии вариантов нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${suggestions}?`}`,
+  variantElsewhere: (name, program, used) =>
+    `"${name}" — вариант программы ${program}, а этот сценарий её не запускает; он запускает ${used}.`,
   variantTwice: (name) => `"${name}" указан дважды; выберите два разных варианта`,
   variantsOfTwo: (one, other) =>
     `"${one}" и "${other}" — варианты разных программ; выберите два варианта одной программы`,
   nothingToCompare: (scenario) =>
     `в ${scenario} нет программ, поэтому сравнивать нечего; используйте "inbox-sim run ${scenario}"`,
-  noBranch: (name, near, known) =>
-    `ветки "${name}" нет; ${near === '' ? (known === '' ? 'в этом сценарии веток нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${near}?`}`,
+  noBranch: (name, suggestions, known) =>
+    `ветки "${name}" нет; ${suggestions === '' ? (known === '' ? 'в этом сценарии веток нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${suggestions}?`}`,
   replicaNotExplored: (scenario, replica) =>
     `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание зависит от времени, которое при переборе не идёт`,
   moreCrashes: (crashes, faults) =>
@@ -74,7 +74,7 @@ export const ru = {
   sandbox,
   talk: {
     keys: '↑ ↓ и Enter',
-    number: (most) => `Номер от 1 до ${most}`,
+    number: (max) => `Номер от 1 до ${max}`,
     notNow: 'Сейчас это выбрать нельзя.',
   },
 

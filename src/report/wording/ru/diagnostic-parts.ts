@@ -62,55 +62,55 @@ const plain = {
   'partitions-without-subscribe': 'либо "partitions", либо "subscribe": при подписке partitions назначает группа',
 } satisfies typeof en.parts.plain;
 
-function expected(it: Expected): string {
-  if (typeof it === 'string') return plain[it];
-  switch (it.is) {
+function describeExpected(expected: Expected): string {
+  if (typeof expected === 'string') return plain[expected];
+  switch (expected.is) {
     case 'whole':
-      return `целое число от ${it.least} до ${it.most}`;
+      return `целое число от ${expected.least} до ${expected.most}`;
     case 'whole-or-duration':
-      return `длительность, например 500ms или 7d, или целое число миллисекунд, в пределах от ${it.least} до ${it.most}`;
+      return `длительность, например 500ms или 7d, или целое число миллисекунд, в пределах от ${expected.least} до ${expected.most}`;
     case 'words':
-      return `одно из значений ${it.words.join(', ')}`;
+      return `одно из значений ${expected.words.join(', ')}`;
     case 'mapping-with':
-      return `словарь с ключами ${it.keys.join(', ')}`;
+      return `словарь с ключами ${expected.keys.join(', ')}`;
     case 'either':
-      return it.of.map(expected).join(', или ');
+      return expected.of.map(describeExpected).join(', или ');
     case 'one-or-more':
-      return `${expected(it.of)}, или список таких значений`;
+      return `${describeExpected(expected.of)}, или список таких значений`;
     case 'with-detail':
-      return `{${it.kind}: ...} со значением`;
+      return `{${expected.kind}: ...} со значением`;
     case 'one-for-occurrence':
-      return `один сбой на каждый occurrence, а для occurrence ${it.occurrence} их два`;
+      return `один сбой на каждый occurrence, а для occurrence ${expected.occurrence} их два`;
     case 'arrival':
-      return `длительность, например 5s, "later" или метка более позднего шага${it.labels.length > 0 ? ` (здесь ${it.labels.join(', ')})` : ''}`;
+      return `длительность, например 5s, "later" или метка более позднего шага${expected.labels.length > 0 ? ` (здесь ${expected.labels.join(', ')})` : ''}`;
     case 'answers':
-      return `от 2 до ${it.most} ответов`;
+      return `от 2 до ${expected.most} ответов`;
     case 'more-than':
-      return `больше partitions, чем сейчас (${it.count}): в Kafka их число нельзя уменьшить`;
+      return `больше partitions, чем сейчас (${expected.count}): в Kafka их число нельзя уменьшить`;
     case 'value-for-columns':
-      return `значение и для ${it.columns.join(', ')}: строка слишком короткая; если значения нет, напишите null`;
+      return `значение и для ${expected.columns.join(', ')}: строка слишком короткая; если значения нет, напишите null`;
     case 'at-most-databases':
-      return `не больше ${it.count} баз`;
+      return `не больше ${expected.count} баз`;
     case 'at-most-steps':
-      return `не больше ${it.count} шагов в сумме по всем веткам`;
+      return `не больше ${expected.count} шагов в сумме по всем веткам`;
     case 'at-most-days':
-      return `не больше ${it.count} дней в сумме по всем шагам`;
+      return `не больше ${expected.count} дней в сумме по всем шагам`;
     case 'own-database':
-      return `отдельная база: у варианта ${it.variant} и варианта ${it.other} процесса ${it.otherProcess} разные схемы`;
+      return `отдельная база: у варианта ${expected.variant} и варианта ${expected.other} процесса ${expected.otherProcess} разные схемы`;
     case 'actor-action':
-      return `SQL-запрос или операция актора ${it.actor}, например {produce: an-event}`;
+      return `SQL-запрос или операция актора ${expected.actor}, например {produce: an-event}`;
     case 'one-operation':
-      return `ровно одна операция актора ${it.actor} с вложенными параметрами, например {produce: {event: an-event, count: 3}}`;
+      return `ровно одна операция актора ${expected.actor} с вложенными параметрами, например {produce: {event: an-event, count: 3}}`;
     case 'service':
-      return `сервис, который принимает запросы, а ${it.process} их не принимает; уберите "request"`;
+      return `сервис, который принимает запросы, а ${expected.process} их не принимает; уберите "request"`;
     case 'process-action':
-      return `операция процесса ${it.process}, например {seek: {partition: 0, offset: 0}}; чтобы запустить его программу, напишите "run: ${it.process}"`;
+      return `операция процесса ${expected.process}, например {seek: {partition: 0, offset: 0}}; чтобы запустить его программу, напишите "run: ${expected.process}"`;
   }
 }
 
 export const parts = {
   plain,
-  expected,
+  expected: describeExpected,
   found: (found) => {
     if (typeof found !== 'string') return `«${found.text}»`;
     const kinds = {
@@ -122,6 +122,7 @@ export const parts = {
     };
     return kinds[found];
   },
+  /** These nouns are in the genitive case. */
   named: {
     topic: 'топика',
     database: 'базы',
@@ -230,7 +231,7 @@ export const parts = {
         '\u2022': 'маркер списка',
       }[character] ?? 'символ, похожий на другой'
     } (${codePoint(character)})`,
-  insteadOfOdd: {
+  oddCharacterFix: {
     blank: 'поставьте обычный пробел',
     unseen: 'удалите этот невидимый символ',
     colon: 'поставьте обычное двоеточие',

@@ -20,9 +20,11 @@ export const ru = {
     'too-deep': ({ limit }) => `вложенность больше ${limit} уровней; упростите запись`,
     empty: () => 'в файле нет сценария; нужны хотя бы id и title',
     'unknown-key': ({ key, step, nearest, known }) => {
-      if (!step) return `неизвестный ключ «${key}»${meant(nearest, known)}`;
+      if (!step) return `неизвестный ключ «${key}»${suggest(nearest, known)}`;
       const hint =
-        nearest.length > 0 ? meant(nearest, []) : `; опишите его в "actors" или выберите из списка: ${listed(known)}`;
+        nearest.length > 0
+          ? suggest(nearest, [])
+          : `; опишите его в "actors" или выберите из списка: ${formatNames(known)}`;
       return `«${key}» — не актор и не ключевое слово шага${hint}`;
     },
     'unquoted-text': ({ rest }) =>
@@ -37,19 +39,19 @@ export const ru = {
     'odd-character': ({ kind, character }) =>
       kind === 'fence'
         ? 'эта строка — разметка Markdown, а не YAML; удалите её'
-        : `здесь стоит ${parts.oddCharacter(character)}; ${parts.insteadOfOdd[kind]}`,
+        : `здесь стоит ${parts.oddCharacter(character)}; ${parts.oddCharacterFix[kind]}`,
     'each-missing': () =>
       `${'${each}'} работает только в шаге с "each"; добавьте "each: имя", чтобы перебрать строки или записи, сохранённые под этим именем`,
     'duplicate-name': ({ what, name }) =>
       `имя ${parts.named[what]} «${name}» встречается дважды; измените или удалите повтор`,
     'missing-key': ({ keys }) => `здесь не хватает ключа ${keys.map((key) => `«${key}»`).join(' или ')}; добавьте его`,
-    'actor-lacks': lacking,
+    'actor-lacks': describeLack,
     'process-acts': ({ process, action }) =>
       `${process} — процесс, он выполняет только свою программу; напишите "run: ${process}" или поручите ${action} актору`,
-    'wrong-type': ({ expected, found }) => expectation(expected, found),
-    'wrong-value': ({ expected, found }) => expectation(expected, found),
+    'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
+    'wrong-value': ({ expected, found }) => describeMismatch(expected, found),
     'unknown-name': ({ what, name, of, nearest, known }) =>
-      `нет ${parts.named[what]} «${name}»${of === undefined ? '' : ` у ${of}`}${meant(nearest, known)}`,
+      `нет ${parts.named[what]} «${name}»${of === undefined ? '' : ` у ${of}`}${suggest(nearest, known)}`,
     'not-one-action': ({ actions }) =>
       actions.length === 0
         ? 'шагу нужно одно действие: актор с SQL или операцией либо слово run, crash, restart, advance, check, say и т. п.'
@@ -70,11 +72,11 @@ export const ru = {
       `${found} в кавычках не подставляется; уберите кавычки, значение станет параметром запроса`,
     'missing-parameter': ({ parameter, given }) => {
       if (given === null) return `у инварианта нет параметров; вместо ${parameter} напишите само значение`;
-      const there = given === 0 ? 'у шага нет "params"' : `значений в "params": ${given}`;
-      return `для ${parameter} нет значения (${there}); добавьте его в "params" или напишите вместо ${parameter} выражение ${'${name}'}`;
+      const reason = given === 0 ? 'у шага нет "params"' : `значений в "params": ${given}`;
+      return `для ${parameter} нет значения (${reason}); добавьте его в "params" или напишите вместо ${parameter} выражение ${'${name}'}`;
     },
     'not-remembered': ({ actor, name, nearest, known }) =>
-      `у ${actor} на этом шаге нет сохранённого значения «${name}»${nearest.length === 0 && known.length === 0 ? `; сохраните его через "as: ${name}" в более раннем шаге ${actor}` : meant(nearest, known)}`,
+      `у ${actor} на этом шаге нет сохранённого значения «${name}»${nearest.length === 0 && known.length === 0 ? `; сохраните его через "as: ${name}" в более раннем шаге ${actor}` : suggest(nearest, known)}`,
     'modifier-not-here': ({ modifier, action }) =>
       `ключ «${modifier}» неприменим к ${action}; уберите его или перенесите в нужный шаг`,
     'expectation-not-here': ({ key, action }) =>
@@ -88,7 +90,7 @@ export const ru = {
     'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
     'knobs-conflict': ({ program, knob, other, why }) =>
       `в программе ${program} нельзя сочетать «${knob}» и «${other}»: ${why.ru}`,
-    'fault-never-fires': neverFires,
+    'fault-never-fires': describeUnreachableFault,
     'never-produced': ({ event }) => `событие «${event}» не отправляет ни один шаг; отправьте его или уберите`,
     'postgres-spelling': ({ found, right }) =>
       `PostgreSQL печатает ${found} как ${right}; напишите так, а если это текст, возьмите ${found} в кавычки`,
@@ -124,13 +126,16 @@ export const ru = {
   },
 } satisfies typeof en;
 
-function expectation(expected: DiagnosticArgs['wrong-type']['expected'], found: DiagnosticArgs['wrong-type']['found']) {
+function describeMismatch(
+  expected: DiagnosticArgs['wrong-type']['expected'],
+  found: DiagnosticArgs['wrong-type']['found'],
+) {
   const lead = expected === 'step' ? 'не понимаю эту строку; нужен' : 'ожидается';
-  const wanted = `${lead} ${parts.expected(expected)}`;
-  return found === null ? wanted : `${wanted}; найдено: ${parts.found(found)}`;
+  const message = `${lead} ${parts.expected(expected)}`;
+  return found === null ? message : `${message}; найдено: ${parts.found(found)}`;
 }
 
-function lacking({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
+function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
   switch (lack) {
     case 'database':
       return `у ${actor} нет базы для ${action}; напишите в "actors" {${actor}: {database: ...}}`;
@@ -143,28 +148,35 @@ function lacking({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string
   }
 }
 
-function neverFires({ operation, fault, why, occurrence, who, most }: DiagnosticArgs['fault-never-fires']): string {
-  const it = `сбой ${fault} никогда не сработает`;
+function describeUnreachableFault({
+  operation,
+  fault,
+  why,
+  occurrence,
+  who,
+  most,
+}: DiagnosticArgs['fault-never-fires']): string {
+  const prefix = `сбой ${fault} никогда не сработает`;
   switch (why) {
     case 'once':
-      return `${it}: операций ${operation} в этом шаге ${most}, а сбой задан для операции номер ${occurrence}; исправьте "occurrence"`;
+      return `${prefix}: операций ${operation} в этом шаге ${most}, а сбой задан для операции номер ${occurrence}; исправьте "occurrence"`;
     case 'unit':
-      return `${it}: за одну единицу работы операций ${operation} не больше ${most}, а сбой задан для операции номер ${occurrence}; исправьте "occurrence" или запустите с "until: idle"`;
+      return `${prefix}: за одну единицу работы операций ${operation} не больше ${most}, а сбой задан для операции номер ${occurrence}; исправьте "occurrence" или запустите с "until: idle"`;
     case 'variant':
-      return `${it}: программа процесса ${who} в этом варианте не отправляет ${operation}; выберите другую операцию`;
+      return `${prefix}: программа процесса ${who} в этом варианте не отправляет ${operation}; выберите другую операцию`;
     case 'pause':
-      return `${it}: этот запуск останавливается перед ${operation}; перенесите сбой в следующий шаг run`;
+      return `${prefix}: этот запуск останавливается перед ${operation}; перенесите сбой в следующий шаг run`;
     case 'dead':
-      return `${it}: ${who} на этом шаге не работает; поставьте перед ним "restart: ${who}"`;
+      return `${prefix}: ${who} на этом шаге не работает; поставьте перед ним "restart: ${who}"`;
   }
 }
 
-function meant(nearest: readonly string[], known: readonly string[]): string {
+function suggest(nearest: readonly string[], known: readonly string[]): string {
   if (nearest.length > 0) return `; возможно, имелось в виду ${nearest.join(', ').replace(/, ([^,]*)$/, ' или $1')}?`;
-  return known.length > 0 ? `; доступны: ${listed(known)}` : '; сначала добавьте определение в сценарий';
+  return known.length > 0 ? `; доступны: ${formatNames(known)}` : '; сначала добавьте определение в сценарий';
 }
 
-function listed(names: readonly string[]): string {
+function formatNames(names: readonly string[]): string {
   const shown = names.slice(0, limits.shownNames).join(', ');
   return names.length > limits.shownNames ? `${shown}, ...` : shown;
 }

@@ -10,14 +10,14 @@ export const subjects = {
 } satisfies typeof en.subjects;
 
 export const end = {
-  unmetInStep: (branch, step, line, what) =>
-    `${branch === null ? '' : `ветка ${branch}, `}шаг ${step}, строка ${line}: ${what}`,
+  unmetInStep: (branch, step, line, problem) =>
+    `${branch === null ? '' : `ветка ${branch}, `}шаг ${step}, строка ${line}: ${problem}`,
   furtherEvidence: (count) => `... ещё ${count}`,
   notExercised: notExercisedSentences('ru'),
-  playedOn: (about) => `на ${about} (--postgres)`,
+  playedOn: (server) => `на ${server} (--postgres)`,
   stillBlocked: (names) => `всё ещё ждёт блокировку: ${names}`,
   notAsked: 'Его запрос ни разу не выполнялся.',
   exerciseThem: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',
   brokenOff: (step) => `Запуск остановлен ${step === null ? 'после шагов' : `на шаге ${step}`}; ничего не проверено.`,
-  inBranch: (branch, what) => `ветка ${branch}: ${what}`,
+  inBranch: (branch, problem) => `ветка ${branch}: ${problem}`,
 } satisfies typeof en.end;

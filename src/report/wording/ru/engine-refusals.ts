@@ -1,32 +1,31 @@
 import type * as en from '../en/engine-refusals.js';
 
-const advice = 'Выполните сценарий на настоящем сервере: --postgres URL.';
+const useRealServer = 'Выполните сценарий на настоящем сервере: --postgres URL.';
 
-/** The same in Russian. */
 export const engineRefusals = {
   setting: (session, setting) =>
     `${session} изменил настройку ${setting}, которой управляет симулятор: через настройки он задаёт базу сессии и виртуальное время. Не меняйте ${setting}.`,
   isolation: (session, other) =>
-    `${session} обращается к PostgreSQL, пока у ${other} открыта транзакция с изоляцией выше READ COMMITTED; встроенный PostgreSQL потерял бы её снимок. ${advice}`,
+    `${session} обращается к PostgreSQL, пока у ${other} открыта транзакция с изоляцией выше READ COMMITTED; встроенный PostgreSQL потерял бы её снимок. ${useRealServer}`,
   deferred: (session, other) =>
-    `${session} обращается к PostgreSQL, пока у ${other} открыта транзакция в базе с отложенными ограничениями; встроенный PostgreSQL проверил бы их слишком рано. ${advice}`,
+    `${session} обращается к PostgreSQL, пока у ${other} открыта транзакция в базе с отложенными ограничениями; встроенный PostgreSQL проверил бы их слишком рано. ${useRealServer}`,
   'comes-back': (session) =>
-    `${session} продолжает транзакцию после запроса другой сессии, но встроенный PostgreSQL потерял бы часть её состояния: уже прочитанный id транзакции, курсор, настройку или advisory lock после savepoint, TRUNCATE или блокировку таблицы. Возможен только COMMIT или ROLLBACK. ${advice}`,
+    `${session} продолжает транзакцию после запроса другой сессии, но встроенный PostgreSQL потерял бы часть её состояния: уже прочитанный id транзакции, курсор, настройку или advisory lock после savepoint, TRUNCATE или блокировку таблицы. Возможен только COMMIT или ROLLBACK. ${useRealServer}`,
   'not-parked': (session) =>
-    `встроенный PostgreSQL не может сохранить состояние транзакции ${session} на время запроса другой сессии. ${advice}`,
+    `встроенный PostgreSQL не может сохранить состояние транзакции ${session} на время запроса другой сессии. ${useRealServer}`,
   'too-many': (session) =>
     `${session} превышает лимит открытых транзакций во встроенном PostgreSQL. Сначала завершите часть из них или выполните сценарий на настоящем сервере: --postgres URL.`,
   waits: (session, other, why) => {
-    const whom = other === '' ? 'другую сессию' : other;
+    const blocker = other === '' ? 'другую сессию' : other;
     const reason = why === '' ? 'такой запрос мог бы закончиться не так, как на сервере' : why;
-    return `запрос ${session} должен ждать ${whom}, но встроенный PostgreSQL здесь этого не умеет: ${reason}. ${advice}`;
+    return `запрос ${session} должен ждать ${blocker}, но встроенный PostgreSQL здесь этого не умеет: ${reason}. ${useRealServer}`;
   },
   'lock-waits': (session, other) =>
-    `${session} обращается к PostgreSQL, пока у ${other} открыта транзакция, а эта сборка встроенного PostgreSQL не распознаёт ожидание блокировок. ${advice}`,
+    `${session} обращается к PostgreSQL, пока у ${other} открыта транзакция, а эта сборка встроенного PostgreSQL не распознаёт ожидание блокировок. ${useRealServer}`,
   views: (session, other) =>
-    `${session} запрашивает состояние сессий сервера, пока у ${other} открыта транзакция; у встроенного PostgreSQL один backend на все сессии. ${advice}`,
+    `${session} запрашивает состояние сессий сервера, пока у ${other} открыта транзакция; у встроенного PostgreSQL один backend на все сессии. ${useRealServer}`,
   'server-only': (session, words) =>
-    `${session} использует ${words}, а для этого нужен отдельный backend; у встроенного PostgreSQL один backend на все сессии. ${advice}`,
+    `${session} использует ${words}, а для этого нужен отдельный backend; у встроенного PostgreSQL один backend на все сессии. ${useRealServer}`,
   'own-schema': (session, database) =>
     `${session} указывает имя базы ${database} как схему, но на сервере эта схема называется иначе. Уберите имя схемы.`,
   'locked-table': (session) =>

@@ -1,13 +1,13 @@
 import type * as en from '../en/exploration.js';
 
-/** The form of a word that stands behind a number. */
-function counted(count: number, one: string, few: string, many: string): string {
+/** A number with its noun; pass the noun's forms for 1, 2 and 5. */
+function pluralize(count: number, one: string, few: string, many: string): string {
   const [tens, ones] = [count % 100, count % 10];
   const form = tens > 10 && tens < 20 ? many : ones === 1 ? one : ones > 1 && ones < 5 ? few : many;
   return `${count} ${form}`;
 }
 
-const faultsOf = (count: number) => counted(count, 'сбой', 'сбоя', 'сбоев');
+const formatFaults = (count: number) => pluralize(count, 'сбой', 'сбоя', 'сбоев');
 
 export const exploration = {
   bound: (faults, kinds, crashes) =>
@@ -19,7 +19,7 @@ export const exploration = {
     `Перебор неполный. Прогонов учтено: ${schedules}, выполнено: ${played}; состояний: ${states}; запросов: ${queries}.`,
   full: (states) => `Перебор упёрся в лимит состояний: ${states}. Уменьшите число сбоев, процессов или событий.`,
   refused: (count, reasons) =>
-    `Встроенный PostgreSQL ${counted(count, 'раз', 'раза', 'раз')} не смог повторить поведение настоящего сервера (${reasons.join(', ')}). Результат этих прогонов неизвестен.`,
+    `Встроенный PostgreSQL ${pluralize(count, 'раз', 'раза', 'раз')} не смог повторить поведение настоящего сервера (${reasons.join(', ')}). Результат этих прогонов неизвестен.`,
   endless: (count) => `Прервано прогонов, в которых процесс зациклился: ${count}. Их результат неизвестен.`,
   leftOut: (steps) => `Пропущены шаги, завязанные на время или на порядок: ${steps}.`,
   neverStruck: (kinds) => `Для этих сбоев не нашлось подходящей операции: ${kinds}.`,
@@ -40,7 +40,7 @@ export const exploration = {
   },
 
   shortest: (faults, steps) =>
-    `Как сломать быстрее всего: ${faults === 0 ? 'без сбоев' : faultsOf(faults)}, ${counted(steps, 'шаг', 'шага', 'шагов')}`,
+    `Как сломать быстрее всего: ${faults === 0 ? 'без сбоев' : formatFaults(faults)}, ${pluralize(steps, 'шаг', 'шага', 'шагов')}`,
   drained: 'Потом все процессы перезапускаются и дорабатывают до конца.',
   afterwards: ' (после перезапуска)',
   noFault: 'Это происходит даже без сбоев.',

@@ -1,15 +1,18 @@
 import type * as en from '../en/refusals.js';
 
-const definition = 'опишите это в "schema" базы';
-const leaveOut = 'уберите это';
+const defineInSchema = 'опишите это в "schema" базы';
+const removeIt = 'уберите это';
 
 export const refusals = {
   copy: {
     why: 'ей нужен поток данных от клиента или файл на сервере',
     instead: 'вставьте строки через INSERT или задайте их в "rows" базы',
   },
-  'schema-change': { why: 'схему нельзя менять по ходу сценария', instead: definition },
-  'temporary-table': { why: 'такая таблица принадлежит backend, а он здесь один на все сессии', instead: definition },
+  'schema-change': { why: 'схему нельзя менять по ходу сценария', instead: defineInSchema },
+  'temporary-table': {
+    why: 'такая таблица принадлежит backend, а он здесь один на все сессии',
+    instead: defineInSchema,
+  },
   'select-into': {
     why: 'она создаёт таблицу',
     instead: `таблицу опишите в "schema" базы, а значение сохраните через "as"`,
@@ -46,14 +49,14 @@ export const refusals = {
     why: 'номер транзакции в виде числа или текста зависит от того, что выполнялось раньше',
     instead: 'возьмите pg_current_xact_id() и pg_current_snapshot() и не приводите их к другому типу',
   },
-  role: { why: 'роли и права не симулируются', instead: leaveOut },
+  role: { why: 'роли и права не симулируются', instead: removeIt },
   'two-phase-commit': {
     why: 'подготовленные транзакции нужны самому симулятору, чтобы переключать сессии',
     instead: 'напишите две обычные транзакции: один commit может пройти без другого',
   },
-  library: { why: 'она загружает библиотеку на сервере', instead: leaveOut },
-  maintenance: { why: 'базу обслуживает сам симулятор, и сценарий от этого не зависит', instead: leaveOut },
-  server: { why: 'она затрагивает весь сервер, а не только базу сценария', instead: leaveOut },
+  library: { why: 'она загружает библиотеку на сервере', instead: removeIt },
+  maintenance: { why: 'базу обслуживает сам симулятор, и сценарий от этого не зависит', instead: removeIt },
+  server: { why: 'она затрагивает весь сервер, а не только базу сценария', instead: removeIt },
   extension: { why: 'расширения недоступны', instead: 'обойдитесь тем, что есть в самом PostgreSQL' },
   schema: { why: 'база сценария — это одна схема', instead: 'добавьте ещё одну базу в "databases"' },
   'server-file': { why: 'она читает файлы на сервере', instead: 'задайте строки в "rows" базы' },

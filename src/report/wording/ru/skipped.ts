@@ -9,7 +9,8 @@ export const skipped = {
   'not-frozen': (subject) => `шаг пропущен: ${subject} не заморожен`,
   endless: (subject) => `остановлено: ${subject} зациклился, работа у него не кончается`,
   'never-came': (subject) => `единица работы закончилась, а до операции ${subject} дело не дошло`,
-  'no-value': (subject, holds) => `шаг пропущен: у ${subject} здесь нет значения${holds ? held(holds) : ''}`,
+  'no-value': (subject, holds) =>
+    `шаг пропущен: у ${subject} здесь нет значения${holds ? describeSavedValue(holds) : ''}`,
   'nothing-to-replay': (subject) => `шаг пропущен: у ${subject} в очереди меньше коммитов, чем нужно накатить`,
   'item-in-transaction': (subject) =>
     `не проверено: у ${subject} открыта транзакция; ставьте writes на шаг с коммитом, а reads — на запрос вне транзакции`,
@@ -22,8 +23,8 @@ export const skipped = {
 } satisfies typeof en.skipped;
 
 /** Describes the saved value, so the author can correct the expression. */
-function held({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
+function describeSavedValue({ what, count, columns }: NonNullable<StepSkipped['holds']>): string {
   if (count === 0) return what === 'rows' ? ': строк там нет' : ': записей там нет';
-  const all = what === 'rows' ? `строк там ${count}, столбцы` : `записей там ${count}, поля`;
-  return `: ${all} ${columns.join(', ')}; напишите first, last или номер от 0, а затем одно из этих имён`;
+  const summary = what === 'rows' ? `строк там ${count}, столбцы` : `записей там ${count}, поля`;
+  return `: ${summary} ${columns.join(', ')}; напишите first, last или номер от 0, а затем одно из этих имён`;
 }

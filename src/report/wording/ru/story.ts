@@ -3,14 +3,14 @@ import type * as en from '../en/story.js';
 
 const plurals = new Intl.PluralRules('ru');
 
-/** A number with its noun in the form for 1, for 2 and for 5. */
-function counted(count: number, one: string, few: string, many: string): string {
+/** A number with its noun; pass the noun's forms for 1, 2 and 5. */
+function pluralize(count: number, one: string, few: string, many: string): string {
   const form = plurals.select(count);
   return `${count} ${form === 'one' ? one : form === 'few' ? few : many}`;
 }
 
-const rows = (count: number) => counted(count, 'строка', 'строки', 'строк');
-const records = (count: number) => counted(count, 'запись', 'записи', 'записей');
+const rows = (count: number) => pluralize(count, 'строка', 'строки', 'строк');
+const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');
 
 export const story = {
   topic: (name) => `топик ${name}`,
@@ -65,27 +65,27 @@ export const story = {
   broker: 'брокер',
   server: {
     name: 'сервер',
-    done: (who, operation) => `${who} ${describeOperation(operation).done.ru}`,
-    offset: (who, offset) => `${who} сохранил offset ${offset}`,
-    nothing: (who) => `${who} запроса не получил`,
-    refused: (who) => `${who} запрос не выполнил`,
-    pending: (who) => `${who} запроса ещё не получил`,
-    blocked: (who) => `${who} всё ещё ждёт блокировку`,
+    done: (server, operation) => `${server} ${describeOperation(operation).done.ru}`,
+    offset: (server, offset) => `${server} сохранил offset ${offset}`,
+    nothing: (server) => `${server} запроса не получил`,
+    refused: (server) => `${server} запрос не выполнил`,
+    pending: (server) => `${server} запроса ещё не получил`,
+    blocked: (server) => `${server} всё ещё ждёт блокировку`,
   },
 
-  furtherColumns: (count) => `... ещё ${counted(count, 'столбец', 'столбца', 'столбцов')}`,
+  furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
   updated: (columns) => `изменилось: ${columns}`,
   unchanged: 'без изменений',
   tables: 'таблицы',
   groups: 'группы консьюмеров',
   size: (table, count) => `${table} ${rows(count)}`,
   logSize: (log, count) => `${log} ${records(count)}`,
-  effects: (count) => counted(count, 'эффект', 'эффекта', 'эффектов'),
+  effects: (count) => pluralize(count, 'эффект', 'эффекта', 'эффектов'),
   inKafka: (count) => `${records(count)} в Kafka`,
   committed: (offset) => (offset === null ? 'offset не закоммичен' : `группа на offset ${offset}`),
   ledgerColumns: ['эффект', 'событие', 'кто'],
   groupAt: (group, offset) => `группа ${group} ${offset === null ? 'без offset' : `на offset ${offset}`}`,
-  lags: (replica, commits) => `${replica} отстаёт на ${counted(commits, 'коммит', 'коммита', 'коммитов')}`,
+  lags: (replica, commits) => `${replica} отстаёт на ${pluralize(commits, 'коммит', 'коммита', 'коммитов')}`,
   openTransaction: (session, tables) =>
     `у ${session} всё ещё открыта транзакция${tables === '' ? '' : `; не закоммичено: ${tables}`}`,
 
