@@ -1,5 +1,5 @@
 import { visible } from '../report/text/visible.js';
-import type { FreeWorld } from '../scenario/scenario-text.js';
+import type { BaseScenario } from '../scenario/scenario-text.js';
 import { nearest } from '../scenario/yaml/nearest.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';
@@ -16,7 +16,7 @@ export interface ExploreTarget {
 }
 
 /** @throws UsageError for an unknown branch or variant, and for a replica, which advances only as time passes. */
-export function worldToExplore({ scenario, file }: LoadedScenario, target: ExploreTarget): FreeWorld {
+export function worldToExplore({ scenario, file }: LoadedScenario, target: ExploreTarget): BaseScenario {
   checkVariant(scenario, target.variant);
   checkVariant(scenario, target.against);
   const names = scenario.branches.flatMap(({ name }) => name ?? []);

@@ -1,8 +1,8 @@
 import { type Diagnostic, isWarning } from '../model/diagnostic.js';
 import type { Language } from '../model/text.js';
-import { type DiagnosticPlace, diagnosticWordings, renderDiagnostics } from '../report/diagnostics.js';
+import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/diagnostics.js';
 import { loadScenario } from '../scenario/load.js';
-import { readableText } from '../scenario/readable-text.js';
+import { normalizeSource } from '../scenario/readable-text.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { UsageError } from './errors.js';
 import { filesBeside, type ScenarioFile } from './scenario-files.js';
@@ -25,15 +25,15 @@ export function parseFile({ path, text }: Pick<ScenarioFile, 'path' | 'text'>): 
  * @param place the terminal that will show the diagnostics, if known.
  * @throws UsageError with all diagnostics, if the scenario has errors.
  */
-export function loadFile(file: ScenarioFile, lang: Language, place?: DiagnosticPlace): LoadedScenario {
+export function loadFile(file: ScenarioFile, lang: Language, place?: DiagnosticLayout): LoadedScenario {
   const parsed = parseFile(file);
   const render = (diagnostics: readonly Diagnostic[]) =>
-    renderDiagnostics(file.name, readableText(file.text), diagnostics, lang, place);
+    renderDiagnostics(file.name, normalizeSource(file.text), diagnostics, lang, place);
   if (parsed.kind === 'scenario') {
     const warnings = parsed.warnings.length > 0 ? `${render(parsed.warnings)}\n` : '';
     return { scenario: parsed.scenario, file, lang, warnings };
   }
-  const { notYet, errors } = diagnosticWordings[lang];
+  const { invalidScenario, errors } = diagnosticWordings[lang];
   const count = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
-  throw new UsageError(`${notYet(file.name, errors(count))}\n\n${render(parsed.diagnostics).trimEnd()}`);
+  throw new UsageError(`${invalidScenario(file.name, errors(count))}\n\n${render(parsed.diagnostics).trimEnd()}`);
 }

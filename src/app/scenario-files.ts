@@ -2,7 +2,7 @@ import { platform } from '#platform';
 import { limits } from '../base/limits.js';
 import { visible } from '../report/text/visible.js';
 import type { ReadFile } from '../scenario/link/databases.js';
-import { readableText } from '../scenario/readable-text.js';
+import { normalizeSource } from '../scenario/readable-text.js';
 import { nearest } from '../scenario/yaml/nearest.js';
 import { catalogue } from './catalogue.js';
 import { UsageError } from './errors.js';
@@ -41,7 +41,7 @@ function readText(path: string, name: string): string {
     const stats = files.stat(path);
     if (stats.kind === 'folder') throw new UsageError(words().scenarioIsFolder(shown));
     // Reading a pipe or a device might never end.
-    if (stats.kind !== 'file') throw new UsageError(words().noPlainFile(shown));
+    if (stats.kind !== 'file') throw new UsageError(words().notRegularFile(shown));
     if (stats.bytes > limits.scenarioBytes) {
       const size = (stats.bytes / 1024 / 1024).toFixed(1);
       throw new UsageError(words().tooLarge(shown, size, limits.scenarioBytes / 1024 / 1024));
@@ -67,7 +67,7 @@ export function filesBeside(scenarioPath: string): ReadFile {
       if (stats.kind !== 'file') return { problem: 'unreadable' };
       if (stats.bytes > limits.scenarioBytes) return { problem: 'too-large' };
       const text = decodeUtf8(files.read(path));
-      return text === null ? { problem: 'not-text' } : { text: readableText(text) };
+      return text === null ? { problem: 'not-text' } : { text: normalizeSource(text) };
     } catch {
       return { problem: 'unreadable' };
     }

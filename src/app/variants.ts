@@ -27,7 +27,7 @@ export function findVariantPair(
     const elsewhere = programs.find((program) => !used.includes(program) && findVariant(program, name));
     if (elsewhere && !used.some((program) => findVariant(program, name))) {
       const names = used.map((program) => program.name).join(', ');
-      throw new UsageError(words().variantElsewhere(visible(name), elsewhere.name, names));
+      throw new UsageError(words().variantOfOtherProgram(visible(name), elsewhere.name, names));
     }
     checkVariant(scenario, name);
   }
@@ -36,7 +36,7 @@ export function findVariantPair(
     const [one, other] = [findVariant(program, left), findVariant(program, right)];
     if (one && other) return [one, other];
   }
-  throw new UsageError(words().variantsOfTwo(visible(left), visible(right)));
+  throw new UsageError(words().variantsOfDifferentPrograms(visible(left), visible(right)));
 }
 
 function findVariant({ variants }: Program, wanted: string): ProgramVariant | undefined {

@@ -28,6 +28,6 @@ export function serverErrorText({ reason, place, detail }: ServerUnavailable): s
 /** Describes a file system error without the paths in its original message. */
 export function fileErrorText(error: unknown): string {
   const { code, message } = error as Error & { readonly code?: string };
-  const reasons: Readonly<Record<string, string>> = words().reasons;
+  const reasons: Readonly<Record<string, string>> = words().fileErrors;
   return reasons[code ?? ''] ?? code ?? message;
 }

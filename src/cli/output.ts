@@ -12,7 +12,7 @@ import {
 import { dirname, join } from 'node:path';
 import { UsageError } from '../app/errors.js';
 import { fileErrorText, words } from '../app/words.js';
-import { visible, withoutCommands } from '../report/text/visible.js';
+import { escapeCiCommands, visible } from '../report/text/visible.js';
 
 /** The destination of a command's result: stdout or a file. */
 export interface Output {
@@ -27,7 +27,7 @@ export interface Output {
  * By default it escapes CI workflow commands, because stdout may be a CI log. A closed pipe, as with `| head -1`, is
  * not an error.
  */
-export function standardOutput(stream: NodeJS.WriteStream, sanitise = withoutCommands): Output {
+export function standardOutput(stream: NodeJS.WriteStream, sanitise = escapeCiCommands): Output {
   let failure: NodeJS.ErrnoException | null = null;
   const onError = (error: NodeJS.ErrnoException) => {
     failure = error;
@@ -43,7 +43,7 @@ export function standardOutput(stream: NodeJS.WriteStream, sanitise = withoutCom
       await new Promise((resolve) => setImmediate(resolve));
       stream.off('error', onError);
       if (failure && failure.code !== 'EPIPE') {
-        throw new UsageError(words().noStandardOutput(fileErrorText(failure)));
+        throw new UsageError(words().cannotWriteStdout(fileErrorText(failure)));
       }
     },
     abandon: () => void stream.off('error', onError),

@@ -4,12 +4,12 @@ import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
 import {
+  defaultFaults,
   type ExploreFlags,
   exploreBounds,
   parseBudget,
   parseFaults,
   parseProcesses,
-  usualFaults,
 } from './commands/explore/explore-flags.js';
 import type { ListFlags } from './commands/list.js';
 import type { MenuFlags } from './commands/menu.js';
@@ -28,7 +28,7 @@ import { languageOf } from './terminal/terminal.js';
 import { version } from './version.js';
 
 /** Defines all commands and options. Each command imports its code on demand, so that help stays fast. */
-export function commandLine(setExitCode: (code: number) => void): Command {
+export function createCommandLine(setExitCode: (code: number) => void): Command {
   const { help } = words();
   const program = new Command('inbox-sim')
     .description(help.program.about)
@@ -219,7 +219,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .addOption(
       new Option('--faults <kinds>', help.explore.faults)
         .argParser(parseFaults)
-        .default(usualFaults, usualFaults.join(', ')),
+        .default(defaultFaults, defaultFaults.join(', ')),
     )
     .option('--max-faults <n>', help.explore.maxFaults, upTo(exploreBounds.faults))
     .option('--crashes <n>', help.explore.crashes, upTo(exploreBounds.faults))

@@ -33,7 +33,7 @@ export function inMemoryProgress(): ProgressStore {
  * Stores progress in the user's state folder (XDG Base Directory Specification). File errors must not break a lesson:
  * an unreadable file counts as empty, and if writing fails, the progress stays in memory.
  */
-export function progressFile(environment: NodeJS.ProcessEnv): ProgressStore {
+export function openProgressFile(environment: NodeJS.ProcessEnv): ProgressStore {
   const { XDG_STATE_HOME, HOME } = environment;
   const home = XDG_STATE_HOME || (HOME && join(HOME, '.local', 'state'));
   const memory = inMemoryProgress();

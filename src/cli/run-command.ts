@@ -5,7 +5,7 @@ import { LANGUAGES } from '../model/text.js';
 import { exitCodes } from './exit-codes.js';
 import { helpLanguage } from './help.js';
 import { resetInterrupts } from './interrupt.js';
-import { commandLine } from './program.js';
+import { createCommandLine } from './program.js';
 import { writeStderr } from './stderr.js';
 import { bugText } from './version.js';
 
@@ -17,7 +17,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   setLanguage(helpLanguage(args));
   resetInterrupts();
   let code: number = exitCodes.success;
-  const program = commandLine((result) => {
+  const program = createCommandLine((result) => {
     code = result;
   });
   try {

@@ -16,10 +16,10 @@ export class ScenarioSaver {
 
   /** Returns the message for the user. Overwrites only files that this instance saved earlier. */
   async save(name: string, scenario: Counterexample | null): Promise<string> {
-    const { notSaved, isTaken } = words().stepping;
+    const { notSaved, fileExists } = words().stepping;
     if (!scenario) return notSaved;
     const path = resolve(name);
-    if (existsSync(path) && !this.#savedPaths.has(path)) return isTaken(visible(name));
+    if (existsSync(path) && !this.#savedPaths.has(path)) return fileExists(visible(name));
     try {
       const output = fileOutput(name);
       output.write(scenario.text);

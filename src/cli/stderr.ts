@@ -1,9 +1,9 @@
-import { visibleLines, withoutCommands } from '../report/text/visible.js';
+import { escapeCiCommands, visibleLines } from '../report/text/visible.js';
 
 /**
  * Use this for every message to stderr. Messages may quote user input, so it escapes control characters and CI workflow
  * commands.
  */
 export function writeStderr(text: string): void {
-  process.stderr.write(withoutCommands(visibleLines(text)));
+  process.stderr.write(escapeCiCommands(visibleLines(text)));
 }

@@ -49,7 +49,7 @@ export class Recorder {
   emit(event: TraceEvent): void {
     this.events.push(event);
     if (event.kind === 'concluded') this.lastConcluded = event;
-    this.watch.see(event);
+    this.watch.observe(event);
     this.onEvent(event, this.watch.world);
   }
 

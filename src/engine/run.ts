@@ -3,7 +3,7 @@ import { isViolationFinal } from '../invariants/registry.js';
 import type { InvariantVerdict } from '../model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
-import { announcedFor } from '../scenario/expectation.js';
+import { expectedViolationsFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
@@ -75,7 +75,7 @@ export async function runBranch(
     recorder.emit({ kind: 'run-ended', unfinished: world.unfinishedParticipants(), blocked: world.blockedSessions() });
     player.checker.checkState(end === 'complete' ? branch.end : { ...branch.end, violates: null });
   }
-  const expected = announcedFor(branch.end.violates, variant);
+  const expected = expectedViolationsFor(branch.end.violates, variant);
   const isNamed = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
   const showsBug = isNamed && variant !== defaultVariant && expected.length > 0;
   const invariants = recorder.watch

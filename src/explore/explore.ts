@@ -8,7 +8,7 @@ import type { FaultKind } from '../model/fault.js';
 import type { InvariantName } from '../model/names.js';
 import type { DatabaseServer, EngineRefusal } from '../postgres/ports.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
-import type { FreeWorld } from '../scenario/scenario-text.js';
+import type { BaseScenario } from '../scenario/scenario-text.js';
 import { type Counterexample, shrink } from './counterexample/counterexample.js';
 import { ScheduleRecorder } from './counterexample/schedule-recorder.js';
 import { shortestPaths } from './counterexample/shortest-paths.js';
@@ -55,7 +55,7 @@ export interface ExploreOptions {
 
 /** The result of a complete or partial search. */
 export interface Exploration {
-  readonly world: FreeWorld;
+  readonly world: BaseScenario;
   readonly branch: BranchSpec;
   /** The scenario that was played, with all its processes. */
   readonly scenario: Scenario;
@@ -92,7 +92,7 @@ export interface Exploration {
 
 /** Explores every schedule within the bound, until the caller or the limit on states stops the search. */
 export async function explore(
-  world: FreeWorld,
+  world: BaseScenario,
   server: DatabaseServer,
   { bound, shouldStop, chooser, signal }: ExploreOptions,
 ): Promise<Exploration> {

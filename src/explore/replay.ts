@@ -1,7 +1,7 @@
 import { platform } from '#platform';
 import { limits } from '../base/limits.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { FreeWorld } from '../scenario/scenario-text.js';
+import type { BaseScenario } from '../scenario/scenario-text.js';
 import type { Schedule } from '../scenario/schedule.js';
 import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
 
@@ -9,13 +9,13 @@ import { type Counterexample, scheduleToYaml } from './counterexample/counterexa
 const version = '1';
 const hashChars = 12;
 
-interface TokenPayload extends Schedule, Pick<FreeWorld, 'branch' | 'variant' | 'processes'> {
+interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant' | 'processes'> {
   readonly violates: readonly string[];
 }
 
 /** Encodes a schedule for `run --replay`. The token includes the scenario's hash and works only with that text. */
 export function encodeReplayToken(
-  { scenario, branch, variant, processes }: FreeWorld,
+  { scenario, branch, variant, processes }: BaseScenario,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
 ): string {
   const payload: TokenPayload = { ...schedule, branch, variant, processes, violates: violated };

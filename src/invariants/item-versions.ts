@@ -1,7 +1,7 @@
 // Numbers the writes of each item and works out which version a read returned. Shared by `read-your-writes` and
 // `monotonic-reads`.
 
-import type { ItemRead, ItemWritten } from '../model/item.js';
+import type { ItemRead, ItemWrite } from '../model/item.js';
 import type { SqlValue } from '../model/sql.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
@@ -9,7 +9,7 @@ import { type Interest, newDictionary } from './invariant.js';
 
 /** An item's versions count from 1, in the order in which the server applied the writes. 0 is the initial state. */
 export interface ItemVersions {
-  readonly written: Record<string, ItemWritten[]>;
+  readonly written: Record<string, ItemWrite[]>;
   /** The version written, by operation id. A delayed operation appears in the trace more than once. */
   readonly byOperation: Record<string, number>;
   /** By item: the values in its rows, across all tables, at the time of its first write. They stand for version 0. */
@@ -80,7 +80,7 @@ export function findVersionRead({ written, initialValues, removed }: ItemVersion
   return isInitial ? 0 : null;
 }
 
-function matchesWrite({ found, values }: ItemRead, { value }: ItemWritten): boolean {
+function matchesWrite({ found, values }: ItemRead, { value }: ItemWrite): boolean {
   if (!found) return value === null;
   if (value === null) return false;
   return values === null || value === undefined || values.includes(value);

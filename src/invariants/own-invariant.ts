@@ -1,16 +1,16 @@
 import type { LocalText } from '../model/text.js';
-import { inOneLine } from '../model/text.js';
+import { toOneLine } from '../model/text.js';
 import type { QueryAnswered } from '../trace/store-event.js';
 import { addEvidence, type EvidenceTexts, type Invariant, newFindings, verdictOf } from './invariant.js';
 
-export const ownEvidence = {
+export const customEvidence = {
   'query-found-rows': ({ en = '', ru = '', row }) => ({
-    en: `${inOneLine(en)} (${row})`,
-    ru: `${inOneLine(ru)} (${row})`,
+    en: `${toOneLine(en)} (${row})`,
+    ru: `${toOneLine(ru)} (${row})`,
   }),
 } satisfies EvidenceTexts;
 
-type Code = keyof typeof ownEvidence;
+type Code = keyof typeof customEvidence;
 
 /** An invariant that a scenario defines as a query. The engine runs the query, and each returned row is a violation. */
 export interface CustomInvariantSpec {

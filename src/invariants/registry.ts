@@ -14,7 +14,7 @@ import { monotonicReads } from './monotonic-reads.js';
 import { noLostEvent } from './no-lost-event.js';
 import { noPhantomEvent } from './no-phantom-event.js';
 import { oneRowPerEvent } from './one-row-per-event.js';
-import { type CustomInvariantSpec, createCustomInvariant, ownEvidence } from './own-invariant.js';
+import { type CustomInvariantSpec, createCustomInvariant, customEvidence } from './own-invariant.js';
 import { readYourWrites } from './read-your-writes.js';
 import { repositoryContract } from './repository-contract.js';
 
@@ -36,7 +36,7 @@ const builtIn = {
 
 export type EvidenceCode =
   | { [Name in InvariantName]: keyof (typeof builtIn)[Name]['texts']['evidence'] }[InvariantName]
-  | keyof typeof ownEvidence;
+  | keyof typeof customEvidence;
 
 export type EvidenceSentences = Readonly<Record<EvidenceCode, (args: EvidenceArgs) => string>>;
 
@@ -45,7 +45,7 @@ export function invariantTexts(name: InvariantName): InvariantTexts {
 }
 
 export function evidenceSentences(language: Language): EvidenceSentences {
-  const tables: EvidenceTexts[] = [...INVARIANTS.map((name) => invariantTexts(name).evidence), ownEvidence];
+  const tables: EvidenceTexts[] = [...INVARIANTS.map((name) => invariantTexts(name).evidence), customEvidence];
   const sentences = tables.flatMap((table) => Object.entries(table));
   return Object.fromEntries(
     sentences.map(([code, sentence]) => [code, (args: EvidenceArgs) => sentence(args)[language]]),
@@ -84,7 +84,7 @@ export class InvariantMonitor {
     this.#folds = all.map((invariant) => ({ invariant, state: invariant.initial() }));
   }
 
-  see(event: TraceEvent): void {
+  observe(event: TraceEvent): void {
     this.world.apply(event);
     for (const { invariant, state } of this.#folds) invariant.step(state, event, this.world);
   }

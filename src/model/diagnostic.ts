@@ -1,4 +1,4 @@
-import type { Expected, Found, Named } from './expected.js';
+import type { Expected, Found, NameKind } from './expected.js';
 import type { FaultKind } from './fault.js';
 import type { NotSimulated, SettingConflict } from './kafka-setting.js';
 import type { Operation, StepModifier } from './names.js';
@@ -87,14 +87,14 @@ export interface ErrorArgs {
   readonly 'comment-cuts-text': NoArgs;
   readonly 'odd-character': { readonly kind: OddCharacter; readonly character: string };
   readonly 'each-missing': NoArgs;
-  readonly 'duplicate-name': { readonly what: Named; readonly name: string };
+  readonly 'duplicate-name': { readonly what: NameKind; readonly name: string };
   /** One of `keys` is needed. */
   readonly 'missing-key': { readonly keys: readonly string[] };
   readonly 'actor-lacks': { readonly actor: string; readonly lack: ActorPrerequisite; readonly action: string };
   readonly 'process-acts': { readonly process: string; readonly action: string };
   readonly 'wrong-type': { readonly expected: Expected; readonly found: Found };
   readonly 'wrong-value': { readonly expected: Expected; readonly found: Found };
-  readonly 'unknown-name': NameSuggestions & { readonly what: Named; readonly name: string; readonly of?: string };
+  readonly 'unknown-name': NameSuggestions & { readonly what: NameKind; readonly name: string; readonly of?: string };
   readonly 'not-one-action': { readonly actions: readonly string[] };
   readonly 'impossible-fault': {
     readonly operation: Operation;

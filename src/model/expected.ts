@@ -83,7 +83,7 @@ export type Expected =
 export type Found = null | 'mapping' | 'list' | 'alias' | 'nothing' | 'other' | { readonly text: string };
 
 /** The kinds of things that a scenario refers to by name. */
-export const NAMED = [
+export const NAME_KINDS = [
   'topic',
   'database',
   'replica',
@@ -115,4 +115,4 @@ export const NAMED = [
   'setting',
   'slot',
 ] as const;
-export type Named = (typeof NAMED)[number];
+export type NameKind = (typeof NAME_KINDS)[number];

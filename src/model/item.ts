@@ -4,7 +4,7 @@ import type { SqlValue } from './sql.js';
  * A write of an item. An item is a piece of data that a scenario names in `writes` and `reads`, regardless of the table
  * or database that stores it. `read-your-writes` and `monotonic-reads` are defined over items.
  */
-export interface ItemWritten {
+export interface ItemWrite {
   readonly item: string;
   /** The new value; null if the item is deleted, absent if the scenario gives no value. */
   readonly value?: SqlValue;

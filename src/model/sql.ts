@@ -11,7 +11,7 @@ export interface SqlResult {
    * The rows as PostgreSQL returned them, if `rows` is normalised (transaction ids and OIDs are renumbered). They are
    * never printed, but a later statement may take them as parameters.
    */
-  readonly own?: readonly Row[];
+  readonly rawRows?: readonly Row[];
 }
 
 /** An error reply from PostgreSQL. The message is for people; traces keep only the code and the constraint. */

@@ -13,6 +13,6 @@ export interface Quiz {
 }
 
 /** Joins the lines of an author's text, so that it can be part of a sentence. */
-export function inOneLine(text: string): string {
+export function toOneLine(text: string): string {
   return text.trim().replace(/\s*\n\s*/g, ' ');
 }

@@ -67,7 +67,7 @@ export class ServerIds {
   /** If the result has id columns, `own` keeps the original rows, for values that are sent back to PostgreSQL. */
   renumberResult({ tag, columns, rows, types }: TypedResult): SqlResult {
     return holdsIds(types)
-      ? { tag, columns, rows: rows.map((row) => this.renumberRow(row, types)), own: rows }
+      ? { tag, columns, rows: rows.map((row) => this.renumberRow(row, types)), rawRows: rows }
       : { tag, columns, rows };
   }
 

@@ -93,7 +93,7 @@ export interface ProducerClient {
 }
 
 /** A committed transaction, as logical decoding delivers it. */
-export interface CommittedRows {
+export interface CommittedTransaction {
   /** Its position in commit order. Confirming it also confirms all earlier transactions. */
   readonly position: number;
   /** The rows that it inserted into the outbox, in insertion order. */
@@ -109,7 +109,7 @@ export type OutboxRow = Readonly<Record<string, SqlValue>>;
  */
 export interface ChangeStream {
   /** Returns whole transactions in commit order, up to `maxRows` rows in total. The first one may exceed the limit. */
-  read(maxRows: number): Promise<readonly CommittedRows[]>;
+  read(maxRows: number): Promise<readonly CommittedTransaction[]>;
   confirm(position: number): Promise<void>;
   /** Drops the connection. The next read starts after the confirmed position. */
   reconnect(): void;

@@ -42,7 +42,7 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   /** The invariants about its own behaviour that the variant opts in to, such as `repository-contract`. */
   readonly claims: readonly InvariantName[];
   /** Invariants that no program doing this job can keep under every fault. */
-  readonly beyond?: readonly InvariantName[];
+  readonly exemptFrom?: readonly InvariantName[];
   /** The knob values that select this variant. Absent for the default and for variants that differ in code. */
   readonly knobs?: KnobValues;
   /** Overrides entries of `Program.sends`. */

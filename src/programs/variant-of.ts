@@ -4,7 +4,7 @@ import type { KnobValues } from './knob.js';
 import type { Program, ProgramVariant } from './program.js';
 
 /** A variant with a value for every knob of its program. */
-export interface SetVariant {
+export interface ResolvedVariant {
   readonly variant: ProgramVariant;
   readonly knobs: KnobValues;
 }
@@ -13,9 +13,9 @@ export interface SetVariant {
  * Picks the variant that a process runs: the one called `name`, or the default. If the `given` knobs contradict that
  * variant, the knobs win, and the result is the variant or combination of variants that they select.
  */
-export function setVariant(program: Program, name: string | null, given: KnobValues): SetVariant {
+export function resolveVariant(program: Program, name: string | null, given: KnobValues): ResolvedVariant {
   const requested = program.variants.find((variant) => variant.name === name) ?? defaultVariantOf(program);
-  const selectors = makingKnobs(program);
+  const selectors = variantKnobsOf(program);
   const knobs = { ...defaultKnobsOf(program), ...requested.knobs, ...given };
   if (selectors.every((knob) => !Object.hasOwn(given, knob) || given[knob] === allKnobsOf(program, requested)[knob])) {
     return { variant: requested, knobs };
@@ -31,15 +31,15 @@ export function setVariant(program: Program, name: string | null, given: KnobVal
  * Switches to the variant `name`, keeping only the `given` knobs that do not select a variant. Returns null if the
  * program has no such variant.
  */
-export function otherVariant(program: Program, name: string, given: KnobValues): SetVariant | null {
+export function switchVariant(program: Program, name: string, given: KnobValues): ResolvedVariant | null {
   if (program.variants.every((variant) => variant.name !== name)) return null;
-  const selectors = makingKnobs(program);
+  const selectors = variantKnobsOf(program);
   const rest = Object.fromEntries(Object.entries(given).filter(([knob]) => !selectors.includes(knob)));
-  return setVariant(program, name, rest);
+  return resolveVariant(program, name, rest);
 }
 
 /** The names of the knobs that select a variant. */
-export function makingKnobs({ variants }: Program): string[] {
+export function variantKnobsOf({ variants }: Program): string[] {
   return [...new Set(variants.flatMap(({ knobs }) => Object.keys(knobs ?? {})))];
 }
 

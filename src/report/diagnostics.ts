@@ -1,22 +1,22 @@
 import { limits } from '../base/limits.js';
 import { type Diagnostic, isWarning, type Span } from '../model/diagnostic.js';
 import type { Language } from '../model/text.js';
-import { Places } from './places.js';
+import { LineIndex } from './places.js';
 import { hanging } from './text/layout.js';
-import { blanked, visible } from './text/visible.js';
+import { blankUnsafe, visible } from './text/visible.js';
 import type { DiagnosticWording } from './wording/en/diagnostics.js';
 import { en } from './wording/en/diagnostics.js';
 import { ru } from './wording/ru/diagnostics.js';
 
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };
 
-export interface DiagnosticPlace {
+export interface DiagnosticLayout {
   readonly columns: number;
   /** Whether to wrap messages at `columns`. True on a terminal; other tools need each message on one line. */
   readonly wraps: boolean;
 }
 
-const defaultLayout: DiagnosticPlace = { columns: limits.frameColumns, wraps: false };
+const defaultLayout: DiagnosticLayout = { columns: limits.frameColumns, wraps: false };
 
 /**
  * Renders each diagnostic as `file:line:column error code: message` with a code frame, then one hint about `explain`.
@@ -27,7 +27,7 @@ export function renderDiagnostics(
   text: string,
   diagnostics: readonly Diagnostic[],
   language: Language,
-  layout: DiagnosticPlace = defaultLayout,
+  layout: DiagnosticLayout = defaultLayout,
 ): string {
   const primary = primaryDiagnostic(diagnostics);
   if (!primary) return '';
@@ -46,10 +46,10 @@ export function diagnosticBlocks(
   text: string,
   diagnostics: readonly Diagnostic[],
   language: Language,
-  layout: DiagnosticPlace = defaultLayout,
+  layout: DiagnosticLayout = defaultLayout,
 ): string[] {
   const wording = diagnosticWordings[language];
-  const lineIndex = new Places(text);
+  const lineIndex = new LineIndex(text);
   const blocks = diagnostics.slice(0, limits.shownDiagnostics).map((diagnostic) => {
     const { code, span } = diagnostic;
     const { line, column } = lineIndex.at(span.start);
@@ -65,13 +65,13 @@ export function diagnosticBlocks(
 }
 
 /** The source line in which a span starts, with carets under the span. */
-export function spanFrame(lineIndex: Places, span: Span, columns: number): string[] {
+export function spanFrame(lineIndex: LineIndex, span: Span, columns: number): string[] {
   const { line, column } = lineIndex.at(span.start);
   const source = lineIndex.line(line);
   const length = Math.max(1, Math.min(span.end, span.start + source.length - column + 1) - span.start);
   const number = ` ${line} | `;
   // Tabs and invisible characters become spaces, to keep the caret aligned.
-  const frame = cropLine(blanked(source), column, length, Math.max(20, columns - number.length));
+  const frame = cropLine(blankUnsafe(source), column, length, Math.max(20, columns - number.length));
   const margin = number.replace(/\d/g, ' ');
   return [number + frame.text, `${margin}${' '.repeat(frame.column - 1)}${'^'.repeat(frame.length)}`];
 }

@@ -28,7 +28,7 @@ function problemText(problem: ScenarioProblem, { failure }: Wording): string {
     case 'refused':
       return failure.refused(problem.words);
     case 'changes-something':
-      return failure.changesSomething(problem.message);
+      return failure.invariantWrites(problem.message);
     case 'no-query':
       return failure.noQuery;
     case 'transaction-left-open':

@@ -5,7 +5,7 @@ export interface LineAndColumn {
 }
 
 /** Converts offsets in a text to lines and columns. */
-export class Places {
+export class LineIndex {
   readonly #starts: readonly number[];
 
   constructor(readonly text: string) {

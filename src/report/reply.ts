@@ -30,7 +30,7 @@ export function replyOf(event: OperationDone, wording: ReportWords, maxRecords: 
     case 'no-reply':
       // No fault was injected, so the broker must be down.
       if (event.fault === null && event.server === 'nothing')
-        return { reply: reply.noReply, note: wording.news.brokerAway };
+        return { reply: reply.noReply, note: wording.news.brokerDown };
       return { reply: reply.noReply, note: note.clientAndServer(server) };
     case 'crashed':
       return { reply: reply.crashed, note: note.died(server) };
@@ -39,7 +39,7 @@ export function replyOf(event: OperationDone, wording: ReportWords, maxRecords: 
       return { reply: reply.notSent, note: [event.error?.code ?? '', constraint].filter(Boolean).join('; ') };
     case 'waiting':
       if (event.blockedBy) return { reply: reply.blocked(event.blockedBy.map(visible).join(', ')), note: '' };
-      return { reply: reply.underWay, note: event.server === 'pending' ? note.pending : note.clientAndServer(server) };
+      return { reply: reply.inFlight, note: event.server === 'pending' ? note.pending : note.clientAndServer(server) };
   }
 }
 

@@ -7,14 +7,14 @@ import type { Scenario } from '../scenario/scenario.js';
 export interface Report {
   readonly scenario: Scenario;
   readonly runs: readonly Run[];
-  readonly options: RunOptionsShown;
+  readonly options: ReportOptions;
 }
 
 /** How many items of each kind to print: `limits.report` or `limits.stored`. */
 export type ShownCounts = Readonly<Record<keyof typeof limits.report, number>>;
 
 /** The run options that affect the report. */
-export interface RunOptionsShown {
+export interface ReportOptions {
   /** The lesson id or file path that the user typed. */
   readonly target: string;
   readonly variant: string | null;

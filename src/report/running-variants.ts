@@ -27,7 +27,7 @@ export function hasExpectationsFor({ processes, branches }: Scenario, variant: s
 }
 
 /** The names of the processes whose variant `override` changes. */
-export function changedProcesses({ processes }: Scenario, override: string | null): ReadonlySet<string> {
+export function overriddenProcesses({ processes }: Scenario, override: string | null): ReadonlySet<string> {
   const changed = processes.filter(
     (spec) => variantOf(spec, override ?? undefined).variant.name !== variantOf(spec, undefined).variant.name,
   );

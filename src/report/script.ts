@@ -2,7 +2,7 @@ import { limits } from '../base/limits.js';
 import type { Language } from '../model/text.js';
 import { knobText } from '../programs/knob.js';
 import { programs } from '../programs/registry.js';
-import { announcedFor } from '../scenario/expectation.js';
+import { expectedViolationsFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import { expectationTexts, stateTexts } from './show/expectation-text.js';
 import { setupLines } from './show/script-setup.js';
@@ -87,7 +87,7 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
     const [first = '', ...rest] = stepLines(step, scenario, language, columns);
     lines.push(padEnd(`  ${index + 1}`, 5) + first.trimStart(), ...rest);
   }
-  const expectedViolations = announcedFor(branch.end.violates, undefined);
+  const expectedViolations = expectedViolationsFor(branch.end.violates, undefined);
   const names = [...branch.invariants, ...branch.ownInvariants.map(({ name }) => name)];
   const invariants = names.map((name) => (expectedViolations.includes(name) ? `${name} (${script.violated})` : name));
   const end = stateTexts(branch.end, subjects);

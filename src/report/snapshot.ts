@@ -9,7 +9,7 @@ export function renderSnapshot(suiteCase: SuiteCase, runs: readonly Run[]): stri
 }
 
 /** Like {@link renderSnapshot}, but yields to the event loop, because thousands of steps take long to render. */
-export async function renderSnapshotInTurns(suiteCase: SuiteCase, runs: readonly Run[]): Promise<string> {
+export async function renderSnapshotAsync(suiteCase: SuiteCase, runs: readonly Run[]): Promise<string> {
   let all = '';
   for (const { text } of snapshotPieces(suiteCase, runs)) {
     all += text;

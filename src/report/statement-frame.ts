@@ -1,5 +1,5 @@
 import { textOffset } from '../model/sql.js';
-import { blanked } from './text/visible.js';
+import { blankUnsafe } from './text/visible.js';
 
 /** The SQL line with the error, and a caret under it. `position` comes from PostgreSQL and counts characters from 1. */
 export function statementFrame(statement: string, position: number, columns: number): string[] {
@@ -7,7 +7,7 @@ export function statementFrame(statement: string, position: number, columns: num
   const start = statement.lastIndexOf('\n', offset - 1) + 1;
   const end = statement.indexOf('\n', offset);
   // Tabs and invisible characters become spaces, to keep the caret aligned.
-  const line = blanked(statement.slice(start, end < 0 ? statement.length : end));
+  const line = blankUnsafe(statement.slice(start, end < 0 ? statement.length : end));
   const width = Math.max(20, columns - 2);
   const column = offset - start;
   const from = column > width - 10 ? column - 10 : 0;

@@ -1,16 +1,16 @@
 import { type Diagnostic, isWarning } from '../model/diagnostic.js';
 import type { Language } from '../model/text.js';
 import {
-  type DiagnosticPlace,
+  type DiagnosticLayout,
   diagnosticBlocks,
   diagnosticSentence,
   diagnosticWordings,
   primaryDiagnostic,
 } from './diagnostics.js';
-import { Places } from './places.js';
+import { LineIndex } from './places.js';
 
 /** The result of `validate` for one file. */
-export interface CheckedFile {
+export interface ValidatedFile {
   /** The name as the user gave it. */
   readonly file: string;
   /** The file's content, which the spans of the diagnostics refer to. */
@@ -40,27 +40,31 @@ interface FileDocument {
 }
 
 /** Warnings do not make a file invalid. */
-export function isRight({ problem, diagnostics }: CheckedFile): boolean {
+export function isValid({ problem, diagnostics }: ValidatedFile): boolean {
   return problem === null && diagnostics.every(({ code }) => isWarning(code));
 }
 
-export function warningCount(files: readonly CheckedFile[]): number {
+export function warningCount(files: readonly ValidatedFile[]): number {
   return files.reduce((sum, { diagnostics }) => sum + diagnostics.filter(({ code }) => isWarning(code)).length, 0);
 }
 
 /** The output of `validate`: each file's diagnostics, one hint about `explain`, and the totals. */
-export function renderValidation(files: readonly CheckedFile[], language: Language, layout: DiagnosticPlace): string {
+export function renderValidation(
+  files: readonly ValidatedFile[],
+  language: Language,
+  layout: DiagnosticLayout,
+): string {
   const wording = diagnosticWordings[language];
   const blocks = files.flatMap(({ file, text, diagnostics, problem }) =>
     problem === null ? diagnosticBlocks(file, text, diagnostics, language, layout) : [problem],
   );
   const primary = primaryDiagnostic(files.flatMap(({ diagnostics }) => diagnostics));
-  const invalid = files.filter((file) => !isRight(file)).length;
+  const invalid = files.filter((file) => !isValid(file)).length;
   const totals = wording.totals(files.length, invalid, warningCount(files));
   return `${[...blocks, ...(primary ? [wording.explain(primary.code)] : []), totals].join('\n\n')}\n`;
 }
 
-export function renderValidationJson(files: readonly CheckedFile[], language: Language): string {
+export function renderValidationJson(files: readonly ValidatedFile[], language: Language): string {
   return `${JSON.stringify(
     files.map((file) => fileDocument(file, language)),
     null,
@@ -68,12 +72,12 @@ export function renderValidationJson(files: readonly CheckedFile[], language: La
   )}\n`;
 }
 
-function fileDocument(validated: CheckedFile, language: Language): FileDocument {
+function fileDocument(validated: ValidatedFile, language: Language): FileDocument {
   const { file, text, diagnostics, problem } = validated;
-  const lineIndex = new Places(text);
+  const lineIndex = new LineIndex(text);
   return {
     file,
-    valid: isRight(validated),
+    valid: isValid(validated),
     problem,
     diagnostics: diagnostics.map((diagnostic) => {
       const { code, span } = diagnostic;

@@ -21,7 +21,7 @@ export interface ExpectedRecord {
 }
 
 /** A group's committed offset or lag in one partition. Null means none, written as `-`. */
-export interface ExpectedOfPartition {
+export interface ExpectedPartitionValue {
   readonly line: number;
   readonly group: string;
   readonly topic: string;
@@ -37,8 +37,8 @@ export interface StateExpectation {
     readonly table: string;
     readonly rows: readonly ExpectedRow[];
   }[];
-  readonly offsets: readonly ExpectedOfPartition[];
-  readonly lag: readonly ExpectedOfPartition[];
+  readonly offsets: readonly ExpectedPartitionValue[];
+  readonly lag: readonly ExpectedPartitionValue[];
   readonly log: readonly {
     readonly line: number;
     readonly topic: string;
@@ -55,7 +55,7 @@ export interface StateExpectation {
   readonly lsn: readonly { readonly line: number; readonly database: string; readonly lsn: string }[];
   /** The calls to outside systems, in order. */
   readonly ledger: Expected<readonly { readonly effect: string; readonly event: string | null }[]> | null;
-  readonly violates: Announcement | null;
+  readonly violates: ExpectedViolations | null;
 }
 
 /** The `expect` of a step. A null field is not compared. */
@@ -78,13 +78,16 @@ export interface StepExpectation {
 }
 
 /** The invariants that a run is expected to violate. `own` applies to each variant that `byVariant` does not list. */
-export interface Announcement {
+export interface ExpectedViolations {
   readonly line: number;
   readonly own: readonly string[];
   readonly byVariant: Readonly<Record<string, readonly string[]>>;
 }
 
-export function announcedFor(violations: Announcement | null, variant: string | undefined): readonly string[] {
+export function expectedViolationsFor(
+  violations: ExpectedViolations | null,
+  variant: string | undefined,
+): readonly string[] {
   if (!violations) return [];
   const { own, byVariant } = violations;
   return (variant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined) ?? own;

@@ -4,7 +4,7 @@ import { type Diagnostic, isWarning } from '../model/diagnostic.js';
 import { scenario as scenarioRule } from './grammar/scenario.js';
 import type { ReadFile } from './link/databases.js';
 import { Linker } from './link/scenario.js';
-import { readableText } from './readable-text.js';
+import { normalizeSource } from './readable-text.js';
 import type { Scenario } from './scenario.js';
 import { addWarnings } from './warnings/scenario-warnings.js';
 import { findOddCharacters } from './yaml/odd-characters.js';
@@ -22,7 +22,7 @@ const noFiles: ReadFile = () => ({ problem: 'not-available' });
  * `readFile` supplies the SQL files that the scenario names.
  */
 export function loadScenario(source: string, readFile: ReadFile = noFiles): LoadResult {
-  const text = readableText(source);
+  const text = normalizeSource(source);
   const { document, lines, diagnostics, lost } = parseYaml(text);
   if (diagnostics.length > 0) {
     // Odd characters are the likely cause of the parser's errors, so report them instead.

@@ -2,16 +2,16 @@ import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, 
 import { present } from '../base/assert.js';
 import type { LocalText } from '../model/text.js';
 import { programOf } from '../programs/registry.js';
-import { makingKnobs, otherVariant, setVariant } from '../programs/variant-of.js';
+import { resolveVariant, switchVariant, variantKnobsOf } from '../programs/variant-of.js';
 import { mapOf, stepNode } from './generate/step-node.js';
-import { readableText } from './readable-text.js';
+import { normalizeSource } from './readable-text.js';
 import type { Scenario } from './scenario.js';
 import type { Schedule } from './schedule.js';
 import type { ProcessSpec } from './setup.js';
 import { parseYaml } from './yaml/syntax.js';
 
 /** A scenario's setup, with the changes to make before it is explored or played interactively. */
-export interface FreeWorld {
+export interface BaseScenario {
   /** The YAML that `scenario` was loaded from. */
   readonly source: string;
   readonly scenario: Scenario;
@@ -20,7 +20,7 @@ export interface FreeWorld {
   /** Applies to each process whose program has this variant. Null changes nothing. */
   readonly variant: string | null;
   /** Replaces each incorrect variant with its program's default. */
-  readonly mended?: boolean;
+  readonly useCorrectVariants?: boolean;
   /**
    * Keeps group subscriptions, intervals, and the faults and texts of steps. Otherwise they are removed, so that
    * participants can act in any order while no time passes.
@@ -35,7 +35,7 @@ export interface FreeWorld {
 }
 
 /** The parts of a generated scenario that do not come from the setup. */
-export interface Story extends Schedule {
+export interface ScenarioScript extends Schedule {
   readonly id: string;
   readonly title: LocalText;
   readonly teaches: LocalText | null;
@@ -56,8 +56,8 @@ const worldKeys = ['databases', 'topics', 'broker', 'events', 'groups', 'process
  * Generates the YAML of a scenario from an existing setup and new steps. Edits the author's YAML nodes instead of
  * serializing the `Scenario`, so that the setup keeps its style and comments.
  */
-export function scenarioText(world: FreeWorld, script: Story): string {
-  const { contents } = present(parseYaml(readableText(world.source)).document, 'document');
+export function generateScenarioYaml(world: BaseScenario, script: ScenarioScript): string {
+  const { contents } = present(parseYaml(normalizeSource(world.source)).document, 'document');
   const root = mapOf(contents);
   const branch = mapOf(mapOf(root.get('branches')).get(world.branch ?? ''));
   const document = new Document<Node>({});
@@ -144,7 +144,7 @@ function overrideGroups(groups: YAMLMap, changes: YAMLMap): void {
 
 function setProcesses(
   processes: YAMLMap,
-  { scenario, variant, mended = false, asWritten = false, processes: count }: FreeWorld,
+  { scenario, variant, useCorrectVariants = false, asWritten = false, processes: count }: BaseScenario,
   without: readonly string[],
   document: Document<Node>,
 ): void {
@@ -153,8 +153,9 @@ function setProcesses(
     if (!isMap(node)) continue;
     const program = programOf(spec);
     const current =
-      (variant !== null && otherVariant(program, variant, spec.knobs)) || setVariant(program, spec.variant, spec.knobs);
-    const wanted = mended && !current.variant.correct ? program.defaultVariant : variant;
+      (variant !== null && switchVariant(program, variant, spec.knobs)) ||
+      resolveVariant(program, spec.variant, spec.knobs);
+    const wanted = useCorrectVariants && !current.variant.correct ? program.defaultVariant : variant;
     writeVariant(node, spec, wanted, document);
     if (!asWritten) removeWaits(node, spec, wanted);
   }
@@ -168,8 +169,8 @@ function setProcesses(
 
 /** Names the copies needed for `count` processes to share the work of `spec`. Only the first such process is copied. */
 function nameCopies(spec: ProcessSpec, all: readonly ProcessSpec[], count: number): string[] {
-  const workKeyOf = ({ program, database, reader, topic }: ProcessSpec) =>
-    [program, database, reader?.group, topic].join('\0');
+  const workKeyOf = ({ program, database, consumer, topic }: ProcessSpec) =>
+    [program, database, consumer?.group, topic].join('\0');
   const peers = all.filter((each) => workKeyOf(each) === workKeyOf(spec));
   // A service handles only the requests addressed to it, so a copy would stay idle.
   if (peers[0] !== spec || programOf(spec).request) return [];
@@ -183,9 +184,9 @@ function nameCopies(spec: ProcessSpec, all: readonly ProcessSpec[], count: numbe
 
 function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, document: Document<Node>): void {
   const program = programOf(spec);
-  const other = variant === null ? null : otherVariant(program, variant, spec.knobs);
+  const other = variant === null ? null : switchVariant(program, variant, spec.knobs);
   if (!other) return;
-  for (const knob of makingKnobs(program)) node.delete(knob);
+  for (const knob of variantKnobsOf(program)) node.delete(knob);
   node.set('variant', document.createNode(other.variant.name));
 }
 
@@ -193,8 +194,8 @@ function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, 
 function removeWaits(node: YAMLMap, spec: ProcessSpec, variant: string | null): void {
   const program = programOf(spec);
   node.delete('subscribe');
-  const other = variant === null ? null : otherVariant(program, variant, spec.knobs);
-  const { knobs } = other ?? setVariant(program, spec.variant, spec.knobs);
+  const other = variant === null ? null : switchVariant(program, variant, spec.knobs);
+  const { knobs } = other ?? resolveVariant(program, spec.variant, spec.knobs);
   for (const { name, range } of program.knobs) {
     if (range.kind === 'duration' && !program.conflict?.(knobs, [name])) node.set(name, new Scalar('0ms'));
   }

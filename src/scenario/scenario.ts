@@ -5,10 +5,10 @@ import type { StateExpectation, StepExpectation } from './expectation.js';
 import type {
   ActorSpec,
   ConfigValues,
+  CustomInvariantSpec,
   DatabaseSpec,
   EventSpec,
   GroupSpec,
-  OwnInvariant,
   ProcessSpec,
   TopicSpec,
 } from './setup.js';
@@ -39,7 +39,7 @@ export interface BranchSpec {
   readonly groups: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];
-  readonly ownInvariants: readonly OwnInvariant[];
+  readonly ownInvariants: readonly CustomInvariantSpec[];
   readonly steps: readonly Step[];
   readonly end: StateExpectation;
 }

@@ -3,12 +3,12 @@ import type { Operation, Outcome } from '../model/names.js';
 import type { Request } from '../programs/ports.js';
 
 /** The nth operation of a name within a step, counting from 1. */
-export interface Place {
+export interface OperationOccurrence {
   readonly operation: Operation;
   readonly occurrence: number;
 }
 
-export interface ScheduledFault extends Place {
+export interface ScheduledFault extends OperationOccurrence {
   readonly fault: Fault;
 }
 
@@ -22,7 +22,7 @@ export type ScheduledStep = {
   | {
       readonly run: string;
       /** Pauses before this operation, or runs until idle. If absent, runs to the end of the unit of work. */
-      readonly until?: Place | 'idle';
+      readonly until?: OperationOccurrence | 'idle';
       readonly request?: Request;
       readonly faults?: readonly ScheduledFault[];
       /** The last outcome that the process is expected to reach in this step. */

@@ -39,7 +39,7 @@ export interface SeedRows {
 }
 
 /** An invariant that the scenario defines: a query on the committed state that must return no rows. */
-export interface OwnInvariant {
+export interface CustomInvariantSpec {
   readonly name: string;
   readonly line: number;
   readonly database: string;
@@ -86,7 +86,7 @@ export interface ProcessSpec {
   /** Named in the scenario, or implied by the knobs. */
   readonly variant: string;
   readonly database: string | null;
-  readonly reader: ConsumerSpec | null;
+  readonly consumer: ConsumerSpec | null;
   /** The topic that it writes to. */
   readonly topic: string | null;
   readonly producer: ConfigValues;
@@ -99,7 +99,7 @@ export interface ActorSpec {
   readonly name: string;
   /** Maps session names to databases. The default session has the name ''. */
   readonly sessions: Readonly<Record<string, string>>;
-  readonly reader: ConsumerSpec | null;
+  readonly consumer: ConsumerSpec | null;
   readonly producer: ConfigValues;
   /** Its memory at the start and after each restart. */
   readonly memory: Readonly<Record<string, string | null>>;

@@ -1,6 +1,6 @@
 import type { Instant } from '../base/time.js';
 import type { Fault } from '../model/fault.js';
-import type { ItemRead, ItemWritten } from '../model/item.js';
+import type { ItemRead, ItemWrite } from '../model/item.js';
 import type { ActorStep, InvariantName, Operation, Outcome, ResetPolicy, WorldStep } from '../model/names.js';
 import type { RowChange, SentSql, SqlValue, TableInfo } from '../model/sql.js';
 import type { LocalText, Quiz } from '../model/text.js';
@@ -219,7 +219,7 @@ export interface OperationDone {
   /** Present only for PostgreSQL operations. */
   readonly sql?: SentSql;
   /** The item that the operation wrote on the server, if any. */
-  readonly writes?: ItemWritten;
+  readonly writes?: ItemWrite;
   /** The result of reading an item. Absent if the step names no item or the client got no reply. */
   readonly reads?: ItemRead;
   readonly fault: Fault | null;

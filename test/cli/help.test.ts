@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { commandLine } from '../../src/cli/program.js';
+import { createCommandLine } from '../../src/cli/program.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { cli } from '../support/cli.js';
 
-const commands = commandLine(() => {}).commands.map((command) => [command.name()]);
+const commands = createCommandLine(() => {}).commands.map((command) => [command.name()]);
 const cyrillic = /\p{sc=Cyrillic}/u;
 
 describe.each([[], ...commands].map((command) => [command]))('the help of inbox-sim %j', (command) => {

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { progressFile } from '../../src/cli/progress.js';
+import { openProgressFile } from '../../src/cli/progress.js';
 import { cli, inFolder } from '../support/cli.js';
 import { OnTerminal } from '../support/pty.js';
 import { SimulatedTerminal } from '../support/terminal.js';
@@ -59,7 +59,7 @@ describe('inbox-sim alone', () => {
       await terminal.shown(/Что будем делать\?[\s\S]*↑ ↓/);
       terminal.choose(entries.quit);
       await terminal.ended;
-      expect(progressFile({ XDG_STATE_HOME: cwd }).read()).toEqual({ done: [], last: null, lang: 'ru' });
+      expect(openProgressFile({ XDG_STATE_HOME: cwd }).read()).toEqual({ done: [], last: null, lang: 'ru' });
       const list = new SimulatedTerminal(['list'], { cwd });
       await list.ended;
       expect(list.raw).toContain('Одно событие приходит дважды');
@@ -114,7 +114,7 @@ test.each([
   await inFolder(async (folder) => {
     mkdirSync(join(folder, 'inbox-sim'));
     spoil(join(folder, 'inbox-sim/progress.json'));
-    const progress = progressFile({ XDG_STATE_HOME: folder });
+    const progress = openProgressFile({ XDG_STATE_HOME: folder });
     expect(progress.read()).toEqual({ done: [], last: null });
     const next = { done: ['duplicate-900'], last: 'duplicate-900' };
     progress.write(next);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/app/errors.js';
-import { languageOf, surfaceOf } from '../../src/cli/terminal/terminal.js';
+import { displayOf, languageOf } from '../../src/cli/terminal/terminal.js';
 
 /** As much of a stream as the decision needs. */
 function stream(part: { isTTY?: boolean; columns?: number; depth?: number }): NodeJS.WriteStream {
@@ -38,7 +38,7 @@ describe('width and colour', () => {
     ['a pipe with FORCE_COLOR', pipe, { FORCE_COLOR: '1' }, false, { columns: 80, color: 1 }],
     ['a file, on a terminal', terminal, { FORCE_COLOR: '1' }, true, { columns: 80, color: 0 }],
   ])('%s', (_, to, environment, toFile, expected) => {
-    expect(surfaceOf(to, environment, toFile)).toEqual(expected);
+    expect(displayOf(to, environment, toFile)).toEqual(expected);
   });
 });
 

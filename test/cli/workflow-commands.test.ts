@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withoutCommands } from '../../src/report/text/visible.js';
+import { escapeCiCommands } from '../../src/report/text/visible.js';
 import { cli, inFolder } from '../support/cli.js';
 
 test.each([
@@ -10,7 +10,7 @@ test.each([
   ['a ##[error]x', 'a ##\\u{5b}error]x'],
   ['::1 is an address, a::text a cast, ##[ nothing', '::1 is an address, a::text a cast, ##[ nothing'],
 ])('%j is no command to the runner of a CI job', (text, shown) => {
-  expect(withoutCommands(text)).toBe(shown);
+  expect(escapeCiCommands(text)).toBe(shown);
 });
 
 test('a message of several lines stays within the command that marks its line', async () => {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { traceDocument } from '../../src/report/json.js';
 import { renderSnapshot } from '../../src/report/snapshot.js';
-import { readableText } from '../../src/scenario/readable-text.js';
+import { normalizeSource } from '../../src/scenario/readable-text.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { playScenario } from '../../src/suite/play.js';
 import { compactJson } from '../support/compact-json.js';
@@ -20,7 +20,7 @@ beforeAll(async () => {
 afterAll(() => Promise.all([server.close(), embedded.close()]));
 
 function stored(path: string): string {
-  return readableText(readFileSync(new URL(path, import.meta.url), 'utf8'));
+  return normalizeSource(readFileSync(new URL(path, import.meta.url), 'utf8'));
 }
 
 const programsPlayed = new Set<string>();

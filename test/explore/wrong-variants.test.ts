@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { usualFaults } from '../../src/cli/commands/explore/explore-flags.js';
+import { defaultFaults } from '../../src/cli/commands/explore/explore-flags.js';
 import type { Exploration } from '../../src/explore/explore.js';
 import type { Bound } from '../../src/explore/search/bound.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
@@ -39,7 +39,7 @@ interface Case extends Broken {
   readonly schedules?: number;
 }
 
-const oneFault: Bound = { faults: usualFaults, maxFaults: 1, crashes: 1 };
+const oneFault: Bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
 /** Enough where several processes meet in many ways, one of which breaks them. */
 const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
 

@@ -41,7 +41,7 @@ test.each<[string, (trace: TraceBuilder) => unknown, Verdict]>([
   const trace = new TraceBuilder();
   write(trace);
   const watch = new InvariantMonitor(['effect-once'], [{ name: 'no-debt', message }]);
-  for (const event of trace.events) watch.see(event);
+  for (const event of trace.events) watch.observe(event);
   expect(watch.verdicts()).toEqual([
     { name: 'effect-once', applies: true, ...notExercised },
     { name: 'no-debt', applies: true, ...verdict },
@@ -51,7 +51,7 @@ test.each<[string, (trace: TraceBuilder) => unknown, Verdict]>([
 test('an invariant of the scenario shows its first rows, as many as there are pieces of evidence', () => {
   const watch = new InvariantMonitor([], [{ name: 'no-debt', message }]);
   const rows = Array.from({ length: limits.evidencePieces + 1 }, (_, index) => [String(index), null]);
-  for (const event of answer(new TraceBuilder().step(), rows).events) watch.see(event);
+  for (const event of answer(new TraceBuilder().step(), rows).events) watch.observe(event);
   expect(watch.verdicts()[0]?.evidence).toEqual(
     rows.slice(0, limits.evidencePieces).map(([id]) => found(`id=${id}, note=NULL`)),
   );

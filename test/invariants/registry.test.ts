@@ -26,7 +26,7 @@ describe('a watch', () => {
     const watch = new InvariantMonitor(['no-lost-event']);
     const said: string[] = [];
     for (const event of new TraceBuilder().step().record('e1').commit(1).pair('e1').events) {
-      watch.see(event);
+      watch.observe(event);
       said.push(`${event.kind}: ${watch.verdicts()[0]?.verdict}`);
     }
     expect(said).toEqual([

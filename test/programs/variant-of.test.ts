@@ -3,7 +3,7 @@ import { present } from '../../src/base/assert.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { KnobValues } from '../../src/programs/knob.js';
 import { programs } from '../../src/programs/registry.js';
-import { otherVariant, setVariant } from '../../src/programs/variant-of.js';
+import { resolveVariant, switchVariant } from '../../src/programs/variant-of.js';
 
 const relay = present(
   programs.find(({ name }) => name === 'relay'),
@@ -29,21 +29,21 @@ describe('a variant and its knobs', () => {
     ],
     ['xmin', { strategy: 'flag' }, 'after-ack', true, {}],
   ])('%s with %j is %s', (name, given, variant, correct, knobs) => {
-    const set = setVariant(relay, name, given);
+    const set = resolveVariant(relay, name, given);
     expect([set.variant.name, set.variant.correct, set.knobs]).toEqual([variant, correct, { ...initial, ...knobs }]);
   });
 
   test('several variants in one bring what each of them brings', () => {
-    const { variant } = setVariant(relay, null, { strategy: 'xmin', mark: 'on-enqueue' });
+    const { variant } = resolveVariant(relay, null, { strategy: 'xmin', mark: 'on-enqueue' });
     const [onEnqueue, xmin] = ['on-enqueue', 'xmin'].map((name) => relay.variants.find((each) => each.name === name));
     expect(variant.addition).toBe(xmin?.addition);
     expect(variant.summary.en).toBe(`${onEnqueue?.summary.en}; ${xmin?.summary.en}`);
   });
 
   test('another variant takes the place of what makes the own one, and leaves the rest', () => {
-    const other = otherVariant(relay, 'claim', { strategy: 'xmin', mark: 'before-send', batch: '7' });
+    const other = switchVariant(relay, 'claim', { strategy: 'xmin', mark: 'before-send', batch: '7' });
     expect([other?.variant.name, other?.knobs]).toEqual(['claim', { ...initial, strategy: 'claim', batch: '7' }]);
-    expect(otherVariant(relay, 'inbox', {})).toBeNull();
+    expect(switchVariant(relay, 'inbox', {})).toBeNull();
   });
 });
 

@@ -5,11 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { filesBeside } from '../../src/app/scenario-files.js';
 import { toScenarioResult } from '../../src/app/scenario-result.js';
-import { progressFile } from '../../src/cli/progress.js';
+import { openProgressFile } from '../../src/cli/progress.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { renderJson } from '../../src/report/json.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { readableText } from '../../src/scenario/readable-text.js';
+import { normalizeSource } from '../../src/scenario/readable-text.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { caseOf, caseOfVariant } from '../../src/suite/cases.js';
 import { compareSnapshot, type SnapshotFile } from '../../src/suite/snapshot.js';
@@ -29,7 +29,7 @@ function pathOf(file: string): string {
 
 /** As a release printed it; Git may have written other line ends. */
 function original(file: string): string {
-  return readableText(readFileSync(pathOf(file), 'utf8'));
+  return normalizeSource(readFileSync(pathOf(file), 'utf8'));
 }
 
 /** What a stored file holds once its corrections are made. */
@@ -82,7 +82,7 @@ describe.each(releases)('what users have stored of release %s', (release, digest
       const path = join(folder, 'inbox-sim', 'progress.json');
       mkdirSync(join(folder, 'inbox-sim'));
       writeFileSync(path, stored(`${release}/progress.json`));
-      const file = progressFile({ XDG_STATE_HOME: folder });
+      const file = openProgressFile({ XDG_STATE_HOME: folder });
       const progress = file.read();
       expect(progress).toEqual({ done: ['duplicate-900', 'two-events-901'], last: 'commit-lost-in-network' });
       writeFileSync(path, '');

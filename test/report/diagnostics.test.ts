@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { DIAGNOSTIC_CODES, type Diagnostic, isWarning } from '../../src/model/diagnostic.js';
 import type { Expected } from '../../src/model/expected.js';
-import { NAMED, PLAIN_EXPECTATIONS } from '../../src/model/expected.js';
+import { NAME_KINDS, PLAIN_EXPECTATIONS } from '../../src/model/expected.js';
 import { REFUSAL_CODES } from '../../src/model/refusal.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { diagnosticWordings, renderDiagnostics } from '../../src/report/diagnostics.js';
@@ -10,12 +10,12 @@ import { renderValidation } from '../../src/report/validation.js';
 import { parts as english } from '../../src/report/wording/en/diagnostic-parts.js';
 import { parts as russian } from '../../src/report/wording/ru/diagnostic-parts.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { readableText } from '../../src/scenario/readable-text.js';
+import { normalizeSource } from '../../src/scenario/readable-text.js';
 import { scenarioAround } from '../support/example.js';
 
 /** What is said of the wrong example of a code, without the frame. */
 function saidOf(code: Diagnostic['code'], language: 'en' | 'ru'): string {
-  const text = readableText(scenarioAround(diagnosticExamples[code].wrong));
+  const text = normalizeSource(scenarioAround(diagnosticExamples[code].wrong));
   const loaded = loadScenario(text);
   const all = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
   return renderDiagnostics(
@@ -152,7 +152,7 @@ test('whatever can be expected is worded in both languages, differently', () => 
     if (expected === 'offset' || expected === 'database-table') continue;
     expect(russian.expected(expected), JSON.stringify(expected)).toMatch(/\p{sc=Cyrillic}/u);
   }
-  for (const named of NAMED)
+  for (const named of NAME_KINDS)
     expect(english.named[named]).not.toBe(russian.named[named] === 'partition' ? '' : russian.named[named]);
   for (const code of REFUSAL_CODES) {
     const { why, instead } = diagnosticWordings.ru.refusals[code];

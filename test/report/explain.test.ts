@@ -72,7 +72,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   test('the list has every name once', () => {
     const list = renderTermList(language, 80);
     const inOneLine = list.replaceAll(/\n +/g, ' ');
-    for (const { called } of termsIn(language)) expect(inOneLine).toContain(called);
+    for (const { displayName: called } of termsIn(language)) expect(inOneLine).toContain(called);
     for (const columns of [40, 80]) {
       const lines = renderTermList(language, columns).split('\n');
       expect(lines.filter((line) => widthOf(line) > columns)).toEqual([]);
@@ -81,7 +81,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 });
 
 test('no text of one language has been left in the other', () => {
-  for (const { name, paragraphs, called } of termsIn('en'))
+  for (const { name, paragraphs, displayName: called } of termsIn('en'))
     expect(paragraphs.join() + called, name).not.toMatch(/\p{sc=Cyrillic}/u);
   for (const { name, paragraphs } of termsIn('ru')) {
     for (const text of paragraphs) expect(text, name).toMatch(/\p{sc=Cyrillic}/u);
@@ -104,7 +104,7 @@ test('a term is found by its name, its words and its Russian name', () => {
 });
 
 test('another name of a term leads to nothing else', () => {
-  for (const { name, also } of termsIn('en'))
+  for (const { name, otherNames: also } of termsIn('en'))
     for (const other of also) expect(findTerms(other, 'en'), other).toEqual(findTerms(name, 'en'));
 });
 

@@ -6,7 +6,7 @@ import { LANGUAGES } from '../../src/model/text.js';
 import { renderDiagnostics } from '../../src/report/diagnostics.js';
 import { renderScript } from '../../src/report/script.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { readableText } from '../../src/scenario/readable-text.js';
+import { normalizeSource } from '../../src/scenario/readable-text.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { everyWord } from '../support/every-word.js';
 import { smallWorld } from '../support/play.js';
@@ -14,7 +14,7 @@ import { smallWorld } from '../support/play.js';
 /** Loads `source`, shows whatever comes of it, and says what is not as it always has to be. */
 function broken(source: string): string[] {
   const loaded = loadScenario(source, () => ({ text: 'CREATE TABLE in_a_file(id int)' }));
-  const text = readableText(source);
+  const text = normalizeSource(source);
   const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
   const wrong = diagnostics.flatMap(({ code, span: { start, end } }) => [
     ...(DIAGNOSTIC_CODES.includes(code) ? [] : [`no code: ${code}`]),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
 import { diagnosticSentence } from '../../src/report/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { readableText } from '../../src/scenario/readable-text.js';
+import { normalizeSource } from '../../src/scenario/readable-text.js';
 
 /** A scenario that is right until a test changes `from` into `to`. */
 const right = `id: right
@@ -22,7 +22,7 @@ steps:
 /** What is wrong with a text: each code, and the piece of the text that it points at. */
 function faultsOf(source: string): string[] {
   const loaded = loadScenario(source);
-  const text = readableText(source);
+  const text = normalizeSource(source);
   const all = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
   return all.map((diagnostic) => {
     const what = diagnostic.code === 'yaml-syntax' ? diagnostic.args.problem : diagnostic.code;

@@ -19,7 +19,7 @@ test('a setting has the type that it has in Kafka, and durations may be written 
     text('retention.ms: 30d, retention.bytes: -1', 'enable.auto.commit: true, group.instance.id: 7'),
   );
   expect(topics[0]?.config).toEqual({ 'retention.ms': 2_592_000_000, 'retention.bytes': -1 });
-  expect(actors[0]?.reader?.config).toEqual({ 'enable.auto.commit': true, 'group.instance.id': '7' });
+  expect(actors[0]?.consumer?.config).toEqual({ 'enable.auto.commit': true, 'group.instance.id': '7' });
 });
 
 type Row = readonly [topic: string, consumer: string, at: string, english: string, russian: string];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { loadScenario } from '../../src/scenario/load.js';
-import { scenarioText } from '../../src/scenario/scenario-text.js';
+import { generateScenarioYaml } from '../../src/scenario/scenario-text.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { scenarioOf } from '../support/play.js';
 
@@ -10,7 +10,7 @@ function free(id: string, branch: string | null, processes: number) {
   const scenario = scenarioOf(source);
   const world = { source, scenario, branch, variant: null, processes };
   const story = { id, title: scenario.title, teaches: scenario.teaches, steps: [], without: {}, end: {} };
-  const text = scenarioText(world, story);
+  const text = generateScenarioYaml(world, story);
   const loaded = loadScenario(text);
   return { scenario, text, loaded };
 }

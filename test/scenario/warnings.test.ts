@@ -3,7 +3,7 @@ import { WARNING_CODES } from '../../src/model/diagnostic.js';
 import { programs } from '../../src/programs/registry.js';
 import { renderDiagnostics } from '../../src/report/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { mostInUnit } from '../../src/scenario/unit-operations.js';
+import { maxSendsInUnit } from '../../src/scenario/unit-operations.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { scenarioAround } from '../support/example.js';
 
@@ -216,11 +216,11 @@ test('warnings wait until there are no errors', () => {
 });
 
 test('how often each variant of history sends each operation in one unit of work, at most', () => {
-  const reader = { group: 'g', partitions: [0], config: {} };
+  const consumer = { group: 'g', partitions: [0], config: {} };
   const most = programs.slice(0, 1).flatMap(({ name: program, variants }) =>
     variants.map(({ name: variant }) => {
-      const spec = { name: 'p', program, variant, database: 'd', reader, topic: null, producer: {}, knobs: {} };
-      return [variant, ...operations.map((operation) => mostInUnit(spec, operation))];
+      const spec = { name: 'p', program, variant, database: 'd', consumer, topic: null, producer: {}, knobs: {} };
+      return [variant, ...operations.map((operation) => maxSendsInUnit(spec, operation))];
     }),
   );
   expect(most).toEqual([

@@ -1,9 +1,9 @@
 import { type Exploration, type ExploreOptions, explore } from '../../src/explore/explore.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
-import type { FreeWorld } from '../../src/scenario/scenario-text.js';
+import type { BaseScenario } from '../../src/scenario/scenario-text.js';
 import { scenarioOf } from './play.js';
 
-export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Partial<Omit<FreeWorld, 'source'>> {
+export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Partial<Omit<BaseScenario, 'source'>> {
   /** How many are played at most. */
   readonly schedules?: number;
 }

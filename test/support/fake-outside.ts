@@ -1,6 +1,12 @@
 import { eventIdOf, type NewRecord } from '../../src/model/record.js';
 import type { SqlResult } from '../../src/model/sql.js';
-import { type CommittedRows, KafkaError, type OutboxRow, type Ports, SqlError } from '../../src/programs/ports.js';
+import {
+  type CommittedTransaction,
+  KafkaError,
+  type OutboxRow,
+  type Ports,
+  SqlError,
+} from '../../src/programs/ports.js';
 
 /** What goes wrong, by the name of the call and which of them, from 1: `produce 2`. */
 export type Failing = readonly string[];
@@ -9,7 +15,7 @@ export interface OutsideScript {
   /** What each poll finds, one after another; then nothing. */
   readonly polls?: readonly (readonly OutboxRow[])[];
   /** What each read of the stream finds, one after another; then nothing. */
-  readonly reads?: readonly (readonly CommittedRows[])[];
+  readonly reads?: readonly (readonly CommittedTransaction[])[];
   readonly requests?: readonly Readonly<Record<string, string>>[];
   /** Whether `saveOrder` and `tryInbox` find that nothing is there yet; true unless said. */
   readonly isNew?: boolean;

@@ -245,7 +245,7 @@ export class TraceBuilder {
   /** What one invariant says about everything written so far. */
   verdict(name: InvariantName): Verdict {
     const watch = new InvariantMonitor([name]);
-    for (const event of this.events) watch.see(event);
+    for (const event of this.events) watch.observe(event);
     const [judged] = watch.verdicts();
     if (!judged) throw new Error(`${name} is no invariant`);
     return { verdict: judged.verdict, evidence: judged.evidence, furtherEvidence: judged.furtherEvidence };

@@ -4,7 +4,7 @@ import { explainWordings, findTerms, knownNames } from '../../report/explain/ter
 import { visible } from '../../report/text/visible.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
 import { standardOutput } from '../output.js';
-import { languageOf, surfaceOf } from '../terminal/terminal.js';
+import { displayOf, languageOf } from '../terminal/terminal.js';
 
 export interface ExplainFlags {
   readonly lang?: string;
@@ -16,7 +16,7 @@ export interface ExplainFlags {
  */
 export async function explain(words: readonly string[], flags: ExplainFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  const { columns } = surfaceOf(process.stdout, process.env, false);
+  const { columns } = displayOf(process.stdout, process.env, false);
   const name = words.join(' ').trim();
   const output = standardOutput(process.stdout);
   if (name === '') output.write(renderTermList(lang, columns));

@@ -1,7 +1,7 @@
 import { catalogue } from '../../app/catalogue.js';
 import { renderCatalogue, renderCatalogueJson } from '../../report/catalogue.js';
 import { standardOutput } from '../output.js';
-import { languageOf, surfaceOf } from '../terminal/terminal.js';
+import { displayOf, languageOf } from '../terminal/terminal.js';
 
 export interface ListFlags {
   readonly format: 'text' | 'json';
@@ -11,7 +11,7 @@ export interface ListFlags {
 /** Prints the lessons in course order. */
 export async function list(flags: ListFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  const display = surfaceOf(process.stdout, process.env, false);
+  const display = displayOf(process.stdout, process.env, false);
   const entries = catalogue();
   const output = standardOutput(process.stdout);
   output.write(flags.format === 'json' ? renderCatalogueJson(entries, lang) : renderCatalogue(entries, lang, display));

@@ -6,7 +6,7 @@ import type { CatalogueEntry } from '../../report/catalogue.js';
 import { course } from '../../report/lesson-order.js';
 import { exitCodes } from '../exit-codes.js';
 import { ignoreCtrlCDuring } from '../interrupt.js';
-import { inMemoryProgress, type ProgressStore, progressFile } from '../progress.js';
+import { inMemoryProgress, openProgressFile, type ProgressStore } from '../progress.js';
 import { PromptCancelled } from '../terminal/prompt-cancelled.js';
 import { type Choice, createPrompter, type Prompter } from '../terminal/prompter.js';
 import { languageOf } from '../terminal/terminal.js';
@@ -20,7 +20,7 @@ export interface MenuFlags {
 
 /** Runs the interactive menu. Returns the exit code. */
 export async function menu(flags: MenuFlags): Promise<number> {
-  const progress = flags.progress ? progressFile(process.env) : inMemoryProgress();
+  const progress = flags.progress ? openProgressFile(process.env) : inMemoryProgress();
   const lang = languageOf(flags.lang, process.stdout, process.env, progress);
   setLanguage(lang);
   const plain = flags.plain === true;
@@ -65,7 +65,7 @@ class Menu {
       { value: async () => this.#switchLanguage(this.lang === 'en' ? 'ru' : 'en'), name: texts.language },
       { value: () => false, name: texts.quit },
     ];
-    const message = `${texts.what} (${texts.done(this.#lessons.filter(({ id }) => done.includes(id)).length, this.#lessons.length)})`;
+    const message = `${texts.mainPrompt} (${texts.done(this.#lessons.filter(({ id }) => done.includes(id)).length, this.#lessons.length)})`;
     const action = await this.prompter.choose(message, choices);
     return (await action()) !== false;
   }
@@ -114,9 +114,9 @@ class Menu {
   }
 
   async #openLesson({ id, title }: CatalogueEntry): Promise<void> {
-    const { how, ways, back } = words().menu;
-    const all = (Object.keys(ways) as LessonMode[]).map((mode) => ({ value: mode, name: ways[mode] }));
-    const mode = await this.prompter.choose<LessonMode | null>(how(title[this.lang]), [
+    const { whichMode, modes, back } = words().menu;
+    const all = (Object.keys(modes) as LessonMode[]).map((mode) => ({ value: mode, name: modes[mode] }));
+    const mode = await this.prompter.choose<LessonMode | null>(whichMode(title[this.lang]), [
       ...all,
       { value: null, name: back },
     ]);

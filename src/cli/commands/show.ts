@@ -2,7 +2,7 @@ import { readScenario } from '../../app/scenario-files.js';
 import { renderScript } from '../../report/script.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
-import { languageOf, surfaceOf } from '../terminal/terminal.js';
+import { displayOf, languageOf } from '../terminal/terminal.js';
 import { loadAndWarn } from './load.js';
 
 export interface ShowFlags {
@@ -12,7 +12,7 @@ export interface ShowFlags {
 /** Writes a scenario as a script, without running it. */
 export async function show(target: string, flags: ShowFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  const { columns } = surfaceOf(process.stdout, process.env, false);
+  const { columns } = displayOf(process.stdout, process.env, false);
   const output = standardOutput(process.stdout);
   const { scenario } = await loadAndWarn(readScenario(target), lang);
   output.write(await withoutSignalHandlers(() => renderScript(scenario, lang, columns)));

@@ -3,13 +3,13 @@ import { parseFile } from '../../app/load.js';
 import { readScenario } from '../../app/scenario-files.js';
 import { visible } from '../../report/text/visible.js';
 import {
-  type CheckedFile,
-  isRight,
+  isValid,
   renderValidation,
   renderValidationJson,
+  type ValidatedFile,
   warningCount,
 } from '../../report/validation.js';
-import { readableText } from '../../scenario/readable-text.js';
+import { normalizeSource } from '../../scenario/readable-text.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
@@ -33,16 +33,16 @@ export async function validate(paths: readonly string[], flags: ValidateFlags): 
       : renderValidation(files, lang, diagnosticLayoutOf(process.stdout, process.env)),
   );
   await output.finish();
-  const isValid = files.every(isRight) && !(flags.strict && warningCount(files) > 0);
-  return isValid ? exitCodes.success : exitCodes.usage;
+  const passes = files.every(isValid) && !(flags.strict && warningCount(files) > 0);
+  return passes ? exitCodes.success : exitCodes.usage;
 }
 
-function validateFile(target: string): CheckedFile {
+function validateFile(target: string): ValidatedFile {
   try {
     const { path, name, text } = readScenario(target);
     const loaded = parseFile({ path, text });
     const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
-    return { file: name, text: readableText(text), diagnostics, problem: null };
+    return { file: name, text: normalizeSource(text), diagnostics, problem: null };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { file: visible(target), text: '', diagnostics: [], problem: error.message };

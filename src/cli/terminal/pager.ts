@@ -5,7 +5,7 @@ import { wordings } from '../../report/wording/wordings.js';
 import { exitCodes } from '../exit-codes.js';
 import type { Output } from '../output.js';
 import { PromptCancelled } from './prompt-cancelled.js';
-import { isInCi, surfaceOf } from './terminal.js';
+import { displayOf, isInCi } from './terminal.js';
 
 type Move = 'next' | 'back' | 'all' | 'quit';
 
@@ -33,7 +33,7 @@ export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Lan
   const { stdin, stdout, env } = process;
   if (!pager || plain || format !== 'text' || out !== undefined) return null;
   if (!(stdin.isTTY && stdout.isTTY && stdout.rows > 0) || isInCi(env) || env.TERM === 'dumb') return null;
-  const { color, columns } = surfaceOf(stdout, env, false);
+  const { color, columns } = displayOf(stdout, env, false);
   // A prompt that wraps could not be erased.
   return paintFor(color).prompt(wordings[lang].story.pager.keys.slice(0, columns - 1));
 }

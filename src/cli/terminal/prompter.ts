@@ -29,9 +29,9 @@ const menuLines = 12;
 
 const menuPrompter: Prompter = {
   choose: <T>(message: string, all: readonly Choice<T>[], defaultValue?: T | null) => {
-    const { keys, notNow } = words().talk;
+    const { keys, unavailable } = words().prompts;
     const choices = all.map(({ disabled, ...choice }) => ({ ...choice, disabled: disabled ? `(${disabled})` : false }));
-    const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: notNow } };
+    const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: unavailable } };
     const first = defaultValue == null ? {} : { default: defaultValue as NoInfer<T> };
     const config = { message, choices, theme, pageSize: menuLines, loop: false, ...first };
     return runPrompt((context) => select<T>(config, context));
@@ -67,7 +67,7 @@ class LinePrompter implements Prompter {
     const enabled = choices.filter(({ disabled }) => !disabled);
     const listed = enabled.map(({ name }, index) => `${index + 1} ${name}`);
     const isNumber = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabled.length;
-    const { number, notNow } = words().talk;
+    const { number, unavailable } = words().prompts;
     const first = Math.max(
       0,
       enabled.findIndex(({ value }) => value === defaultValue),
@@ -75,7 +75,7 @@ class LinePrompter implements Prompter {
     const answer = await this.input(
       [message, ...listed, number(enabled.length)].join('\n'),
       String(first + 1),
-      (text) => (isNumber(text) ? null : notNow),
+      (text) => (isNumber(text) ? null : unavailable),
     );
     const chosen = enabled[Number(answer) - 1];
     if (!chosen) throw new PromptCancelled(exitCodes.success);

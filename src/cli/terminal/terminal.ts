@@ -2,8 +2,8 @@ import type { ColorSupportLevel } from 'chalk';
 import { UsageError } from '../../app/errors.js';
 import { limits } from '../../base/limits.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
-import type { DiagnosticPlace } from '../../report/diagnostics.js';
-import { type ProgressStore, progressFile } from '../progress.js';
+import type { DiagnosticLayout } from '../../report/diagnostics.js';
+import { openProgressFile, type ProgressStore } from '../progress.js';
 
 /** The width and colour support of an output. For pipes and files they are the same on every machine. */
 export interface Display {
@@ -16,7 +16,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 const defaultColumns = 80;
 
 /** Pass `toFile` if the output goes to a file instead of `stream`. */
-export function surfaceOf(stream: NodeJS.WriteStream, environment: Environment, toFile: boolean): Display {
+export function displayOf(stream: NodeJS.WriteStream, environment: Environment, toFile: boolean): Display {
   const isTerminal = stream.isTTY === true && !toFile;
   return {
     columns: isTerminal && stream.columns > 0 ? Math.min(stream.columns, limits.widestColumns) : defaultColumns,
@@ -25,8 +25,8 @@ export function surfaceOf(stream: NodeJS.WriteStream, environment: Environment, 
 }
 
 /** Diagnostics wrap only on a terminal, so that a script gets each message on one line. */
-export function diagnosticLayoutOf(stream: NodeJS.WriteStream, environment: Environment): DiagnosticPlace {
-  return { columns: surfaceOf(stream, environment, false).columns, wraps: stream.isTTY === true };
+export function diagnosticLayoutOf(stream: NodeJS.WriteStream, environment: Environment): DiagnosticLayout {
+  return { columns: displayOf(stream, environment, false).columns, wraps: stream.isTTY === true };
 }
 
 /** FORCE_COLOR overrides NO_COLOR, and both override the terminal's capabilities. */
@@ -62,5 +62,5 @@ export function languageOf(
   const { LC_ALL, LC_MESSAGES, LANG } = environment;
   // Container images set LC_ALL=C.UTF-8 for its encoding; it names no language.
   const locale = [LC_ALL, LC_MESSAGES, LANG].find((each) => each && !/^C\.utf-?8$/i.test(each));
-  return (progress ?? progressFile(environment)).read().lang ?? (locale?.startsWith('ru') ? 'ru' : 'en');
+  return (progress ?? openProgressFile(environment)).read().lang ?? (locale?.startsWith('ru') ? 'ru' : 'en');
 }

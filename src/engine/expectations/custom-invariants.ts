@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.js';
 import type { Database } from '../../postgres/ports.js';
-import type { OwnInvariant } from '../../scenario/setup.js';
+import type { CustomInvariantSpec } from '../../scenario/setup.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
 import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
 
@@ -12,7 +12,7 @@ const readOnly = '25006';
  * undo everything, for example `nextval()`.
  * @throws ScenarioFailed if PostgreSQL rejects the statement, or if it is not a query.
  */
-export async function queryInvariant(invariant: OwnInvariant, database: Database): Promise<QueryAnswered> {
+export async function queryInvariant(invariant: CustomInvariantSpec, database: Database): Promise<QueryAnswered> {
   const session = database.session(`invariant ${invariant.name}`);
   await session.execute('BEGIN READ ONLY');
   const { answer, transaction } = await session.execute(invariant.sql);

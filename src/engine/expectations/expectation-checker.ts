@@ -2,10 +2,10 @@ import { isoInstant } from '../../base/time.js';
 import { lsnText } from '../../model/lsn.js';
 import type { SqlValue } from '../../model/sql.js';
 import {
-  type Announcement,
-  announcedFor,
-  type ExpectedOfPartition,
+  type ExpectedPartitionValue,
   type ExpectedRecord,
+  type ExpectedViolations,
+  expectedViolationsFor,
   type StateExpectation,
 } from '../../scenario/expectation.js';
 import type { Expectation } from '../../trace/event.js';
@@ -22,13 +22,13 @@ type Comparison = Omit<Expectation, 'kind' | 'met'>;
  */
 export class ExpectationChecker {
   readonly #checksAll: boolean;
-  readonly #finalViolations: Announcement | null;
+  readonly #finalViolations: ExpectedViolations | null;
 
   constructor(
     readonly recorder: Recorder,
     readonly variant: string | undefined,
     defaultVariant: string | undefined,
-    end: Announcement | null,
+    end: ExpectedViolations | null,
   ) {
     this.#checksAll = variant === defaultVariant || !this.#namesVariant(end);
     this.#finalViolations = end;
@@ -83,14 +83,14 @@ export class ExpectationChecker {
     if (violates) this.#checkViolations(violates);
   }
 
-  #namesVariant(violations: Announcement | null): boolean {
+  #namesVariant(violations: ExpectedViolations | null): boolean {
     return this.variant !== undefined && Object.hasOwn(violations?.byVariant ?? {}, this.variant);
   }
 
-  #checkViolations(violations: Announcement): void {
+  #checkViolations(violations: ExpectedViolations): void {
     // For a variant listed in the final `violates`, an earlier `violates` applies only if it lists the variant too.
     if (!this.#checksAll && violations !== this.#finalViolations && !this.#namesVariant(violations)) return;
-    const expected = announcedFor(violations, this.variant);
+    const expected = expectedViolationsFor(violations, this.variant);
     const found = this.recorder.watch.verdicts().filter(({ verdict }) => verdict === 'violated');
     this.#emit({
       line: violations.line,
@@ -102,7 +102,7 @@ export class ExpectationChecker {
 
   #comparePartition(
     quantity: string,
-    { line, group, topic, partition, value }: ExpectedOfPartition,
+    { line, group, topic, partition, value }: ExpectedPartitionValue,
     found: number | null,
   ): void {
     this.compare(line, `${quantity} of ${group} in ${topic}-${partition}`, [printNumber(value)], [printNumber(found)]);

@@ -1,4 +1,4 @@
-import type { ItemRead, ItemWritten } from '../../model/item.js';
+import type { ItemRead, ItemWrite } from '../../model/item.js';
 import type { ReadsItem, WritesItem } from '../../scenario/scenario.js';
 import type { ClientView, OperationResult, ServerView } from '../../trace/event.js';
 import { evaluate, type Scope } from '../participants/memory.js';
@@ -6,7 +6,7 @@ import type { ServerResult } from './server-call.js';
 
 /** The evaluated `writes` and `reads` of a step, for the invariants read-your-writes and monotonic-reads. */
 export interface ItemAccess {
-  readonly writes: ItemWritten | null;
+  readonly writes: ItemWrite | null;
   readonly reads: { readonly item: string; readonly key: string | null; readonly value: string | null } | null;
 }
 
@@ -33,7 +33,7 @@ export function itemAccessResult(
   client: ClientView,
   server: ServerView,
   result: ServerResult | null,
-): { readonly writes?: ItemWritten; readonly reads?: ItemRead } {
+): { readonly writes?: ItemWrite; readonly reads?: ItemRead } {
   if (!result || result.failure || result.inTransaction || server !== 'done') return {};
   const { summary } = result;
   // COMMIT of an aborted transaction returns the tag ROLLBACK.

@@ -34,7 +34,7 @@ export abstract class Participant<L extends Life> {
     readonly group: GroupSpec | null,
   ) {
     this.name = spec.name;
-    this.#consumerSpec = spec.reader;
+    this.#consumerSpec = spec.consumer;
   }
 
   /** Whether the participant waits for a reply, frozen or not. */

@@ -6,7 +6,7 @@ import type { SqlResult } from '../../model/sql.js';
 import {
   type ChangeStream,
   type Clock,
-  type CommittedRows,
+  type CommittedTransaction,
   type ConsumedRecord,
   type ConsumerClient,
   KafkaError,
@@ -125,7 +125,8 @@ function producerClient({ name, world, topic }: Owner, life: Clients, send: Send
 
 function changeStream({ name, world }: Owner, { stream }: Clients, send: Send): ChangeStream {
   return {
-    read: async (rows) => (await send(new ReadChangesCall(world, name, stream, rows))) as readonly CommittedRows[],
+    read: async (rows) =>
+      (await send(new ReadChangesCall(world, name, stream, rows))) as readonly CommittedTransaction[],
     confirm: async (position) => void (await send(new ConfirmCall(world, name, stream, position))),
     reconnect: () => {
       stream.slot = null;

@@ -4,7 +4,7 @@ import type { Outcome } from '../../model/names.js';
 import type { Database } from '../../postgres/ports.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { UnitEnd } from '../../programs/program.js';
-import type { SetVariant } from '../../programs/variant-of.js';
+import type { ResolvedVariant } from '../../programs/variant-of.js';
 import type { GroupSpec, ProcessSpec } from '../../scenario/setup.js';
 import type { Until } from '../../scenario/steps/world/run.js';
 import type { Connection } from '../clients/connection.js';
@@ -49,7 +49,7 @@ export class Process extends Participant<ProcessLife> {
   constructor(
     override readonly world: ProcessWorld,
     readonly spec: ProcessSpec,
-    readonly program: SetVariant,
+    readonly program: ResolvedVariant,
     group: GroupSpec | null,
     database: Database | null,
   ) {

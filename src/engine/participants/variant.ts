@@ -1,21 +1,21 @@
 import { programOf } from '../../programs/registry.js';
-import { otherVariant, type SetVariant, setVariant } from '../../programs/variant-of.js';
+import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/variant-of.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 
 /** The explorer builds many worlds from the same specs. */
-const cache = new WeakMap<ProcessSpec, Map<string | undefined, SetVariant>>();
+const cache = new WeakMap<ProcessSpec, Map<string | undefined, ResolvedVariant>>();
 
 /** The variant that a process runs: `override` if its program has that variant, otherwise the scenario's. */
-export function variantOf(spec: ProcessSpec, override: string | undefined): SetVariant {
-  const byOverride = cache.get(spec) ?? new Map<string | undefined, SetVariant>();
+export function variantOf(spec: ProcessSpec, override: string | undefined): ResolvedVariant {
+  const byOverride = cache.get(spec) ?? new Map<string | undefined, ResolvedVariant>();
   cache.set(spec, byOverride);
   const found = byOverride.get(override) ?? findVariant(spec, override);
   byOverride.set(override, found);
   return found;
 }
 
-function findVariant(spec: ProcessSpec, override: string | undefined): SetVariant {
+function findVariant(spec: ProcessSpec, override: string | undefined): ResolvedVariant {
   const program = programOf(spec);
-  const other = override === undefined ? null : otherVariant(program, override, spec.knobs);
-  return other ?? setVariant(program, spec.variant, spec.knobs);
+  const other = override === undefined ? null : switchVariant(program, override, spec.knobs);
+  return other ?? resolveVariant(program, spec.variant, spec.knobs);
 }

@@ -43,8 +43,7 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
     };
     yield {
       call: new SqlCall(world, life.connections.acquire(operation, session), request),
-      onReply: ({ columns, rows, own: rawRows = rows }: SqlResult) =>
-        remember({ kind: 'rows', columns, rows, rawRows }),
+      onReply: ({ columns, rows, rawRows = rows }: SqlResult) => remember({ kind: 'rows', columns, rows, rawRows }),
     };
   },
 

@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
-import type { CommittedRows, OutboxRow } from '../../programs/ports.js';
+import type { CommittedTransaction, OutboxRow } from '../../programs/ports.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
 import type { Recorder } from '../recorder.js';
 
@@ -57,8 +57,8 @@ export class Slots {
   }
 
   /** Whole transactions after `position`, up to `rows` outbox rows. The first one is returned even if it is larger. */
-  commitsAfter(database: string, position: number, rows: number): CommittedRows[] {
-    const found: CommittedRows[] = [];
+  commitsAfter(database: string, position: number, rows: number): CommittedTransaction[] {
+    const found: CommittedTransaction[] = [];
     let room = rows;
     for (const [index, commit] of this.#commitsOf(database).entries()) {
       if (index < position) continue;

@@ -31,22 +31,22 @@ function processInfo(spec: ProcessSpec, override: string | undefined): Participa
     name: spec.name,
     program: spec.program,
     variant: variant.name,
-    group: spec.reader?.group ?? null,
+    group: spec.consumer?.group ?? null,
     database: spec.database,
-    partitions: spec.reader ? spec.reader.partitions : [],
+    partitions: spec.consumer ? spec.consumer.partitions : [],
     claims: variant.claims,
   };
 }
 
-function actorInfo({ name, reader, sessions }: ActorSpec): ParticipantInfo {
+function actorInfo({ name, consumer, sessions }: ActorSpec): ParticipantInfo {
   const [database = null] = Object.values(sessions);
   return {
     name,
     program: null,
     variant: null,
-    group: reader?.group ?? null,
+    group: consumer?.group ?? null,
     database,
-    partitions: reader ? reader.partitions : [],
+    partitions: consumer ? consumer.partitions : [],
     claims: [],
   };
 }

@@ -262,7 +262,7 @@ export class World implements ProcessWorld {
     for (const spec of scenario.processes) {
       const { database: name } = spec;
       const database = name === null ? null : present(this.#databases.get(name), `database ${name}`);
-      const process = new Process(this, spec, variantOf(spec, variant), groupOf(spec.reader?.group), database);
+      const process = new Process(this, spec, variantOf(spec, variant), groupOf(spec.consumer?.group), database);
       this.processes.set(spec.name, process);
       if (database && programOf(spec).ports.includes('changes')) this.slots.create(spec.name, database.name);
     }
@@ -270,7 +270,7 @@ export class World implements ProcessWorld {
       const databases = Object.entries(spec.sessions).map(
         ([session, database]) => [session, present(this.#databases.get(database), `database ${database}`)] as const,
       );
-      this.#actors.set(spec.name, new Actor(this, spec, new Map(databases), groupOf(spec.reader?.group)));
+      this.#actors.set(spec.name, new Actor(this, spec, new Map(databases), groupOf(spec.consumer?.group)));
     }
     for (const process of this.processes.values()) process.start();
     for (const actor of this.#actors.values()) actor.start();

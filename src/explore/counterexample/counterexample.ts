@@ -6,7 +6,7 @@ import type { Outcome } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { type FreeWorld, scenarioText } from '../../scenario/scenario-text.js';
+import { type BaseScenario, generateScenarioYaml } from '../../scenario/scenario-text.js';
 import type { Schedule, ScheduledStep } from '../../scenario/schedule.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
@@ -36,12 +36,12 @@ type ServerFor = (scenario: Scenario) => DatabaseServer;
  * cause the violation itself, by cutting a script short or removing every process.
  */
 async function isCausedByVariant(
-  world: FreeWorld,
+  world: BaseScenario,
   schedule: Schedule,
   { invariant }: Violation,
   serverFor: ServerFor,
 ): Promise<boolean> {
-  const corrected = await play(scheduleToYaml({ ...world, mended: true }, schedule, {}), serverFor);
+  const corrected = await play(scheduleToYaml({ ...world, useCorrectVariants: true }, schedule, {}), serverFor);
   if (!corrected || corrected === 'refused') return false;
   return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
@@ -168,7 +168,7 @@ function reproduces({ invariant, reason }: Violation, played: Played | 'refused'
  * scenario does not pass, because a step is skipped or a fault does not fire.
  */
 export async function toScenario(
-  world: FreeWorld,
+  world: BaseScenario,
   schedule: Schedule,
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
@@ -235,7 +235,7 @@ function finalStateOf(world: WorldState): Readonly<Record<string, unknown>> {
 
 /** Writes a schedule as a YAML scenario. `end` holds the final expectations. Pass `description` for a file to save. */
 export function scheduleToYaml(
-  world: FreeWorld,
+  world: BaseScenario,
   { steps, without }: Schedule,
   end: Readonly<Record<string, unknown>>,
   description?: Description,
@@ -246,14 +246,14 @@ export function scheduleToYaml(
   const violatedText = violated || '-';
   const story = { steps, without, end, ...description, withoutComments: description !== undefined };
   if (world.asWritten) {
-    return scenarioText(world, {
+    return generateScenarioYaml(world, {
       id: `${scenario.id.slice(0, 56)}-by-hand`,
       title: { en: `${scenario.id}, played by hand`, ru: `${scenario.id}, сыграно вручную` },
       teaches: { en: `Violated: ${violatedText}.`, ru: `Нарушено: ${violatedText}.` },
       ...story,
     });
   }
-  return scenarioText(world, {
+  return generateScenarioYaml(world, {
     id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, 64),
     title: { en: `How ${subject} breaks`, ru: `Как ломается ${subject}` },
     teaches: { en: `This schedule violates ${violatedText}.`, ru: `Это расписание нарушает ${violatedText}.` },

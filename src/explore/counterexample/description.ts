@@ -1,9 +1,9 @@
 import type { Run } from '../../engine/run.js';
 import type { LocalText } from '../../model/text.js';
 import type { Scenario, Step } from '../../scenario/scenario.js';
-import type { FreeWorld, Story } from '../../scenario/scenario-text.js';
+import type { BaseScenario, ScenarioScript } from '../../scenario/scenario-text.js';
 
-export type Description = Pick<Story, 'title' | 'teaches'>;
+export type Description = Pick<ScenarioScript, 'title' | 'teaches'>;
 
 const en = {
   byHand: (id: string) => `${id}, played by hand`,
@@ -32,7 +32,7 @@ const ru: typeof en = {
 };
 
 /** Builds the title and summary of a saved scenario from its run, because the author's texts describe other steps. */
-export function describeRun(world: FreeWorld, { processes }: Scenario, { branch, invariants }: Run): Description {
+export function describeRun(world: BaseScenario, { processes }: Scenario, { branch, invariants }: Run): Description {
   const { id } = world.scenario;
   const violated = invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
   const isChecked = invariants.some(({ verdict }) => verdict === 'holds');

@@ -90,15 +90,15 @@ export class FreeRun {
   }
 
   get shared(): SharedState {
-    const { recorder, inFlight: underWay, idCount: idsGiven, slots, processes } = this.world;
+    const { recorder, inFlight, idCount, slots, processes } = this.world;
     const { world } = recorder.watch;
     const logs = [...world.partitions.values()].flat();
     const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
     return {
-      memory: [world.fingerprint(), idsGiven, changes],
+      memory: [world.fingerprint(), idCount, changes],
       ends: Object.fromEntries(logs.map(({ topic, partition, end }) => [`${topic}-${partition}`, end])),
-      senders: underWay.senders,
-      dependsOnNames: underWay.size > 0 || changes.some((unread) => unread !== null),
+      senders: inFlight.senders,
+      dependsOnNames: inFlight.size > 0 || changes.some((unread) => unread !== null),
     };
   }
 
@@ -187,8 +187,8 @@ export class FreeRun {
   /** Everything in a process that can affect its later moves. The search merges states that are equal in this. */
   #memoryOf(loop: ProcessLoop): unknown {
     const { process, requests, currentRequest, isIdle, isStopped, hadFault, memory, failedAttempts } = loop;
-    const { name, unit, state, volatileState: belongings } = loop.process;
-    const { connection, stream, request, ids } = belongings ?? {};
+    const { name, unit, state, volatileState } = loop.process;
+    const { connection, stream, request, ids } = volatileState ?? {};
     const client = connection && [connection.lostInTransaction, connection.killed, connection.clientInTransaction];
     const status = [state, requests, currentRequest, isIdle, isStopped, hadFault, failedAttempts, request, ids];
     return [

@@ -50,9 +50,9 @@ export interface LocalState {
 }
 
 /** Null if the process is waiting, frozen or idle. */
-export function nextActionOf({ state, nextCall: next }: Process): MoveAction | null {
+export function nextActionOf({ state, nextCall }: Process): MoveAction | null {
   if (state === 'dead') return 'restart';
-  return state === 'ready' ? (next?.name ?? null) : null;
+  return state === 'ready' ? (nextCall?.name ?? null) : null;
 }
 
 export function positionsOf(state: WorldState, name: string): readonly Position[] {

@@ -8,20 +8,20 @@ import type { InvariantName } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { type FreeWorld, scenarioText } from '../../scenario/scenario-text.js';
+import { type BaseScenario, generateScenarioYaml } from '../../scenario/scenario-text.js';
 import { FreeRun } from './free-run.js';
 import { type Script, scriptOf } from './script.js';
 
 /** Everything needed to start a free run, any number of times. */
 export interface RunSetup {
-  readonly world: FreeWorld;
+  readonly world: BaseScenario;
   readonly scenario: Scenario;
   readonly branch: BranchSpec;
   readonly script: Script;
 }
 
 /** The branch of the original scenario that the world is based on. */
-export function branchOf({ scenario, branch }: FreeWorld): BranchSpec {
+export function branchOf({ scenario, branch }: BaseScenario): BranchSpec {
   return present(
     scenario.branches.find(({ name }) => name === branch),
     `branch ${branch}`,
@@ -35,11 +35,11 @@ export function runsWrongVariant({ scenario }: RunSetup): boolean {
 
 /** Invariants that the running variants cannot keep under every fault, even if they are correct. */
 export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[] {
-  return [...new Set(scenario.processes.flatMap((spec) => variantOf(spec, undefined).variant.beyond ?? []))];
+  return [...new Set(scenario.processes.flatMap((spec) => variantOf(spec, undefined).variant.exemptFrom ?? []))];
 }
 
 /** Reduces the branch to actors' steps and clients' requests, and loads the result as an ordinary scenario. */
-export function prepareSetup(world: FreeWorld): RunSetup {
+export function prepareSetup(world: BaseScenario): RunSetup {
   const original = scriptOf(world.scenario, branchOf(world));
   const scripted = [...original.steps.values()].flat().toSorted((one, other) => one.index - other.index);
   const requestSteps = [...original.requests].flatMap(([run, requests]) =>
@@ -47,7 +47,7 @@ export function prepareSetup(world: FreeWorld): RunSetup {
   );
   const steps = [...scripted.map(({ index }) => ({ step: index })), ...requestSteps];
   const { id, title, teaches } = world.scenario;
-  const loaded = loadScenario(scenarioText(world, { id, title, teaches, steps, without: {}, end: {} }));
+  const loaded = loadScenario(generateScenarioYaml(world, { id, title, teaches, steps, without: {}, end: {} }));
   assert(loaded.kind === 'scenario', `the free world of ${id} is not a valid scenario`);
   const { scenario } = loaded;
   const branch = present(scenario.branches[0], 'branch');

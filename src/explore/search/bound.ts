@@ -1,6 +1,6 @@
 import type { FaultKind } from '../../model/fault.js';
 import { allOperations } from '../../programs/operations.js';
-import { impossible } from '../../scenario/grammar/fault.js';
+import { whyImpossible } from '../../scenario/grammar/fault.js';
 import { faultOf, type Move } from '../free-run/move.js';
 
 /** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
@@ -31,7 +31,7 @@ export function withFaults(move: Move, used: FaultsUsed, { faults, maxFaults, cr
   const operation = allOperations.find((name) => name === move.action);
   if (!operation || used.faults >= maxFaults) return [move];
   const possible = faults.filter((kind) => {
-    return !(isCrash(kind) && used.crashes >= crashes) && impossible(operation, faultOf(kind, operation)) === null;
+    return !(isCrash(kind) && used.crashes >= crashes) && whyImpossible(operation, faultOf(kind, operation)) === null;
   });
   return [move, ...possible.map((fault) => ({ ...move, fault }))];
 }

@@ -13,8 +13,8 @@ import type { Operation } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
-import type { FreeWorld } from '../../scenario/scenario-text.js';
-import type { Place, ScheduledFault, ScheduledStep } from '../../scenario/schedule.js';
+import type { BaseScenario } from '../../scenario/scenario-text.js';
+import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../../scenario/schedule.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { type Counterexample, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
 import { branchOf } from '../free-run/setup.js';
@@ -62,7 +62,7 @@ export function withFault(
   return steps.toSpliced(index, 1, { ...step, faults: [...others, { ...place, fault }] });
 }
 
-function isAt({ operation, occurrence }: Place, place: Place): boolean {
+function isAt({ operation, occurrence }: OperationOccurrence, place: OperationOccurrence): boolean {
   return operation === place.operation && occurrence === place.occurrence;
 }
 
@@ -81,7 +81,7 @@ export function insertBefore(
   if (done.length === 0 || !next) return steps.toSpliced(index, 0, other);
   if (!('run' in step) || step.until === 'idle') return null;
   const count = (operation: Operation) => done.filter((name) => name === operation).length;
-  const isDone = ({ operation, occurrence }: Place) => occurrence <= count(operation);
+  const isDone = ({ operation, occurrence }: OperationOccurrence) => occurrence <= count(operation);
   const { run, until, faults = [] } = step;
   // When a step resumes a unit of work, `until` does not count the operation that it was paused before.
   const seen = (operation: Operation) => count(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
@@ -133,7 +133,7 @@ function labelOnly({ label }: Step): ScheduledStep[] {
  * pass. All of the author's remarks are dropped, because even an early one may describe the original ending.
  */
 export async function scenarioToSave(
-  world: FreeWorld,
+  world: BaseScenario,
   all: readonly ScheduledStep[],
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
@@ -185,7 +185,7 @@ export interface PlayFailure {
 
 /** Plays an edited schedule. `visit` receives the world after the last step. */
 export async function playByHand(
-  world: FreeWorld,
+  world: BaseScenario,
   steps: readonly ScheduledStep[],
   server: DatabaseServer,
   visit?: (world: World) => void,
@@ -211,7 +211,7 @@ export async function playByHand(
     const run = await runBranch(scenario, branch, server, { visit: atEnd, onEvent, onStatement });
     // A manual run has no expectations, not even the implicit one that steps succeed.
     const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
-    return { scenario, run: { ...run, trace }, statements: statements, messages };
+    return { scenario, run: { ...run, trace }, statements, messages };
   } catch (error) {
     if (error instanceof StepRefused) return { problems: [], refused: error };
     throw error;

@@ -1,5 +1,5 @@
 import type { Operation } from '../../model/names.js';
-import type { Place } from '../../scenario/schedule.js';
+import type { OperationOccurrence } from '../../scenario/schedule.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 
 /** A point at which the user can pause a run: before a step, or before an operation within a `run` step. */
@@ -11,7 +11,7 @@ export interface Stop {
   /** The participant that acts next, if any. */
   readonly actor: string | null;
   /** The step's next operation, if any. */
-  readonly next: Place | null;
+  readonly next: OperationOccurrence | null;
   /** The operations that the step has already sent. */
   readonly done: readonly Operation[];
   /** Whether the step resumes a unit of work that an earlier step paused. */

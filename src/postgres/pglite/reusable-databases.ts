@@ -37,8 +37,8 @@ export class ReusableDatabases {
   /** Keeps the reusable databases. Returns the SQL that empties them and drops the others. */
   recycle(databases: ReadonlyMap<string, DatabaseState>): string[] {
     const all = [...databases];
-    const dropped = all.filter(([, { reusable: mayStand }]) => !mayStand).map(([name]) => name);
-    this.#databases = all.filter(([, { reusable: mayStand }]) => mayStand);
+    const dropped = all.filter(([, { reusable }]) => !reusable).map(([name]) => name);
+    this.#databases = all.filter(([, { reusable }]) => reusable);
     return [...this.#truncateSql(), ...(dropped.length === 0 ? [] : [dropSchemasSql(dropped)])];
   }
 

@@ -21,7 +21,7 @@ const remembers = enumKnob(
 
 const offsets: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
 
-type BillingVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'beyond' | 'knobs' | 'sends'>;
+type BillingVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'exemptFrom' | 'knobs' | 'sends'>;
 
 const variants: readonly BillingVariant[] = [
   {
@@ -32,7 +32,7 @@ const variants: readonly BillingVariant[] = [
       ru: 'списывает деньги, только если event_id новый',
     },
     // The charge and the commit of its marker are not atomic.
-    beyond: ['effect-once'],
+    exemptFrom: ['effect-once'],
   },
   {
     name: 'charge-every-time',

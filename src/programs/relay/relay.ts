@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/time.js';
-import type { CommittedRows, OutboxRow, Ports, QueuedRecord } from '../ports.js';
+import type { CommittedTransaction, OutboxRow, Ports, QueuedRecord } from '../ports.js';
 import type { UnitEnd } from '../program.js';
 import { type EventIdSource, rowsOf, toRecord } from './outbox.js';
 import type { PollingStrategy } from './strategies.js';
@@ -113,7 +113,7 @@ async function streamChanges(ports: RelayPorts, design: RelayDesign): Promise<Un
 async function publishTransaction(
   ports: RelayPorts,
   { mark, eventId }: RelayDesign,
-  { position, rows }: CommittedRows,
+  { position, rows }: CommittedTransaction,
   queued: QueuedRecord[],
 ): Promise<boolean> {
   const { producer, changes } = ports;

@@ -6,7 +6,7 @@ import type { WorldState } from '../../trace/world-state.js';
 import { stopText } from '../failures.js';
 import { faultText } from '../fault-text.js';
 import { replyOf } from '../reply.js';
-import { newsOf } from '../text/news.js';
+import { backgroundEventText } from '../text/news.js';
 import type { Wording } from '../wording/wordings.js';
 
 /** An event of a step or an item of the final state, short enough for one column of the comparison. */
@@ -52,7 +52,7 @@ function factsOf(event: TraceEvent, actor: string | null, wording: Wording, maxR
     case 'run-stopped':
       return [{ label: '', text: stopText(event, wording) }];
     default: {
-      const news = newsOf(event, wording);
+      const news = backgroundEventText(event, wording);
       return news === null ? [] : [{ label: '', text: news }];
     }
   }

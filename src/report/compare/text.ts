@@ -85,11 +85,11 @@ function stepLines(step: ComparedStep, isFirst: boolean, context: Context): stri
   const paintHeading = step.differs ? paint.heading : paint.quiet;
   const heading = [number + first.trimStart(), ...rest].map(paintHeading);
   if (!step.differs) return heading;
-  const { notTaken } = wording.comparison;
-  const missing = (side: 'left' | 'right') => (step.steps[side] ? null : { label: '', text: notTaken });
+  const { notReached } = wording.comparison;
+  const missing = (side: 'left' | 'right') => (step.steps[side] ? null : { label: '', text: notReached });
   const [left, right] = [missing('left'), missing('right')];
   return [
-    ...(isFirst ? ['', ...paragraph(wording.comparison.firstDifference, gutter, columns).map(paint.doubtful)] : ['']),
+    ...(isFirst ? ['', ...paragraph(wording.comparison.firstDifference, gutter, columns).map(paint.warning)] : ['']),
     ...heading,
     ...rowLines([...(left || right ? [{ left, right }] : []), ...step.facts], context),
   ];
@@ -172,8 +172,8 @@ function endLines({ runs, end, invariants }: ComparedBranch, context: Context): 
   }));
   return [
     ...(changed.length > 0
-      ? [paint.heading(wording.comparison.left), ...rowLines(changed, context)]
-      : [paint.heading(wording.comparison.sameLeft)]),
+      ? [paint.heading(wording.comparison.finalState), ...rowLines(changed, context)]
+      : [paint.heading(wording.comparison.sameFinalState)]),
     ...(rows.length === 0
       ? []
       : [
@@ -182,7 +182,7 @@ function endLines({ runs, end, invariants }: ComparedBranch, context: Context): 
           ...grid([{ cells: ['', names.left, names.right], paint: paint.quiet }, ...rows], 3, columns),
         ]),
     '',
-    ...(rows.length === 0 ? paragraph(wording.comparison.notJudged, 0, columns) : []),
+    ...(rows.length === 0 ? paragraph(wording.comparison.noInvariants, 0, columns) : []),
     ...(['left', 'right'] as const).flatMap((side) => verdictLines(runs[side], names[side], context)),
   ];
 }
@@ -205,7 +205,7 @@ function verdictLines(run: Run, name: string, { wording, paint, columns }: Conte
   return [
     ...(run.invariants.length === 0 ? [] : conclusion),
     ...[...new Set(sentences)].flatMap((sentence) => paragraph(sentence, 3, columns)),
-    ...(isInconclusive(run) ? paragraph(inconclusive(name), 3, columns).map(paint.doubtful) : []),
+    ...(isInconclusive(run) ? paragraph(inconclusive(name), 3, columns).map(paint.warning) : []),
   ];
 }
 

@@ -8,7 +8,7 @@ import { explainWordings, termsIn } from './terms.js';
 export function renderTerms(terms: readonly Term[], language: Language, columns: number): string {
   const wording = explainWordings[language];
   const blocks = terms.map((term) => {
-    const { kind, name, called: displayName, paragraphs, wrong, right, shownBy } = term;
+    const { kind, name, displayName, paragraphs, wrong, right, shownBy } = term;
     const title = isTranslated(term) ? `${displayName} (${name})` : displayName;
     const example = (label: string, text: string | null) =>
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
@@ -31,15 +31,15 @@ export function renderTermList(language: Language, columns: number): string {
   const wording = explainWordings[language];
   const terms = termsIn(language);
   const width = Math.max(...terms.map(({ name }) => widthOf(name))) + 2;
-  const isNarrow = terms.some((term) => isTranslated(term) && 2 + width + widthOf(term.called) > columns);
+  const isNarrow = terms.some((term) => isTranslated(term) && 2 + width + widthOf(term.displayName) > columns);
   const blocks = TERM_KINDS.map((kind) => {
     const ofKind = terms.filter((term) => term.kind === kind);
-    const untranslated = ofKind.filter((term) => !isTranslated(term)).map(({ called: displayName }) => displayName);
+    const untranslated = ofKind.filter((term) => !isTranslated(term)).map(({ displayName }) => displayName);
     const lines = [
       ...paragraph(untranslated.join(', '), 2, columns),
       ...ofKind
         .filter(isTranslated)
-        .flatMap(({ name, called: displayName }) =>
+        .flatMap(({ name, displayName }) =>
           isNarrow ? [`  ${name}`, ...paragraph(displayName, 4, columns)] : [`  ${padEnd(name, width)}${displayName}`],
         ),
     ];
@@ -48,6 +48,6 @@ export function renderTermList(language: Language, columns: number): string {
   return `${paragraph(wording.heading, 0, columns).join('\n')}\n\n${blocks.join('\n\n')}\n`;
 }
 
-function isTranslated({ name, called: displayName }: Term): boolean {
+function isTranslated({ name, displayName }: Term): boolean {
   return displayName !== name && displayName.toLowerCase().replaceAll(' ', '-') !== name;
 }

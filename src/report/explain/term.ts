@@ -4,9 +4,9 @@ export interface Term {
   /** What the user types; one name may belong to terms of several kinds. */
   readonly name: string;
   /** The name in the output language. */
-  readonly called: string;
+  readonly displayName: string;
   /** Extra search names, in both languages. */
-  readonly also: readonly string[];
+  readonly otherNames: readonly string[];
   readonly paragraphs: readonly string[];
   readonly wrong: string | null;
   readonly right: string | null;

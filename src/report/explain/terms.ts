@@ -24,22 +24,22 @@ export function termsIn(language: Language): readonly Term[] {
   const basicTerm = (kind: TermKind, name: string, text: string, right: string | null = null): Term => ({
     kind,
     name,
-    called: name,
-    also: [],
+    displayName: name,
+    otherNames: [],
     paragraphs: [text],
     wrong: null,
     right,
     shownBy: null,
   });
   const aliasesAndLesson = (name: keyof typeof lessonByTerm): Partial<Term> => ({
-    also: aliases[name] ?? [],
+    otherNames: aliases[name] ?? [],
     shownBy: lessonByTerm[name] ?? null,
   });
   return [
     ...WORDS.map(
       (word): Term => ({
         ...basicTerm('word', word.replaceAll(' ', '-'), wording.words[word].text),
-        called: wording.words[word].name,
+        displayName: wording.words[word].name,
         ...aliasesAndLesson(word),
       }),
     ),
@@ -54,7 +54,11 @@ export function termsIn(language: Language): readonly Term[] {
     ),
     ...INVARIANTS.map((name): Term => {
       const { explanation, lesson } = invariantTexts(name);
-      return { ...basicTerm('invariant', name, explanation[language]), also: aliases[name] ?? [], shownBy: lesson };
+      return {
+        ...basicTerm('invariant', name, explanation[language]),
+        otherNames: aliases[name] ?? [],
+        shownBy: lesson,
+      };
     }),
     ...DIAGNOSTIC_CODES.map((name): Term => {
       const { means, why } = wording.diagnostics[name];
@@ -82,7 +86,7 @@ export function knownNames(language: Language): readonly string[] {
   return [...new Set(termsIn(language).flatMap(namesOf))];
 }
 
-function namesOf({ name, called: displayName, also: otherNames }: Term): readonly string[] {
+function namesOf({ name, displayName, otherNames }: Term): readonly string[] {
   return [name, displayName, ...otherNames].map(normalizeName);
 }
 

@@ -51,7 +51,7 @@ export function summarizeSteps(
 /** One sentence of evidence per violated invariant, and a note if no fault was needed. */
 export function violationTexts({ run, schedule, faults }: Counterexample, wording: Wording): string[] {
   const { exploration } = wording;
-  const at = (step: number) => (step > schedule.steps.length ? exploration.afterwards : wording.atStep(step));
+  const at = (step: number) => (step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step));
   const findings = run.invariants
     .filter(({ verdict }) => verdict === 'violated')
     .flatMap(({ evidence }) => evidence.slice(0, 1))

@@ -57,11 +57,11 @@ export interface ExplorationDocument extends VariantDocument {
   readonly against: VariantDocument | null;
 }
 
-export interface TokenedExploration extends NamedExploration {
+export interface ExplorationWithToken extends NamedExploration {
   readonly token: string | null;
 }
 
-export function renderExplorationJson([first, second]: readonly [TokenedExploration, TokenedExploration?]): string {
+export function renderExplorationJson([first, second]: readonly [ExplorationWithToken, ExplorationWithToken?]): string {
   const { world, bound } = first.exploration;
   const { id, hash } = world.scenario;
   const document: ExplorationDocument = {
@@ -73,7 +73,7 @@ export function renderExplorationJson([first, second]: readonly [TokenedExplorat
   return `${stringifyWithBigints(document)}\n`;
 }
 
-function variantDocument({ exploration, token }: TokenedExploration): VariantDocument {
+function variantDocument({ exploration, token }: ExplorationWithToken): VariantDocument {
   const { world, complete, schedules, states, played, queries, ends, cells, counterexample } = exploration;
   return {
     ...{ variant: world.variant, complete, schedules, states, played, misses: queries, ends, matrix: cells },

@@ -3,7 +3,7 @@ import { visible } from '../text/visible.js';
 import { wordings } from '../wording/wordings.js';
 import { summarizeSteps, violationTexts } from './counterexample.js';
 import { matrixOf } from './matrix.js';
-import { coverageTexts, grouped, headingOf, verdictText } from './summary.js';
+import { coverageTexts, formatCount, headingOf, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
 
 /** The exploration report as Markdown, for a page or a pull request comment. */
@@ -47,7 +47,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
             table([
               [texts.schedules, texts.violated],
               ...exploration.ends.map(({ count, violated }) => [
-                grouped(count, lang),
+                formatCount(count, lang),
                 violated.join(', ') || texts.nothing,
               ]),
             ]),

@@ -5,13 +5,13 @@ import { stepText } from '../step-text.js';
 import type { Wording } from '../wording/wordings.js';
 
 /** Whether the result is as expected: correct variants keep the invariants, and wrong ones violate some. */
-export type ExplorationVerdict = 'as-meant' | 'not-as-meant' | 'inconclusive';
+export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusive';
 
 export function verdictOf(exploration: Exploration): ExplorationVerdict {
   const { ends, expected } = exploration;
   if (ends.length === 0) return 'inconclusive';
   const breaks = violatedInvariants(exploration).length > 0;
-  return expected === null || breaks === (expected === 'breaks') ? 'as-meant' : 'not-as-meant';
+  return expected === null || breaks === (expected === 'breaks') ? 'as-expected' : 'not-as-expected';
 }
 
 /** The invariants that any schedule violates. For correct variants, ignores those that they do not guarantee. */
@@ -28,7 +28,7 @@ export function verdictText(exploration: Exploration, { exploration: wording }: 
   const { outcome } = wording;
   if (violated !== '') {
     const result =
-      expected === null ? outcome.actorsBreak : expected === 'holds' ? outcome.breaks : outcome.breaksAsMeant;
+      expected === null ? outcome.actorsBreak : expected === 'holds' ? outcome.breaks : outcome.breaksAsExpected;
     return `${result} ${outcome.violated(violated)}`;
   }
   if (ends.some((end) => end.violated.length > 0)) {
@@ -39,7 +39,7 @@ export function verdictText(exploration: Exploration, { exploration: wording }: 
 }
 
 /** Adds thousands separators, regardless of the machine's locale. */
-export function grouped(number: bigint | number, language: Language): string {
+export function formatCount(number: bigint | number, language: Language): string {
   return String(number).replaceAll(/\B(?=(?:\d{3})+$)/g, language === 'en' ? ',' : '\u00a0');
 }
 
@@ -55,7 +55,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   const { bound, complete, isFull, schedules, states, played, queries, refused, omittedSteps, fired, scenario } =
     exploration;
   const texts = wording.exploration;
-  const format = (count: bigint | number) => grouped(count, language);
+  const format = (count: bigint | number) => formatCount(count, language);
   const counts = [format(schedules), format(states), format(played), format(queries)] as const;
   const crashes = bound.crashes < bound.maxFaults ? bound.crashes : null;
   // The explorer injects faults only into processes. Actors follow their script.
@@ -64,8 +64,8 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   return [
     hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults,
     complete ? texts.complete(...counts) : texts.incomplete(...counts),
-    ...(isFull ? [texts.full(grouped(limits.explore.states, language))] : []),
-    ...(complete && hasFaults && unfired.length > 0 ? [texts.neverStruck(unfired.join(', '))] : []),
+    ...(isFull ? [texts.stateLimitReached(formatCount(limits.explore.states, language))] : []),
+    ...(complete && hasFaults && unfired.length > 0 ? [texts.inapplicableFaults(unfired.join(', '))] : []),
     ...(refused.size > 0
       ? [
           texts.refused(
@@ -76,7 +76,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
       : []),
     ...(exploration.endless > 0 ? [texts.endless(exploration.endless)] : []),
     ...(omittedSteps.length > 0
-      ? [texts.leftOut(omittedSteps.map((step) => stepText(step, scenario.events)).join('; '))]
+      ? [texts.skippedSteps(omittedSteps.map((step) => stepText(step, scenario.events)).join('; '))]
       : []),
   ];
 }

@@ -9,7 +9,7 @@ import type { Wording } from '../wording/wordings.js';
 import { wordings } from '../wording/wordings.js';
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { type Matrix, matrixOf } from './matrix.js';
-import { coverageTexts, grouped, headingOf, verdictOf, verdictText } from './summary.js';
+import { coverageTexts, formatCount, headingOf, verdictOf, verdictText } from './summary.js';
 
 /** An exploration, named after its variant or else its scenario. */
 export interface NamedExploration {
@@ -50,7 +50,7 @@ export function renderExploration(
 }
 
 function resultLines({ name, exploration }: NamedExploration, { wording, paint, columns, lang }: Context): string[] {
-  const colour = { 'as-meant': paint.good, 'not-as-meant': paint.bad, inconclusive: paint.doubtful };
+  const colour = { 'as-expected': paint.good, 'not-as-expected': paint.bad, inconclusive: paint.warning };
   return [
     ...paragraph(headingOf(exploration, name, lang), 0, columns).map(paint.heading),
     ...paragraph(verdictText(exploration, wording), 0, columns).map(colour[verdictOf(exploration)]),
@@ -72,7 +72,7 @@ function statisticsLines({ name, exploration }: NamedExploration, several: boole
           [
             { cells: [schedules, violated], paint: paint.quiet },
             ...ends.map((end) => ({
-              cells: [grouped(end.count, lang), end.violated.join(', ') || nothing],
+              cells: [formatCount(end.count, lang), end.violated.join(', ') || nothing],
               paint: end.violated.length > 0 ? paint.bad : paint.good,
             })),
           ],
@@ -128,7 +128,7 @@ function counterexampleLines(
   const { counterexample, ends } = exploration;
   if (!counterexample) {
     const hasViolation = ends.some(({ violated }) => violated.length > 0);
-    return hasViolation ? ['', ...paragraph(wording.exploration.notFound, 0, columns).map(paint.doubtful)] : [];
+    return hasViolation ? ['', ...paragraph(wording.exploration.notFound, 0, columns).map(paint.warning)] : [];
   }
   const steps = stepLines(summarizeSteps(counterexample, exploration.callSites, wording, context.lang), context);
   const { shortest } = wording.exploration;
@@ -151,7 +151,7 @@ function stepLines(steps: readonly StepSummary[], { paint, columns }: Context): 
       String(index + 1).padEnd(indent) + first.trimStart(),
       ...rest,
       ...(operations === '' ? [] : paragraph(operations, 5, columns).map(paint.quiet)),
-      ...faults.flatMap((text) => paragraph(text, 5, columns).map(paint.doubtful)),
+      ...faults.flatMap((text) => paragraph(text, 5, columns).map(paint.warning)),
     ];
   });
 }

@@ -1,8 +1,8 @@
 import type { Run } from '../../engine/run.js';
 import { stepsOf } from '../../trace/steps.js';
-import { changedProcesses } from '../running-variants.js';
+import { overriddenProcesses } from '../running-variants.js';
 import { stepText } from '../step-text.js';
-import type { Look } from '../story/look.js';
+import type { Formatter } from '../story/look.js';
 import { statementLines } from '../story/step.js';
 import type { Story } from '../story/story.js';
 import { toSentence } from './answer.js';
@@ -31,11 +31,11 @@ export interface QuizQuestion {
  * from the trace. A question on a step that several branches share is asked once.
  */
 export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
-  const { scenario, options, look } = story;
+  const { scenario, options, format } = story;
   const isAsWritten =
-    changedProcesses(scenario, options.variant).size === 0 &&
+    overriddenProcesses(scenario, options.variant).size === 0 &&
     runs.every(({ verdict }) => verdict !== 'not-as-announced');
-  const written = runs.map((run) => writtenQuestions(run, look));
+  const written = runs.map((run) => writtenQuestions(run, format));
   const all = isAsWritten && written.flat().length > 0 ? written : generatedQuestions(story, runs);
   const asked = new Set<string>();
   return all.map((questions, index) =>
@@ -46,7 +46,7 @@ export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
   );
 }
 
-function writtenQuestions({ trace }: Run, look: Look): QuizQuestion[] {
+function writtenQuestions({ trace }: Run, look: Formatter): QuizQuestion[] {
   const { language } = look;
   return stepsOf(trace).flatMap((stepEvents) => {
     const { step, ask, quiz } = stepEvents.began;
@@ -65,15 +65,15 @@ function writtenQuestions({ trace }: Run, look: Look): QuizQuestion[] {
   });
 }
 
-function generatedQuestions({ scenario, look }: Story, runs: readonly Run[]): QuizQuestion[][] {
-  const { next, ask, option, because } = look.wording.prediction;
+function generatedQuestions({ scenario, format }: Story, runs: readonly Run[]): QuizQuestion[][] {
+  const { next, ask, option, because } = format.wording.prediction;
   return questionsOf(runs).map((questions, index) =>
     questions.map(({ step, kind, actor, subject, options, right }) => {
       const nextStep = runs[index]?.branch.steps[step - 1];
       return {
         step,
         // `concludes` would give the answer away.
-        lead: nextStep ? look.fact(next(stepText({ ...nextStep, concludes: null }, scenario.events))) : [],
+        lead: nextStep ? format.item(next(stepText({ ...nextStep, concludes: null }, scenario.events))) : [],
         text: ask[kind](actor, subject),
         options: options.map((code) => ({ code, words: option[`${kind} ${code}`] ?? code })),
         right,
@@ -84,13 +84,17 @@ function generatedQuestions({ scenario, look }: Story, runs: readonly Run[]): Qu
 }
 
 /** `given` is the code of the user's answer, or null if the user gave none. */
-export function feedbackLines({ options, right, because }: QuizQuestion, given: string | null, look: Look): string[] {
+export function feedbackLines(
+  { options, right, because }: QuizQuestion,
+  given: string | null,
+  look: Formatter,
+): string[] {
   const {
     wording: { prediction },
     paint,
   } = look;
   if (given === right) return look.prose(`✓ ${prediction.right} ${toSentence(because)}`).map(paint.good);
   const answer = toSentence(options.find(({ code }) => code === right)?.words ?? right);
-  const lines = look.prose(`${given === null ? '○' : '✗'} ${prediction.itIs(answer)} ${toSentence(because)}`);
-  return lines.map(given === null ? paint.doubtful : paint.bad);
+  const lines = look.prose(`${given === null ? '○' : '✗'} ${prediction.correctAnswer(answer)} ${toSentence(because)}`);
+  return lines.map(given === null ? paint.warning : paint.bad);
 }

@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import type { DiagnosticPlace } from '../diagnostics.js';
+import type { DiagnosticLayout } from '../diagnostics.js';
 import type { TextOptions } from '../story/look.js';
 import { differenceLine, hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
@@ -20,7 +20,7 @@ const signs: Readonly<Record<CaseStatus, string>> = {
 /** The human-readable report: a line per case, then the failures in detail, then totals. */
 export function defaultReporter(
   wording: Wording,
-  { columns: wanted, color, wraps }: Pick<TextOptions, 'columns' | 'color'> & Pick<DiagnosticPlace, 'wraps'>,
+  { columns: wanted, color, wraps }: Pick<TextOptions, 'columns' | 'color'> & Pick<DiagnosticLayout, 'wraps'>,
 ): SuiteReporter {
   const paint = paintFor(color);
   const columns = Math.max(limits.minimumColumns, wanted);
@@ -41,7 +41,7 @@ function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, pa
 }
 
 function colourOf(status: CaseStatus, paint: Paint): (text: string) => string {
-  return { passed: paint.good, inconclusive: paint.doubtful, failed: paint.bad, invalid: paint.bad, bug: paint.bad }[
+  return { passed: paint.good, inconclusive: paint.warning, failed: paint.bad, invalid: paint.bad, bug: paint.bad }[
     status
   ];
 }
@@ -73,7 +73,7 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
     '',
     ...paragraph(suite.totals(counts, notRun.length), 0, columns).map(colour),
     ...(written + updated > 0 ? [suite.snapshots(written, updated)] : []),
-    ...(endedBy ? paragraph(suite.notRun[endedBy](notRun.length), 0, columns).map(paint.doubtful) : []),
+    ...(endedBy ? paragraph(suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
   ];
 }
 

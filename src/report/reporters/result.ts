@@ -1,6 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
-import { inOneLine } from '../../model/text.js';
+import { toOneLine } from '../../model/text.js';
 import type { SuiteCase } from '../../suite/cases.js';
 import { overallVerdict } from '../../suite/play.js';
 import type { PlayedCase } from '../../suite/play-case.js';
@@ -59,7 +59,7 @@ export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wo
   const { runs, snapshot, mismatch } = played;
   const findings: Omit<Finding, 'frame'>[] = [...runFindings(runs, wording), ...notesOf(runs, wording)];
   if (mismatch) {
-    const text = [wording.suite.unlike(mismatch.run), `- ${mismatch.first}`, `+ ${mismatch.other}`].join('\n');
+    const text = [wording.suite.repeatDiffers(mismatch.run), `- ${mismatch.first}`, `+ ${mismatch.other}`].join('\n');
     const line = mismatch.line === null ? null : scenarioLine(suiteCase, runs, mismatch.line);
     findings.push({ code: 'unlike-runs', line, text });
   }
@@ -88,7 +88,7 @@ function notesOf(runs: readonly Run[], { failure }: Wording): Omit<Finding, 'fra
     notes.map(({ step, line, message }) => ({
       code: 'postgres',
       line,
-      text: `${failure.note(step)}: ${inOneLine(failure.postgresSays(message))}`,
+      text: `${failure.note(step)}: ${toOneLine(failure.postgresSays(message))}`,
     })),
   );
 }

@@ -1,6 +1,6 @@
 import type { SqlValue } from '../../model/sql.js';
 import type {
-  ExpectedOfPartition,
+  ExpectedPartitionValue,
   ExpectedRecord,
   ExpectedRow,
   StateExpectation,
@@ -58,7 +58,7 @@ export function stateTexts(
 
 function partitionValueText(
   subject: SubjectWording['offset'],
-  { group, topic, partition, value }: ExpectedOfPartition,
+  { group, topic, partition, value }: ExpectedPartitionValue,
 ): string {
   return `${subject(group, `${topic}-${partition}`)}: ${value ?? '-'}`;
 }

@@ -83,8 +83,8 @@ function sqlLines(line: string, indent: number, columns: number): string[] {
 }
 
 /** An actor that only produces needs no definition, so there is nothing to show. */
-function isDefined({ sessions, reader, producer, memory }: ActorSpec): boolean {
-  return reader !== null || [sessions, producer, memory].some((part) => Object.keys(part).length > 0);
+function isDefined({ sessions, consumer, producer, memory }: ActorSpec): boolean {
+  return consumer !== null || [sessions, producer, memory].some((part) => Object.keys(part).length > 0);
 }
 
 function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[], { script }: Wording): Entry {
@@ -132,7 +132,7 @@ function shownSchema(database: DatabaseSpec, processes: readonly ProcessSpec[]):
 }
 
 function processText(spec: ProcessSpec, wording: Wording): string {
-  const { name, program, variant, database, reader, topic, producer, knobs } = spec;
+  const { name, program, variant, database, consumer, topic, producer, knobs } = spec;
   const changedKnobs = programOf(spec).knobs.flatMap((knob) => {
     const value = knobs[knob.name];
     return value === undefined || value === knob.initial ? [] : [`${knob.name} ${knobText(knob, value)}`];
@@ -141,7 +141,7 @@ function processText(spec: ProcessSpec, wording: Wording): string {
     `program ${program}`,
     `variant ${variant}`,
     ...(database === null ? [] : [`database ${database}`]),
-    ...(reader ? consumerParts(reader, wording) : []),
+    ...(consumer ? consumerParts(consumer, wording) : []),
     ...(topic === null ? [] : [`topic ${topic}`]),
     ...settings('producer ', producer),
     ...changedKnobs,
@@ -149,14 +149,14 @@ function processText(spec: ProcessSpec, wording: Wording): string {
   return `${name}: ${joinParts(parts)}`;
 }
 
-function actorText({ name, sessions, reader, producer, memory }: ActorSpec, wording: Wording): string {
+function actorText({ name, sessions, consumer, producer, memory }: ActorSpec, wording: Wording): string {
   const databases = Object.entries(sessions).map(([session, database]) =>
     session === '' ? `database ${database}` : `session ${session}: ${database}`,
   );
   const memoryEntries = Object.entries(memory).map(([key, value]) => `${key}: ${value ?? 'NULL'}`);
   const parts = [
     ...databases,
-    ...(reader ? consumerParts(reader, wording) : []),
+    ...(consumer ? consumerParts(consumer, wording) : []),
     ...settings('producer ', producer),
     ...(memoryEntries.length > 0 ? [`memory {${memoryEntries.join(', ')}}`] : []),
   ];

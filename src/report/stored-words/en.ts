@@ -53,7 +53,7 @@ export const storedWords: StoredWords = {
       return `${process} learns that it is out of group ${group}: ${cause}`;
     },
     assigned: (process, partitions) => `${process} is given ${partitions || 'no partition'}`,
-    givenUp: (process, cause) =>
+    partitionsReleased: (process, cause) =>
       cause === 'lost' ? `${process} has lost its partitions` : `${process} gives its partitions up`,
     logStart: (partition, from, offset, cause) =>
       `${partition}: records ${from} to ${offset - 1} are deleted (${
@@ -69,14 +69,14 @@ export const storedWords: StoredWords = {
     commitRefused: (process, code, exception) => `a commit of ${process} is refused: ${code} (${exception})`,
     sessionEnded: (session, timeout) =>
       `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}, which does not know yet`,
-    brokerAway: 'the broker is down',
+    brokerDown: 'the broker is down',
   },
   ledger: 'effects outside the databases',
   reply: {
     noReply: 'no reply',
     crashed: 'dies',
     notSent: 'not sent',
-    underWay: 'under way',
+    inFlight: 'under way',
     error: (code) => `error ${code}`,
     acked: 'acked',
     changes: (count) => `${count} ${count === 1 ? 'transaction' : 'transactions'}`,

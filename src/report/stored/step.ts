@@ -15,7 +15,7 @@ import {
   unitsToShow,
 } from '../run-facts/step-facts.js';
 import { storedWords as wording } from '../stored-words/en.js';
-import { newsOf } from '../text/news.js';
+import { backgroundEventText } from '../text/news.js';
 import { stepHeading } from './heading.js';
 import { differenceLine, line } from './lines.js';
 import { operationLines, outcomeLines } from './operations.js';
@@ -100,7 +100,8 @@ function eventLines(event: TraceEvent, { events, began }: StepEvents, world: Wor
     case 'expectation':
       return event.met ? [] : differenceLines(event, wording, limits.stored).map((text) => differenceLine(5, text));
     default: {
-      const sentence = event.kind === 'position-moved' ? positionText(event, world, wording) : newsOf(event, wording);
+      const sentence =
+        event.kind === 'position-moved' ? positionText(event, world, wording) : backgroundEventText(event, wording);
       return sentence === null ? [] : [line(5, sentence)];
     }
   }

@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { eventsOf } from '../../trace/steps.js';
-import type { Look } from './look.js';
+import type { Formatter } from './look.js';
 import { databasesOf, namedTables } from './tables.js';
 
 const maxFacts = 4;
@@ -11,7 +11,7 @@ const maxValueLength = 16;
 type Facts = ReadonlyMap<string, string>;
 
 /** For each run, the facts that distinguish its final state. If all states are equal, compares the last outcomes. */
-export function differingEnds(scenario: Scenario, runs: readonly Run[], format: Look): string[][] {
+export function differingEnds(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
   const updated = updatedColumns(runs);
   const stores = differences(
     runs.map((run) => new Map([...tableFacts(scenario, run, updated, format), ...kafkaFacts(run, format)])),
@@ -44,7 +44,12 @@ function updatedColumns(runs: readonly Run[]): ReadonlySet<string> {
 }
 
 /** The number of effects, each table's row count, and the updated values of one-row tables such as counters. */
-function tableFacts(scenario: Scenario, { world, branch }: Run, updated: ReadonlySet<string>, format: Look): Facts {
+function tableFacts(
+  scenario: Scenario,
+  { world, branch }: Run,
+  updated: ReadonlySet<string>,
+  format: Formatter,
+): Facts {
   const facts = new Map([['effects', format.words.effects(world.ledger.length)]]);
   for (const { name, table } of namedTables(world, databasesOf(scenario, branch))) {
     facts.set(`table ${name}`, format.words.size(name, table.size));
@@ -58,7 +63,7 @@ function tableFacts(scenario: Scenario, { world, branch }: Run, updated: Readonl
   return facts;
 }
 
-function kafkaFacts({ world }: Run, { words }: Look): Facts {
+function kafkaFacts({ world }: Run, { words }: Formatter): Facts {
   const records = [...world.partitions.values()].flat().reduce((sum, log) => sum + log.records.length, 0);
   const offsets = [...world.groups.values()].flatMap(({ name, topic }) =>
     (world.partitions.get(topic) ?? []).flatMap(({ partition }) => world.committed(name, topic, partition) ?? []),
@@ -68,7 +73,7 @@ function kafkaFacts({ world }: Run, { words }: Look): Facts {
   return offsets.length > 1 ? facts : facts.set('offset', words.committed(offsets[0] ?? null));
 }
 
-function lastOutcome({ trace, invariants }: Run, { words }: Look): Facts {
+function lastOutcome({ trace, invariants }: Run, { words }: Formatter): Facts {
   // After a violation, the consumer's outcome may itself be wrong.
   if (invariants.some(({ verdict }) => verdict === 'violated')) return new Map();
   const last = eventsOf(trace, 'concluded').findLast(({ outcome }) => outcome !== 'unknown');

@@ -3,7 +3,7 @@ import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
 import { differingEnds } from './branch-ends.js';
-import type { Look } from './look.js';
+import type { Formatter } from './look.js';
 
 /** Table cells do not wrap at this space. */
 const noBreakSpace = '\u00a0';
@@ -13,12 +13,12 @@ export function branchNumber({ branches }: Scenario, { name }: BranchSpec): numb
   return branches.findIndex((branch) => branch.name === name) + 1;
 }
 
-export function branchTitle({ title, name }: BranchSpec, { language }: Look): string {
+export function branchTitle({ title, name }: BranchSpec, { language }: Formatter): string {
   return title?.[language] ?? name ?? '';
 }
 
 /** A row for each branch: its title, what differs at the end, and the invariants that it violates. */
-export function branchTable(scenario: Scenario, runs: readonly Run[], format: Look): string[] {
+export function branchTable(scenario: Scenario, runs: readonly Run[], format: Formatter): string[] {
   const { words, paint, columns } = format;
   const ends = differingEnds(scenario, runs, format);
   const rows = runs.map((run, index) => {
@@ -31,7 +31,7 @@ export function branchTable(scenario: Scenario, runs: readonly Run[], format: Lo
   return grid(shown, 1, columns).map((line) => line.replaceAll(noBreakSpace, ' '));
 }
 
-function verdictCell({ invariants, verdict }: Run, { words }: Look): string {
+function verdictCell({ invariants, verdict }: Run, { words }: Formatter): string {
   const violated = invariants
     .filter((invariant) => invariant.verdict === 'violated')
     .map(({ name }) => `✗${noBreakSpace}${visible(name)}`);

@@ -4,7 +4,7 @@ import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { packItems } from '../text/layout.js';
-import type { Look } from './look.js';
+import type { Formatter } from './look.js';
 
 /** A directed graph: maps each node to the nodes it sends data to. A node is `actor X`, `database X` or `topic X`. */
 type Flows = Map<string, Set<string>>;
@@ -17,7 +17,7 @@ export function dataFlowLines(
   scenario: Scenario,
   branches: readonly BranchSpec[],
   world: WorldState,
-  format: Look,
+  format: Formatter,
 ): string[] {
   const label = (node: string) => {
     const [kind, name = ''] = node.split(' ');
@@ -54,7 +54,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   for (const step of steps) {
     if (!('actor' in step)) continue;
     const [node, actor, process] = [`actor ${step.actor}`, byName.get(step.actor), programs.get(step.actor)];
-    const consumer = (process ?? actor)?.reader;
+    const consumer = (process ?? actor)?.consumer;
     if (consumer) add(`topic ${topicOf.get(consumer.group)}`, node);
     if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
     if (process?.topic && variantOf(process, undefined).variant.sends?.produce !== 0)

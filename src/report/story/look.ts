@@ -24,7 +24,7 @@ export interface TextOptions {
   /** The 1-based branch to show in full. Defaults to the first, or to all with `tables: 'all'`. */
   readonly branch?: number | 'all' | undefined;
   /** Whether suggested commands need `--lang`. */
-  readonly namesLanguage?: boolean;
+  readonly needsLangFlag?: boolean;
 }
 
 /** Everything below a heading begins in this column. */
@@ -33,7 +33,7 @@ export const indent = 3;
 const beforeClause = / (?=(?:SELECT|INSERT|FROM|WHERE|VALUES|SET|ON CONFLICT|ORDER BY|FOR|RETURNING) )/i;
 
 /** Formats text with the width, colours and language of one report. */
-export class Look {
+export class Formatter {
   readonly wording: Wording;
   readonly words: StoryWording;
   readonly paint: Paint;
@@ -55,7 +55,7 @@ export class Look {
   }
 
   /** Wraps a text with a hanging indent, and truncates it if it is very long. */
-  fact(text: string, depth = indent): string[] {
+  item(text: string, depth = indent): string[] {
     return hanging(this.truncate(text), depth, this.columns);
   }
 
@@ -75,7 +75,7 @@ export class Look {
     const cut = rows.map((row) => ({ ...row, cells: row.cells.slice(0, count) }));
     return [
       ...grid(cut, indent, this.columns),
-      ...this.fact(this.words.furtherColumns(all - count), indent + 2).map(this.paint.quiet),
+      ...this.item(this.words.furtherColumns(all - count), indent + 2).map(this.paint.quiet),
     ];
   }
 

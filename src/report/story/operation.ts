@@ -10,7 +10,7 @@ import type { WorldState } from '../../trace/world-state.js';
 import { statementFrame } from '../statement-frame.js';
 import { wrap } from '../text/layout.js';
 import { visible } from '../text/visible.js';
-import { indent, type Look } from './look.js';
+import { type Formatter, indent } from './look.js';
 import { conditionNames } from './sql.js';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };
@@ -33,14 +33,14 @@ export function operationName({ name, sql, subject }: OperationDone): string {
 }
 
 /** Renders a single operation while its step is still in progress. */
-export function operationLines(operation: OperationDone, world: WorldState, format: Look): string[] {
+export function operationLines(operation: OperationDone, world: WorldState, format: Formatter): string[] {
   return isImmediateSuccess(operation)
-    ? format.fact(successText(operation, world, format))
+    ? format.item(successText(operation, world, format))
     : abnormalOperationLines(operation, operationName(operation), world, format);
 }
 
 /** A successful operation and its reply, short enough to share a line with others. */
-export function successText(operation: OperationDone, world: WorldState, format: Look): string {
+export function successText(operation: OperationDone, world: WorldState, format: Formatter): string {
   const { name, result } = operation;
   if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, format)}`;
   const summary = name === 'effect' ? '' : replyText(operation, world, format);
@@ -50,7 +50,7 @@ export function successText(operation: OperationDone, world: WorldState, format:
 }
 
 /** A short summary of the server's reply. Empty if the reply has nothing to show. */
-export function replyText(operation: OperationDone, world: WorldState, format: Look): string {
+export function replyText(operation: OperationDone, world: WorldState, format: Formatter): string {
   const { name, result } = operation;
   const { reply } = format.wording;
   const position = (record: RecordRef) => reply.offset(record.offset) + partitionNote(record, world, format);
@@ -81,7 +81,7 @@ export function replyText(operation: OperationDone, world: WorldState, format: L
   }
 }
 
-function sentRecordPosition(record: RecordRef, world: WorldState, format: Look): string {
+function sentRecordPosition(record: RecordRef, world: WorldState, format: Formatter): string {
   const isPartitioned = (world.partitions.get(record.topic)?.length ?? 0) > 1;
   const note =
     partitionNote(record, world, format) || (isPartitioned ? ` ${format.words.inPartition(record.partition)}` : '');
@@ -92,7 +92,7 @@ function sentRecordPosition(record: RecordRef, world: WorldState, format: Look):
 export function partitionNote(
   { topic, partition }: Pick<RecordRef, 'topic' | 'partition'>,
   world: WorldState,
-  { words }: Look,
+  { words }: Formatter,
 ): string {
   const others = [...world.partitions.values()]
     .flat()
@@ -101,7 +101,7 @@ export function partitionNote(
   return ` ${others.some((log) => log.topic !== topic) ? words.inLog(`${topic}-${partition}`) : words.inPartition(partition)}`;
 }
 
-function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Look): string {
+function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Formatter): string {
   const { words } = format;
   if (statementKindOf(name) === 'marker') return rows.length > 0 ? words.markerNew : words.markerKnown;
   const count = rowCountOf(tag);
@@ -116,7 +116,7 @@ function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: 
   return truncatedList(rows, (row) => format.value(row[id] ?? null), format);
 }
 
-function truncatedList<T>(items: readonly T[], textOf: (item: T) => string, { wording }: Look): string {
+function truncatedList<T>(items: readonly T[], textOf: (item: T) => string, { wording }: Formatter): string {
   const omitted = items.length - limits.report.records;
   return (
     items.slice(0, limits.report.records).map(textOf).join(', ') +
@@ -125,7 +125,7 @@ function truncatedList<T>(items: readonly T[], textOf: (item: T) => string, { wo
 }
 
 /** A table of the rows that an actor's statement returned. */
-export function returnedRowLines({ result, subject, client }: OperationDone, format: Look): string[] {
+export function returnedRowLines({ result, subject, client }: OperationDone, format: Formatter): string[] {
   if (subject === null || client !== 'ok' || result?.kind !== 'sql' || result.rows.length === 0) return [];
   const { paint, wording } = format;
   const rows = result.rows
@@ -134,7 +134,7 @@ export function returnedRowLines({ result, subject, client }: OperationDone, for
   const omitted = result.rows.length - rows.length;
   return [
     ...format.table([{ sign: '→', cells: result.columns.map(visible), paint: paint.quiet }, ...rows]),
-    ...(omitted > 0 ? format.fact(wording.furtherRows(omitted), indent + 2).map(paint.quiet) : []),
+    ...(omitted > 0 ? format.item(wording.furtherRows(omitted), indent + 2).map(paint.quiet) : []),
   ];
 }
 
@@ -143,19 +143,19 @@ export function abnormalOperationLines(
   operation: OperationDone,
   name: string,
   world: WorldState,
-  format: Look,
+  format: Formatter,
 ): string[] {
   const { words, paint } = format;
   const { client, arrived, blockedBy, error, resumed } = operation;
   if (client === 'waiting' && blockedBy)
-    return format.fact(`… ${words.waitsFor(name, blockedBy.join(', '))}`).map(paint.doubtful);
+    return format.item(`… ${words.waitsFor(name, blockedBy.join(', '))}`).map(paint.warning);
   if (client === 'not-sent') {
     const why = isSqlOperation(operation.name) ? words.connectionGone : errorText(operation);
-    return format.fact(`✗ ${words.notSent(name, why)}`).map(paint.doubtful);
+    return format.item(`✗ ${words.notSent(name, why)}`).map(paint.warning);
   }
   const lateLabel = resumed === undefined ? words.endsLate(name) : words.resumes(name);
   if (arrived && isImmediateSuccess({ ...operation, arrived: false })) {
-    return format.fact([lateLabel, replyText(operation, world, format)].filter(Boolean).join(' → '));
+    return format.item([lateLabel, replyText(operation, world, format)].filter(Boolean).join(' → '));
   }
   const cause = causeOf(operation, format);
   const first = `${client === 'waiting' ? '…' : '✗'} ${arrived ? lateLabel : name}${cause === '' ? '' : `: ${cause}`}`;
@@ -164,11 +164,11 @@ export function abnormalOperationLines(
       ? statementFrame(operation.subject, error.position, format.columns - indent - 2)
       : [];
   // The client library throws these itself, so there is no server state to show.
-  if (error?.code.endsWith('Exception')) return format.fact(first).map(paint.bad);
+  if (error?.code.endsWith('Exception')) return format.item(first).map(paint.bad);
   const sides = `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
   const margin = ' '.repeat(indent);
   return [
-    ...format.fact(first).map(paint.bad),
+    ...format.item(first).map(paint.bad),
     ...frame.map((line) => `${margin}  ${paint.quiet(line)}`),
     ...wrap(visible(sides), format.columns - indent - 2).map(
       (line, index) => margin + paint.alarm(`${index === 0 ? '▶' : ' '} ${line}`),
@@ -184,20 +184,20 @@ export function errorText({ error }: OperationDone): string {
   return [code, name, constraint && `(${constraint})`].filter(Boolean).join(' ');
 }
 
-function causeOf(operation: OperationDone, { words, wording, language }: Look): string {
+function causeOf(operation: OperationDone, { words, wording, language }: Formatter): string {
   const { fault, server, client, arrived } = operation;
   if (fault && 'connection' in fault) return words.timedOut;
   const note = fault && faultTexts[fault.kind].note;
   if (note && !arrived) return note[language];
-  if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.givenUp;
+  if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;
   if (server === 'refused' || (client === 'error' && server !== 'done'))
     return wording.reply.error(errorText(operation));
   if (client === 'error' || (client === 'ok' && server === 'done')) return wording.note.rolledBackInstead;
-  if (server === 'nothing') return wording.news.brokerAway;
+  if (server === 'nothing') return wording.news.brokerDown;
   return arrived ? '' : words.notReplicated;
 }
 
-function clientSide({ actor, client, error, name, server }: OperationDone, { words }: Look): string {
+function clientSide({ actor, client, error, name, server }: OperationDone, { words }: Formatter): string {
   if (client === 'ok' || (client === 'no-reply' && name === 'fetch')) return words.client.noError;
   if (server === 'refused' && client === 'error' && error?.exception === 'TimeoutException')
     return words.client.timesOut;
@@ -206,7 +206,7 @@ function clientSide({ actor, client, error, name, server }: OperationDone, { wor
   return client === 'waiting' ? words.client.waits : words.client.knowsNothing;
 }
 
-function serverSide({ name, server, result }: OperationDone, { words }: Look): string {
+function serverSide({ name, server, result }: OperationDone, { words }: Formatter): string {
   const serverName = KAFKA_OPERATIONS.some((each) => each === name) ? words.broker : words.server.name;
   if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
     return words.server.done(serverName, 'rollback');

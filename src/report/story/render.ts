@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
 import type { Report } from '../report.js';
-import { block, Look, type TextOptions } from './look.js';
+import { block, Formatter, type TextOptions } from './look.js';
 import { allStoreLines } from './stores.js';
 import { Story } from './story.js';
 
@@ -12,11 +12,11 @@ export function renderText({ scenario, runs, options }: Report, textOptions: Tex
   const story = new Story(scenario, options, textOptions);
   let text = '';
   for (const run of runs.filter(({ branch }) => story.shows(branch))) {
-    text = (text || story.head(run.world)) + story.branch(run.branch);
+    text = (text || story.header(run.world)) + story.beginBranch(run.branch);
     const world = new WorldState();
     for (const event of run.trace) {
       world.apply(event);
-      text += story.see(event, world).join('');
+      text += story.addEvent(event, world).join('');
     }
     text += story.branchEnd(run);
   }
@@ -24,20 +24,20 @@ export function renderText({ scenario, runs, options }: Report, textOptions: Tex
 }
 
 /** The report's text for one step of the first run. */
-export function textOfStep({ scenario, runs, options }: Report, textOptions: TextOptions, number: number): string {
+export function renderStep({ scenario, runs, options }: Report, textOptions: TextOptions, number: number): string {
   const story = new Story(scenario, options, textOptions);
   const world = new WorldState();
   for (const event of runs[0]?.trace ?? []) {
     world.apply(event);
-    const text = world.step === number ? story.see(event, world).join('') : '';
+    const text = world.step === number ? story.addEvent(event, world).join('') : '';
     if (text !== '') return text;
   }
   return '';
 }
 
 /** The state of the databases and Kafka after `trace`, with every log that has received a record. */
-export function holdingsText(trace: readonly TraceEvent[], lang: Language, textOptions: TextOptions): string {
+export function renderStores(trace: readonly TraceEvent[], lang: Language, textOptions: TextOptions): string {
   const world = new WorldState();
   for (const event of trace) world.apply(event);
-  return block(allStoreLines(eventsOf(trace, 'record-appended'), world, new Look(lang, textOptions)));
+  return block(allStoreLines(eventsOf(trace, 'record-appended'), world, new Formatter(lang, textOptions)));
 }

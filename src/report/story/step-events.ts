@@ -15,8 +15,8 @@ import {
   unitsToShow,
 } from '../run-facts/step-facts.js';
 import { differenceLine, packItems } from '../text/layout.js';
-import { newsOf } from '../text/news.js';
-import { indent, type Look } from './look.js';
+import { backgroundEventText } from '../text/news.js';
+import { type Formatter, indent } from './look.js';
 import {
   abnormalOperationLines,
   errorText,
@@ -38,7 +38,7 @@ export function stepEventLines(
   step: StepEvents,
   inHeading: ReadonlySet<TraceEvent>,
   world: WorldState,
-  format: Look,
+  format: Formatter,
 ): string[] {
   const { began } = step;
   const untilIdle = began.action === 'drain' || (began.subject.until === 'idle' && ownOperations(step).length > 1);
@@ -55,7 +55,7 @@ export function stepEventLines(
     if (unit !== null && isHiding) hidden.push(event);
     else if (!(isHiding && event.kind === 'position-moved')) writer.add(event, unit);
   }
-  const rest = hidden.length > 0 ? format.fact(hiddenUnitsText(hidden, format.wording)).map(format.paint.quiet) : [];
+  const rest = hidden.length > 0 ? format.item(hiddenUnitsText(hidden, format.wording)).map(format.paint.quiet) : [];
   return [...writer.finish(), ...rest];
 }
 
@@ -74,7 +74,7 @@ class EventWriter {
     readonly step: StepEvents,
     readonly inHeading: ReadonlySet<TraceEvent>,
     readonly world: WorldState,
-    readonly format: Look,
+    readonly format: Formatter,
   ) {}
 
   add(event: TraceEvent, unit: string | null): void {
@@ -95,7 +95,7 @@ class EventWriter {
       (sum, count) => sum + Math.max(0, count - shownCounts.positions),
       0,
     );
-    if (omitted > 0) this.#addLines(format.fact(format.wording.furtherRows(omitted)).map(format.paint.quiet));
+    if (omitted > 0) this.#addLines(format.item(format.wording.furtherRows(omitted)).map(format.paint.quiet));
     return this.#lines;
   }
 
@@ -124,15 +124,15 @@ class EventWriter {
     const { words, wording, paint } = format;
     const { process, outcome, record, unit } = concluded;
     if (outcome === 'unknown')
-      this.#addLines(format.fact(words.returnsUnknown(process, this.#errorOf(concluded))).map(paint.doubtful));
+      this.#addLines(format.item(words.returnsUnknown(process, this.#errorOf(concluded))).map(paint.warning));
     else if (!this.inHeading.has(concluded))
       this.#addSuccess(process, `${unit === 0 && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`);
     const status = checkpointStatus(concluded, step.events, world);
     const isPaused = step.began.subject.until === 'commit-offset';
     if (status === 'stays' && !isPaused)
-      this.#addLines(format.fact(words.offsetStays(outcome === 'unknown')).map(paint.doubtful));
+      this.#addLines(format.item(words.offsetStays(outcome === 'unknown')).map(paint.warning));
     else if (outcome === 'unknown' && typeof status === 'object')
-      this.#addLines(format.fact(wording.checkpointPasses(status.past)).map(paint.bad));
+      this.#addLines(format.item(wording.checkpointPasses(status.past)).map(paint.bad));
   }
 
   /** The error behind an `unknown` outcome: the one that the program returned, or the actor's last one. */
@@ -151,9 +151,9 @@ class EventWriter {
     const { wording, paint, columns } = format;
     if (event.kind === 'step-skipped') {
       const text = wording.step.skipped[event.why](event.subject, event.holds);
-      return format.fact(event.of ? wording.step.ofStep(event.of.step, text) : text).map(paint.bad);
+      return format.item(event.of ? wording.step.ofStep(event.of.step, text) : text).map(paint.bad);
     }
-    if (event.kind === 'run-stopped') return format.fact(stopText(event, wording)).map(paint.bad);
+    if (event.kind === 'run-stopped') return format.item(stopText(event, wording)).map(paint.bad);
     if (event.kind === 'expectation') {
       const lines = event.met ? [] : differenceLines(event, wording);
       return lines.flatMap((line) => differenceLine(format.truncate(line), indent, columns)).map(paint.bad);
@@ -162,12 +162,13 @@ class EventWriter {
     if (event.kind === 'effect-done' || this.inHeading.has(event)) return [];
     // The line for `group-changed` already lists the assignments.
     if (event.kind === 'assignment-changed' && event.cause === 'assigned' && format.options.tables !== 'all') return [];
-    const sentence = event.kind === 'position-moved' ? positionText(event, world, wording) : newsOf(event, wording);
+    const sentence =
+      event.kind === 'position-moved' ? positionText(event, world, wording) : backgroundEventText(event, wording);
     if (sentence === null) return [];
     const count = (this.#backgroundCounts.get(event.kind) ?? 0) + 1;
     this.#backgroundCounts.set(event.kind, count);
     const prefix = event.kind === 'position-moved' ? this.#prefix(event.process) : '';
-    return count > shownCounts.positions ? [] : format.fact(prefix + sentence).map(paint.quiet);
+    return count > shownCounts.positions ? [] : format.item(prefix + sentence).map(paint.quiet);
   }
 
   get #hasSeveralOperations(): boolean {
@@ -197,7 +198,7 @@ class EventWriter {
 }
 
 /** A record's key and value (with `--payloads`), and a note if its partition already contains the same event. */
-function payloadLines({ record, event }: RecordAppended, world: WorldState, format: Look): string[] {
+function payloadLines({ record, event }: RecordAppended, world: WorldState, format: Formatter): string[] {
   const first =
     event === null
       ? undefined
@@ -208,5 +209,5 @@ function payloadLines({ record, event }: RecordAppended, world: WorldState, form
     ...(format.options.payloads ? [`key: ${record.key ?? 'NULL'}`, `value: ${record.value ?? 'NULL'}`] : []),
     ...repeats,
   ];
-  return texts.flatMap((text) => format.fact(text)).map(format.paint.quiet);
+  return texts.flatMap((text) => format.item(text)).map(format.paint.quiet);
 }

@@ -7,7 +7,7 @@ import type { WorldState } from '../../trace/world-state.js';
 import { widthOf } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { stepHeading } from './heading.js';
-import { indent, type Look } from './look.js';
+import { type Formatter, indent } from './look.js';
 import { isImmediateSuccess, partitionNote, replyText } from './operation.js';
 import { sqlText } from './sql.js';
 import { stepEventLines } from './step-events.js';
@@ -22,7 +22,7 @@ export interface StepLines {
   readonly body: readonly string[];
 }
 
-export function stepLines(step: StepEvents, world: WorldState, format: Look): StepLines {
+export function stepLines(step: StepEvents, world: WorldState, format: Formatter): StepLines {
   const { began } = step;
   const result = resultOf(step, world, format);
   const narration = began.say && began.action !== 'say' ? format.prose(began.say[format.language]) : [];
@@ -31,7 +31,7 @@ export function stepLines(step: StepEvents, world: WorldState, format: Look): St
   const heading = began.action === 'say' ? lines : lines.map(format.paint.heading);
   if (result.text !== '' && gap >= 2)
     heading.push(heading.pop() + ' '.repeat(gap) + result.paint(visible(result.text)));
-  else if (result.text !== '') heading.push(...format.fact(`→ ${result.text}`).map(result.paint));
+  else if (result.text !== '') heading.push(...format.item(`→ ${result.text}`).map(result.paint));
   return {
     heading: [...heading, ...narration],
     body: [...statementLines(step, format), ...stepEventLines(step, new Set(result.events), world, format)],
@@ -39,7 +39,7 @@ export function stepLines(step: StepEvents, world: WorldState, format: Look): St
 }
 
 /** The number of a step and what it does. */
-export function headingLines(step: StepEvents, format: Look): string[] {
+export function headingLines(step: StepEvents, format: Formatter): string[] {
   const number = `${step.began.step} `.padEnd(indent);
   const heading = stepHeading(step, format.wording, format.language);
   const [first = '', ...rest] = format.prose(
@@ -50,7 +50,7 @@ export function headingLines(step: StepEvents, format: Look): string[] {
 }
 
 /** An actor's statement with its values. Omits a bare BEGIN, COMMIT or ROLLBACK, which would repeat the heading. */
-export function statementLines(step: StepEvents, format: Look): string[] {
+export function statementLines(step: StepEvents, format: Formatter): string[] {
   const { action, subject } = step.began;
   if (action !== 'sql') return [];
   const [first, second] = ownOperations(step);
@@ -66,7 +66,7 @@ interface HeadingResult {
   readonly events: readonly TraceEvent[];
 }
 
-function resultOf(step: StepEvents, world: WorldState, format: Look): HeadingResult {
+function resultOf(step: StepEvents, world: WorldState, format: Formatter): HeadingResult {
   const { action, actor, subject } = step.began;
   const parts: string[] = [];
   const events: TraceEvent[] = action === 'seek' ? eventsOf(step.events, 'position-moved') : [];
@@ -87,7 +87,7 @@ function resultOf(step: StepEvents, world: WorldState, format: Look): HeadingRes
     events.push(concluded);
     parts.push(format.words.outcome[concluded.outcome]);
   }
-  const { doubtful, good } = format.paint;
-  const paint = concluded ? (concluded.outcome === 'unknown' ? doubtful : good) : (text: string) => text;
+  const { warning, good } = format.paint;
+  const paint = concluded ? (concluded.outcome === 'unknown' ? warning : good) : (text: string) => text;
   return { text: parts.filter(Boolean).join(' · '), paint, events };
 }

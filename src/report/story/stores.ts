@@ -21,7 +21,7 @@ import { packItems } from '../text/layout.js';
 import { membershipTexts } from '../text/news.js';
 import { fits, type GridRow, grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
-import { indent, type Look } from './look.js';
+import { type Formatter, indent } from './look.js';
 import { type NamedTable, namedTables } from './tables.js';
 
 const shownCounts = limits.report;
@@ -37,7 +37,7 @@ export function storeLines(
   step: StepEvents,
   world: WorldState,
   databases: ReadonlySet<string> | null,
-  format: Look,
+  format: Formatter,
 ): string[] {
   const { began, events } = step;
   if (format.options.tables === 'none') return [];
@@ -57,7 +57,7 @@ export function storeLines(
       ? labelledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format)
       : []),
     ...(isCheck ? labelledList('Kafka', kafkaFacts(world, format), format) : []),
-    ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.fact(text)) : []),
+    ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
   ];
   return [...lines, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
 }
@@ -68,13 +68,13 @@ function mayHaveWritten(event: TraceEvent): boolean {
   return event.unit > 0 || event.name === 'commit' || event.name === 'rollback' || event.fault !== null;
 }
 
-function labelledList(label: string, all: readonly string[], { wording, columns }: Look): string[] {
+function labelledList(label: string, all: readonly string[], { wording, columns }: Formatter): string[] {
   const omitted = all.length - shownCounts.rows;
   const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherRows(omitted)] : [])];
   return first === undefined ? [] : packItems([`${label}: ${first}`, ...rest], ',', indent, columns);
 }
 
-function kafkaFacts(world: WorldState, { words }: Look): string[] {
+function kafkaFacts(world: WorldState, { words }: Formatter): string[] {
   return [...world.partitions].flatMap(([topic, logs]) => {
     const used = logs.filter(({ end }) => end > 0);
     if (used.length === 0) return [words.logSize(topic, 0)];
@@ -86,7 +86,7 @@ function kafkaFacts(world: WorldState, { words }: Look): string[] {
   });
 }
 
-function lagTexts({ replicas, commitCounts }: WorldState, { words }: Look): string[] {
+function lagTexts({ replicas, commitCounts }: WorldState, { words }: Formatter): string[] {
   return [...replicas].flatMap(([name, { of }]) => {
     const lag = (commitCounts.get(of) ?? 0) - (commitCounts.get(name) ?? 0);
     return lag > 0 ? [words.lags(name, lag)] : [];
@@ -97,13 +97,13 @@ function lagTexts({ replicas, commitCounts }: WorldState, { words }: Look): stri
  * The transactions that the step's processes left open; a `check` step lists all open transactions. Actors need no such
  * line elsewhere, because their BEGIN and COMMIT are steps.
  */
-function openTransactionLines({ began, events }: StepEvents, world: WorldState, format: Look): string[] {
+function openTransactionLines({ began, events }: StepEvents, world: WorldState, format: Formatter): string[] {
   const active = new Set(eventsOf(events, 'operation').flatMap(({ actor, unit }) => (unit > 0 ? [actor] : [])));
   return openTransactions(events)
     .filter(({ session }) => began.action === 'check' || active.has(session))
     .flatMap(({ database, session, changes }) => {
       const tables = [...new Set(changes.map(({ table }) => tableName(world, database, table)))];
-      return format.fact(format.words.openTransaction(session, tables.join(', '))).map(format.paint.doubtful);
+      return format.item(format.words.openTransaction(session, tables.join(', '))).map(format.paint.warning);
     });
 }
 
@@ -112,13 +112,13 @@ function openTransactions(events: readonly TraceEvent[]): StepEnded['uncommitted
 }
 
 /** Every table, the logs that `events` have changed, uncommitted rows, effects, replicas and groups. */
-export function allStoreLines(events: readonly TraceEvent[], world: WorldState, format: Look): string[] {
+export function allStoreLines(events: readonly TraceEvent[], world: WorldState, format: Formatter): string[] {
   const touched = changedPartitions(world, events);
   const replicas = replicaRows(world, eventsOf(events, 'rows-committed'));
   return [
     ...eventsOf(events, 'clock-advanced')
       .slice(-1)
-      .flatMap(({ clock }) => format.fact(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
+      .flatMap(({ clock }) => format.item(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
     ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world.step, format)),
     ...omittedNote(touched.length - shownCounts.partitions, format.wording.furtherPartitions, format),
     ...[...world.databases].flatMap(([database, tables]) =>
@@ -136,16 +136,16 @@ function tableLines(
   name: string,
   events: readonly TraceEvent[],
   world: WorldState,
-  format: Look,
+  format: Formatter,
 ): string[] {
   const table = world.table(database, name);
   const title = tableName(world, database, name);
   const removed = removedRows(eventsOf(events, 'rows-committed'), database, name);
   const all = [...tableRows(table, world.step), ...removed.map((values): StoreRow => ({ sign: '-', values }))];
-  if (all.length === 0) return format.fact(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
+  if (all.length === 0) return format.item(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
   const rows = withFoldedPayloads(table.info.columns, limitRows(all, shownCounts.rows), format);
   return [
-    ...format.fact(title + updateNote(database, table.info, events, format)),
+    ...format.item(title + updateNote(database, table.info, events, format)),
     ...drawTable(table.info.columns, rows, format),
     ...omittedNote(all.length - rows.length, format.wording.furtherRows, format),
   ];
@@ -156,7 +156,7 @@ function updateNote(
   database: string,
   { name, columns }: TableInfo,
   events: readonly TraceEvent[],
-  format: Look,
+  format: Formatter,
 ): string {
   const updates = eventsOf(events, 'rows-committed')
     .flatMap((event) => (event.database === database ? event.changes : []))
@@ -171,7 +171,11 @@ function updateNote(
 }
 
 /** Folds JSON in a `payload` column, which can take ten lines per row. `--payloads` and `--tables all` show it. */
-function withFoldedPayloads(header: readonly string[], rows: readonly StoreRow[], format: Look): readonly StoreRow[] {
+function withFoldedPayloads(
+  header: readonly string[],
+  rows: readonly StoreRow[],
+  format: Formatter,
+): readonly StoreRow[] {
   const column = header.indexOf('payload');
   const { payloads, tables } = format.options;
   if (column < 0 || payloads || tables === 'all' || fits(gridRows(header, rows, format), indent, format.columns))
@@ -185,59 +189,59 @@ function withFoldedPayloads(header: readonly string[], rows: readonly StoreRow[]
 function uncommittedLines(
   { database, session, changes }: StepEnded['uncommitted'][number],
   world: WorldState,
-  format: Look,
+  format: Formatter,
 ): string[] {
   const title = changes.length > 0 ? format.wording.uncommitted(session) : format.words.openTransaction(session, '');
   const tables = [...new Set(changes.map(({ table }) => table))].flatMap((table) => {
     const rows = changes.filter((change) => change.table === table).map(changedRow);
     return [
-      ...format.fact(tableName(world, database, table)),
+      ...format.item(tableName(world, database, table)),
       ...omittedNote(rows.length - shownCounts.rows, format.wording.rowsAbove, format),
       ...drawTable(world.table(database, table).info.columns, rows.slice(-shownCounts.rows), format),
     ];
   });
-  return [...format.fact(title).map(format.paint.doubtful), ...tables];
+  return [...format.item(title).map(format.paint.warning), ...tables];
 }
 
-function ledgerLines(world: WorldState, format: Look): string[] {
+function ledgerLines(world: WorldState, format: Formatter): string[] {
   return [
-    ...format.fact(format.wording.ledger),
+    ...format.item(format.wording.ledger),
     ...omittedNote(world.ledger.length - shownCounts.rows, format.wording.rowsAbove, format),
     ...drawTable(format.words.ledgerColumns, ledgerRows(world, shownCounts.rows), format),
   ];
 }
 
-function logLines(log: PartitionState, step: number, format: Look): string[] {
+function logLines(log: PartitionState, step: number, format: Formatter): string[] {
   return [
-    ...format.fact(`${log.topic}-${log.partition}`),
+    ...format.item(`${log.topic}-${log.partition}`),
     ...omittedNote(log.records.length - shownCounts.records, format.wording.rowsAbove, format),
     ...drawTable(headers.log, logRows(log, step, shownCounts.records), format),
   ];
 }
 
-function groupLines(events: readonly TraceEvent[], world: WorldState, format: Look): string[] {
+function groupLines(events: readonly TraceEvent[], world: WorldState, format: Formatter): string[] {
   const { wording, paint, columns } = format;
   const all = groupRows(world, events, ({ partitions, formerPartitions }) => formerPartitions ?? partitions);
-  if (all.length === 0) return world.groups.size > 0 ? format.fact(wording.nothingCommitted).map(paint.quiet) : [];
+  if (all.length === 0) return world.groups.size > 0 ? format.item(wording.nothingCommitted).map(paint.quiet) : [];
   const rows = gridRows(headers.groups, limitRows(all, shownCounts.rows), format);
   const withoutConsumer = rows.map((row) => ({ ...row, cells: row.cells.slice(0, -1) }));
   return [
-    ...format.fact(format.words.groups),
+    ...format.item(format.words.groups),
     ...grid(fits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
     ...omittedNote(all.length - (rows.length - 1), wording.furtherPartitions, format),
-    ...membershipTexts(world, events, wording).flatMap((text) => format.fact(text, indent + 2).map(paint.quiet)),
+    ...membershipTexts(world, events, wording).flatMap((text) => format.item(text, indent + 2).map(paint.quiet)),
   ];
 }
 
-function omittedNote(omitted: number, text: (count: number) => string, format: Look): string[] {
-  return omitted > 0 ? format.fact(text(omitted), indent + 2).map(format.paint.quiet) : [];
+function omittedNote(omitted: number, text: (count: number) => string, format: Formatter): string[] {
+  return omitted > 0 ? format.item(text(omitted), indent + 2).map(format.paint.quiet) : [];
 }
 
-function drawTable(header: readonly string[], rows: readonly StoreRow[], format: Look): string[] {
+function drawTable(header: readonly string[], rows: readonly StoreRow[], format: Formatter): string[] {
   return format.table(gridRows(header, rows, format));
 }
 
-function gridRows(header: readonly string[], rows: readonly StoreRow[], format: Look): GridRow[] {
+function gridRows(header: readonly string[], rows: readonly StoreRow[], format: Formatter): GridRow[] {
   const { added, changed, removed, quiet } = format.paint;
   const paints = { '+': added, '~': changed, '-': removed };
   const body = rows.map(({ sign, values }) => {

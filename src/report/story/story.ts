@@ -5,12 +5,12 @@ import type { TraceEvent } from '../../trace/event.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { answerText } from '../predict/answer.js';
-import type { RunOptionsShown } from '../report.js';
+import type { ReportOptions } from '../report.js';
 import { StepCollector } from '../run-facts/step-collector.js';
-import { changedProcesses, hasExpectationsFor, runningVariants } from '../running-variants.js';
+import { hasExpectationsFor, overriddenProcesses, runningVariants } from '../running-variants.js';
 import { branchNumber, branchTable, branchTitle } from './branches.js';
 import { dataFlowLines } from './data-flow.js';
-import { block, indent, Look, type TextOptions } from './look.js';
+import { block, Formatter, indent, type TextOptions } from './look.js';
 import { isImmediateSuccess } from './operation.js';
 import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
@@ -29,7 +29,7 @@ const emptyStep: StepText = ['', '', ''];
  * `header` once; then `beginBranch`, `addEvent` and `branchEnd` for each branch; then `comparison` and `closing`.
  */
 export class Story {
-  readonly look: Look;
+  readonly format: Formatter;
   readonly #steps = new StepCollector();
   /** The processes whose variant `--variant` changed. The author's narration describes the original variant. */
   readonly #overridden: ReadonlySet<string>;
@@ -45,22 +45,22 @@ export class Story {
 
   constructor(
     readonly scenario: Scenario,
-    readonly options: RunOptionsShown,
+    readonly options: ReportOptions,
     textOptions: TextOptions,
   ) {
-    this.look = new Look(options.lang, textOptions);
-    this.#overridden = changedProcesses(scenario, options.variant);
+    this.format = new Formatter(options.lang, textOptions);
+    this.#overridden = overriddenProcesses(scenario, options.variant);
   }
 
   /** Whether a branch is shown in full; the others are rows of a table. */
   shows(branch: BranchSpec): boolean {
-    const { tables, branch: wanted = tables === 'all' ? 'all' : 1 } = this.look.options;
+    const { tables, branch: wanted = tables === 'all' ? 'all' : 1 } = this.format.options;
     return wanted === 'all' || this.scenario.branches[wanted - 1]?.name === branch.name;
   }
 
   /** The title, the data-flow diagram, and a note on each variant that is wrong on purpose or chosen by the user. */
-  head(world: WorldState): string {
-    const { scenario, options, look: format } = this;
+  header(world: WorldState): string {
+    const { scenario, options, format } = this;
     const variants = runningVariants(scenario, options.variant)
       .filter(
         ({ variant, processes }) =>
@@ -71,11 +71,11 @@ export class Story {
       );
     const notes = [...variants, ...(options.server ? [format.wording.atEnd.playedOn(options.server)] : [])];
     const title = format.prose(`${scenario.id} · ${scenario.title[options.lang]}`, 0).map(format.paint.heading);
-    return `${[...title, ...this.cast(world), ...notes.flatMap((text) => format.fact(text, 0))].join('\n')}\n`;
+    return `${[...title, ...this.dataFlow(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;
   }
 
-  cast(world: WorldState): string[] {
-    const { scenario, look: format } = this;
+  dataFlow(world: WorldState): string[] {
+    const { scenario, format } = this;
     return dataFlowLines(
       scenario,
       scenario.branches.filter((branch) => this.shows(branch)),
@@ -85,8 +85,8 @@ export class Story {
   }
 
   /** Returns the branch's heading, or '' in a scenario without branches. */
-  branch(branch: BranchSpec): string {
-    const { look: format, scenario } = this;
+  beginBranch(branch: BranchSpec): string {
+    const { format, scenario } = this;
     if (branch.name === null) return '';
     this.#databases = databasesOf(scenario, branch);
     const heading = format.wording.branch(
@@ -98,7 +98,7 @@ export class Story {
   }
 
   /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
-  see(event: TraceEvent, world: WorldState): StepText {
+  addEvent(event: TraceEvent, world: WorldState): StepText {
     if (event.kind === 'world-began') this.#hidesNarration = this.#hasFailed = this.#wasHeadingOnly = false;
     this.#hidesNarration ||= event.kind === 'operation' && this.#overridden.has(event.actor);
     this.#hasFailed ||=
@@ -112,12 +112,12 @@ export class Story {
   }
 
   /** Tracks an event of a hidden branch, so that {@link abortedEnding} can name its step. */
-  skip(event: TraceEvent): void {
+  skipEvent(event: TraceEvent): void {
     this.#steps.add(event);
   }
 
   #stepText(step: StepEvents, world: WorldState): StepText {
-    const { look: format } = this;
+    const { format } = this;
     const { language, wording, words, paint } = format;
     const { ask, quiz } = step.began;
     const { heading, body } = stepLines(step, world, format);
@@ -136,7 +136,7 @@ export class Story {
 
   /** The verdicts of a run's invariants. */
   verdicts(run: Run): string {
-    return block(invariantLines(run, this.look));
+    return block(invariantLines(run, this.format));
   }
 
   /** The verdicts after a branch. If there is only one branch, {@link closing} prints them instead. */
@@ -145,26 +145,26 @@ export class Story {
   }
 
   /** The end of the report if the run is aborted. */
-  brokenOff(reason: string): string {
-    const { look: format } = this;
+  abortedEnding(reason: string): string {
+    const { format } = this;
     const step = this.#steps.current;
     const heading = step
       ? [...headingLines(step, format).map(format.paint.heading), ...statementLines(step, format)]
       : [];
-    const last = format.wording.atEnd.brokenOff(step?.began.step ?? null);
+    const last = format.wording.atEnd.aborted(step?.began.step ?? null);
     return block([...heading, ...[...format.prose(reason), '', ...format.prose(last, 0)].map(format.paint.bad)]);
   }
 
   /** The table that compares the branches, or '' for a single run. */
   comparison(runs: readonly Run[]): string {
     return runs.length > 1
-      ? this.#section(this.look.words.allBranches, branchTable(this.scenario, runs, this.look))
+      ? this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format))
       : '';
   }
 
   /** The conclusion and suggested commands, followed by the reasons if a run did not end as expected. */
   closing(runs: readonly Run[]): string {
-    const { scenario, options, look: format } = this;
+    const { scenario, options, format } = this;
     const { words, wording, paint } = format;
     const verdict = overallVerdict(runs);
     const isExpected = verdict === 'as-announced';
@@ -179,7 +179,7 @@ export class Story {
     // Do not wrap a command, so that the user can copy it.
     const next = suggestionsFor({ scenario, runs, options }, shown, format).flatMap(({ command, why }) => [
       paint.code(
-        `${' '.repeat(indent)}inbox-sim ${command}${format.options.namesLanguage ? ` --lang ${options.lang}` : ''}`,
+        `${' '.repeat(indent)}inbox-sim ${command}${format.options.needsLangFlag ? ` --lang ${options.lang}` : ''}`,
       ),
       ...format.prose(why, indent + 2).map(paint.quiet),
     ]);
@@ -189,7 +189,7 @@ export class Story {
     const reasons = [
       ...format
         .prose(wording.run[verdict], 0)
-        .map((line) => paint.heading(verdict === 'inconclusive' ? paint.doubtful(line) : paint.bad(line))),
+        .map((line) => paint.heading(verdict === 'inconclusive' ? paint.warning(line) : paint.bad(line))),
       ...(variant === null || hasExpectationsFor(scenario, variant) ? [] : format.prose(wording.notNamed(variant))),
       ...runs.flatMap((run) => reasonLines(run, format)),
     ];
@@ -197,7 +197,7 @@ export class Story {
   }
 
   #section(title: string, lines: readonly string[]): string {
-    return lines.length === 0 ? '' : block([this.look.paint.heading(title), ...lines]);
+    return lines.length === 0 ? '' : block([this.format.paint.heading(title), ...lines]);
   }
 
   /** Whether a process takes a step in a branch that is shown. */

@@ -6,7 +6,7 @@ import type { Report } from '../report.js';
 import { runningVariants } from '../running-variants.js';
 import { shellWord } from '../text/visible.js';
 import { branchNumber, branchTitle } from './branches.js';
-import type { Look } from './look.js';
+import type { Formatter } from './look.js';
 
 export interface Suggestion {
   /** Without the leading `inbox-sim`. */
@@ -15,7 +15,11 @@ export interface Suggestion {
 }
 
 /** The commands to suggest after a report. `shown` holds the runs that it printed in full. */
-export function suggestionsFor({ scenario, runs, options }: Report, shown: readonly Run[], format: Look): Suggestion[] {
+export function suggestionsFor(
+  { scenario, runs, options }: Report,
+  shown: readonly Run[],
+  format: Formatter,
+): Suggestion[] {
   const { tryIt } = format.words;
   const target = shellWord(options.target);
   const rerun = `run ${target}${options.variant === null ? '' : ` --variant ${options.variant}`}`;
@@ -42,7 +46,7 @@ function suggestComparison(
   scenario: Scenario,
   target: string,
   override: string | null,
-  { words, language }: Look,
+  { words, language }: Formatter,
 ): Suggestion[] {
   const breaking = scenario.branches.flatMap(({ end }) =>
     Object.entries(end.violates?.byVariant ?? {}).flatMap(([name, violated]) => (violated.length > 0 ? [name] : [])),
@@ -69,7 +73,7 @@ function suggestComparison(
   return [];
 }
 
-function suggestLessons(id: string, { words: { tryIt } }: Look): Suggestion[] {
+function suggestLessons(id: string, { words: { tryIt } }: Formatter): Suggestion[] {
   const lessons = course.flatMap(({ scenarios }) => scenarios);
   if (!lessons.includes(id)) return [];
   const twin = twins.find((pair) => pair.includes(id))?.find((other) => other !== id);

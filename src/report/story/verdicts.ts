@@ -4,12 +4,12 @@ import { eventsOf } from '../../trace/steps.js';
 import { problemsOf, unmetInStepText } from '../findings/problems.js';
 import { notExercisedReason } from '../run-findings.js';
 import { differenceLine } from '../text/layout.js';
-import { indent, type Look } from './look.js';
+import { type Formatter, indent } from './look.js';
 
 const shownCounts = limits.report;
 
 /** Lists violated invariants with their evidence, and counts those that hold. `--tables all` names these too. */
-export function invariantLines({ invariants, trace }: Run, format: Look): string[] {
+export function invariantLines({ invariants, trace }: Run, format: Formatter): string[] {
   const { wording, words, paint } = format;
   const blocked = eventsOf(trace, 'run-ended').flatMap((ended) => ended.blocked);
   const withVerdict = (wanted: CheckedInvariant['verdict']) =>
@@ -25,17 +25,17 @@ export function invariantLines({ invariants, trace }: Run, format: Look): string
     ? words.namedHold(names(holding), holding.length)
     : words.countHold(holding.length, violated.length + unexercised.length === 0);
   return [
-    ...(blocked.length > 0 ? format.fact(wording.atEnd.stillBlocked(blocked.join(', '))).map(paint.doubtful) : []),
+    ...(blocked.length > 0 ? format.item(wording.atEnd.stillBlocked(blocked.join(', '))).map(paint.warning) : []),
     ...violated.flatMap((invariant) => [
-      ...format.fact(`✗ ${words.violated(invariant.name, invariant.announced)}`).map(paint.bad),
+      ...format.item(`✗ ${words.violated(invariant.name, invariant.announced)}`).map(paint.bad),
       ...evidenceTexts(invariant, format).flatMap((text) => format.prose(text, indent + 2)),
     ]),
-    ...(holding.length > 0 ? format.fact(`✓ ${holds}`).map(paint.good) : []),
-    ...(unexercised.length > 0 ? format.fact(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
+    ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
+    ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
   ];
 }
 
-function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: Look): string[] {
+function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: Formatter): string[] {
   const { wording } = format;
   const texts = evidence.slice(0, shownCounts.evidence).map(({ code, step, args }) => {
     const record = args.record?.replace(/^(.*)@(\d+)$/, (_, log, offset) => format.words.record(log, offset)) ?? '';
@@ -47,7 +47,7 @@ function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: 
 }
 
 /** Explains why a run did not end as expected. */
-export function reasonLines(run: Run, format: Look): string[] {
+export function reasonLines(run: Run, format: Formatter): string[] {
   const { wording, columns } = format;
   const { name } = run.branch;
   const inBranch = (text: string) => (name === null ? text : wording.atEnd.inBranch(name, text));
@@ -61,20 +61,20 @@ export function reasonLines(run: Run, format: Look): string[] {
     .map(({ text }) => inBranch(text).split('\n'));
   return [
     ...[...inSteps.slice(0, shownCounts.unmet), ...(omitted > 0 ? [wording.furtherRows(omitted)] : [])].flatMap(
-      (text) => format.fact(text),
+      (text) => format.item(text),
     ),
     ...others.flatMap(([first = '', ...rows]) => [
-      ...format.fact(first),
+      ...format.item(first),
       ...rows.flatMap((row) => differenceLine(format.truncate(row), indent, columns)),
     ]),
     ...eventsOf(run.trace, 'step-skipped')
       .slice(0, 1)
-      .flatMap(({ why, subject, holds }) => format.fact(wording.step.skipped[why](subject, holds))),
-    ...invariantReasons(run, format).flatMap((text) => format.fact(inBranch(text))),
+      .flatMap(({ why, subject, holds }) => format.item(wording.step.skipped[why](subject, holds))),
+    ...invariantReasons(run, format).flatMap((text) => format.item(inBranch(text))),
   ];
 }
 
-function invariantReasons({ invariants, trace }: Run, format: Look): string[] {
+function invariantReasons({ invariants, trace }: Run, format: Formatter): string[] {
   const { wording, words } = format;
   // The unexercised invariants of a stopped run say nothing about the scenario.
   const isStopped = trace.some(({ kind }) => kind === 'run-stopped');

@@ -17,7 +17,7 @@ export function memberNames({ state, members }: GroupChanged): string {
 }
 
 /** Describes a background event, such as a rebalance, retention or an auto-commit. Returns null for other events. */
-export function newsOf(event: TraceEvent, { news }: ReportWords): string | null {
+export function backgroundEventText(event: TraceEvent, { news }: ReportWords): string | null {
   switch (event.kind) {
     case 'record-queued':
       return news.queued(`${event.topic}-${event.partition}`);
@@ -31,7 +31,7 @@ export function newsOf(event: TraceEvent, { news }: ReportWords): string | null 
     case 'membership-lost':
       return news.membershipLost(event.process, event.group, event.cause);
     case 'assignment-changed': {
-      if (event.cause !== 'assigned') return news.givenUp(event.process, event.cause);
+      if (event.cause !== 'assigned') return news.partitionsReleased(event.process, event.cause);
       return news.assigned(event.process, event.partitions.map((each) => `${event.topic}-${each}`).join(', '));
     }
     case 'log-start-moved':
@@ -56,5 +56,5 @@ export function newsOf(event: TraceEvent, { news }: ReportWords): string | null 
 export function membershipTexts(world: WorldState, events: readonly TraceEvent[], wording: ReportWords): string[] {
   const reported = new Set(eventsOf(events, 'group-changed').map(({ group }) => group));
   const others = [...world.memberships.values()].filter(({ group, state }) => !reported.has(group) && state !== 'Dead');
-  return others.flatMap((group) => newsOf(group, wording) ?? []);
+  return others.flatMap((group) => backgroundEventText(group, wording) ?? []);
 }

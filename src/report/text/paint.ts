@@ -14,7 +14,7 @@ export interface Paint {
   readonly removed: Colour;
   readonly good: Colour;
   readonly bad: Colour;
-  readonly doubtful: Colour;
+  readonly warning: Colour;
   /** The strongest highlight, for the line that contrasts the client's view with the server's state. */
   readonly alarm: Colour;
 }
@@ -33,7 +33,7 @@ export function paintFor(level: ColorSupportLevel): Paint {
     removed: (text) => chalk.red(text),
     good: (text) => chalk.green(text),
     bad: (text) => chalk.red(text),
-    doubtful: (text) => chalk.yellow(text),
+    warning: (text) => chalk.yellow(text),
     alarm: (text) => chalk.bold.inverse.yellow(text),
   };
 }

@@ -1,9 +1,9 @@
 import type { WorldState } from '../../trace/world-state.js';
 
 /** The row count of each table, and `committed offset/high watermark` for each partition of each group. */
-export type Holdings = ReadonlyMap<string, string>;
+export type StoreCounts = ReadonlyMap<string, string>;
 
-export function holdingsOf(world: WorldState): Holdings {
+export function storeCountsOf(world: WorldState): StoreCounts {
   const counts = new Map<string, string>();
   for (const [database, tables] of world.databases) {
     for (const [name, { size }] of tables) counts.set(`${database}.${name}`, String(size));
@@ -18,7 +18,7 @@ export function holdingsOf(world: WorldState): Holdings {
 }
 
 /** Lists the counts, and marks with `~` those that differ from `before`. */
-export function summaryText(now: Holdings, before: Holdings): string {
+export function storeCountsText(now: StoreCounts, before: StoreCounts): string {
   return [...now]
     .map(([name, count]) => `${before.size > 0 && before.get(name) !== count ? '~' : ''}${name} ${count}`)
     .join(' · ');

@@ -5,7 +5,7 @@ const unsafeCharacters = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Default_Ignorable_Co
 const endsInEmoji = /(?:\p{Extended_Pictographic}|\p{Emoji_Modifier}|\ufe0f)$/u;
 
 /** Replaces each unsafe character with a space, so that a caret under the text stays aligned. */
-export function blanked(text: string): string {
+export function blankUnsafe(text: string): string {
   return text.replace(unsafeCharacters, ' ');
 }
 
@@ -33,7 +33,7 @@ export function visibleLines(text: string): string {
  * Escapes text that the GitHub Actions runner would execute as a command: the form `::error::` at the start of a line,
  * and `##[error]` anywhere (https://github.com/actions/runner, `ActionCommand.cs`).
  */
-export function withoutCommands(text: string): string {
+export function escapeCiCommands(text: string): string {
   return text
     .replace(/^([^\S\n]*):(?=:[a-z][\w-]*(?: [^\n]*?)?::)/gim, '$1\\u{3a}')
     .replace(/##\[(?=[a-z][^\n\]]*\])/gi, '##\\u{5b}');

@@ -1,7 +1,7 @@
 import { type Document, isMap, type Node, YAMLMap } from 'yaml';
 import { present } from '../../base/assert.js';
 import type { Arrival } from '../../model/fault.js';
-import type { Place, ScheduledFault, ScheduledStep } from '../schedule.js';
+import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../schedule.js';
 import { parseYaml } from '../yaml/syntax.js';
 
 /** The modifiers that hold only if the steps run in the author's order. */
@@ -57,7 +57,7 @@ function errorNode(errors: readonly string[], document: Document<Node>): Node {
   return document.createNode({ error: errors.length === 1 ? only : errors }, { flow: true });
 }
 
-function untilForm(until: Place | 'idle'): unknown {
+function untilForm(until: OperationOccurrence | 'idle'): unknown {
   if (until === 'idle') return until;
   const { operation, occurrence } = until;
   return occurrence === 1 ? operation : { operation, occurrence };

@@ -165,7 +165,7 @@ function checkPossible(
   span: Located<unknown>['span'],
   reader: Reader,
 ): PlannedFault[] | undefined {
-  const reason = impossible(planned.operation, planned.fault);
+  const reason = whyImpossible(planned.operation, planned.fault);
   if (reason === null) return [planned];
   return reader.report('impossible-fault', span, {
     operation: planned.operation,
@@ -175,7 +175,7 @@ function checkPossible(
 }
 
 /** Null if the fault can hit the operation. */
-export function impossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
+export function whyImpossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
   const kafka = (KAFKA_OPERATIONS as readonly string[]).includes(operation);
   if (operation === 'effect') {
     if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };

@@ -39,7 +39,7 @@ function linkActor({ name, value }: ReadActor, symbols: SymbolTable): ActorSpec 
   return {
     name: name.value,
     sessions: Object.fromEntries(sessions),
-    reader: consumerSpec,
+    consumer: consumerSpec,
     producer: linkConfig('producer', value.producer, reader),
     memory: Object.fromEntries((value.memory ?? []).map((entry) => [entry.name.value, entry.value.sql])),
   };

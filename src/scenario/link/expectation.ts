@@ -1,9 +1,9 @@
 import type {
-  Announcement,
   Expected,
-  ExpectedOfPartition,
+  ExpectedPartitionValue,
   ExpectedRecord,
   ExpectedRow,
+  ExpectedViolations,
   StateExpectation,
   StepExpectation,
 } from '../expectation.js';
@@ -127,7 +127,7 @@ function recordOf(record: ReadRecord): ExpectedRecord {
   };
 }
 
-function linkPartitionValues(groups: ReadPartitionValues, symbols: SymbolTable): ExpectedOfPartition[] {
+function linkPartitionValues(groups: ReadPartitionValues, symbols: SymbolTable): ExpectedPartitionValue[] {
   return groups.flatMap(({ name: group, value: topics }) => {
     symbols.group(group);
     return topics.flatMap(({ name: topic, value: partitions }) => {
@@ -147,7 +147,7 @@ function linkPartitionValues(groups: ReadPartitionValues, symbols: SymbolTable):
 }
 
 /** Accepts only invariants that the scenario lists: others are never evaluated, so they cannot be violated. */
-function linkViolations(read: NonNullable<ReadState['violates']>, symbols: SymbolTable): Announcement {
+function linkViolations(read: NonNullable<ReadState['violates']>, symbols: SymbolTable): ExpectedViolations {
   const linkNames = (names: readonly Located<string>[]) => names.flatMap((name) => symbols.invariant(name) ?? []);
   const byVariant = new Map<string, readonly string[]>();
   for (const { name, value } of read.byVariant) {

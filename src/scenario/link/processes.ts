@@ -1,7 +1,7 @@
 import { type KnobValues, knobText } from '../../programs/knob.js';
 import type { Program } from '../../programs/program.js';
 import { programOf, programs } from '../../programs/registry.js';
-import { makingKnobs, type SetVariant, setVariant } from '../../programs/variant-of.js';
+import { type ResolvedVariant, resolveVariant, variantKnobsOf } from '../../programs/variant-of.js';
 import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
@@ -35,14 +35,14 @@ function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable):
   const topic = value.topic && symbols.topic(value.topic);
   if ((value.group && !consumer) || (value.topic && !topic)) return reader.markBroken(name.value);
   const knobs: KnobValues = Object.fromEntries(value.knobs.map((knob) => [knob.name.value, knob.value.value]));
-  const resolved = setVariant(program, value.variant?.value ?? null, knobs);
+  const resolved = resolveVariant(program, value.variant?.value ?? null, knobs);
   checkKnobs(value, program, resolved, symbols);
   return {
     name: name.value,
     program: program.name,
     variant: resolved.variant.name,
     database: value.database?.value ?? null,
-    reader: consumer ?? null,
+    consumer: consumer ?? null,
     topic: value.topic?.value ?? null,
     producer: linkConfig('producer', value.producer, reader),
     knobs,
@@ -66,7 +66,7 @@ function checkVariant(
 function checkKnobs(
   value: ReadProcess,
   program: Program,
-  { variant, knobs }: SetVariant,
+  { variant, knobs }: ResolvedVariant,
   { reader }: SymbolTable,
 ): void {
   const given = value.knobs.map(({ name }) => name.value);
@@ -83,7 +83,7 @@ function checkKnobs(
   }
   // A named variant fixes some knobs, and the scenario must not contradict them.
   if (!value.variant || value.variant.value === variant.name) return;
-  const fixedKnobs = makingKnobs(program);
+  const fixedKnobs = variantKnobsOf(program);
   const stray = value.knobs.find(({ name }) => fixedKnobs.includes(name.value));
   if (!stray) return;
   reader.report('knobs-conflict', stray.value.span, {
@@ -100,7 +100,7 @@ export function withAddedTables(database: DatabaseSymbol, processes: readonly Pr
   if (tables === null) return database;
   const users = processes.filter((process) => process.database === name);
   const added = users.flatMap(
-    (spec) => setVariant(programOf(spec), spec.variant, spec.knobs).variant.addition?.tables ?? [],
+    (spec) => resolveVariant(programOf(spec), spec.variant, spec.knobs).variant.addition?.tables ?? [],
   );
   return { ...database, tables: [...tables, ...new Set(added)] };
 }

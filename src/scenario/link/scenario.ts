@@ -8,7 +8,7 @@ import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
 import { constantPayload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
-import type { ActorSpec, EventSpec, GroupSpec, OwnInvariant } from '../setup.js';
+import type { ActorSpec, CustomInvariantSpec, EventSpec, GroupSpec } from '../setup.js';
 import { type Entry, toLocalText } from '../yaml/collections.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import { unsignedInteger } from '../yaml/rules.js';
@@ -187,7 +187,7 @@ export class Linker {
     const { symbols, reader } = this;
     const before = reader.diagnostics.length;
     const invariants: InvariantName[] = [];
-    const ownInvariants: OwnInvariant[] = [];
+    const ownInvariants: CustomInvariantSpec[] = [];
     for (const item of read) {
       const name = 'sql' in item ? item.name : item;
       if ([...invariants, ...ownInvariants.map((custom) => custom.name)].includes(name.value)) {
@@ -208,7 +208,7 @@ export class Linker {
     return { invariants, ownInvariants };
   }
 
-  #linkCustomInvariant(item: Exclude<ReadInvariant, Located<string>>): OwnInvariant | undefined {
+  #linkCustomInvariant(item: Exclude<ReadInvariant, Located<string>>): CustomInvariantSpec | undefined {
     const { symbols, reader } = this;
     const { name, sql, database, message } = item;
     if ((INVARIANTS as readonly string[]).includes(name.value)) {
@@ -239,5 +239,5 @@ export class Linker {
 
 /** An actor that only produces needs no definition. */
 function implicitProducer(name: string): ActorSpec {
-  return { name, sessions: {}, reader: null, producer: {}, memory: {} };
+  return { name, sessions: {}, consumer: null, producer: {}, memory: {} };
 }

@@ -1,5 +1,5 @@
 import { programOf } from '../../programs/registry.js';
-import { setVariant } from '../../programs/variant-of.js';
+import { resolveVariant } from '../../programs/variant-of.js';
 import type { ProcessSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
@@ -28,5 +28,5 @@ export function checkSharedDatabases(
 }
 
 function schemaOf(spec: ProcessSpec): unknown {
-  return setVariant(programOf(spec), spec.variant, spec.knobs).variant.schema;
+  return resolveVariant(programOf(spec), spec.variant, spec.knobs).variant.schema;
 }

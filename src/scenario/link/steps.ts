@@ -217,7 +217,7 @@ export class StepLinker {
       return null;
     }
     const participant = findByName(symbols.processes, action.actor) ?? symbols.actor(action.actor);
-    const group = findByName(symbols.groups, participant?.reader?.group ?? '');
+    const group = findByName(symbols.groups, participant?.consumer?.group ?? '');
     if (group) symbols.checkPartition(given.read, group.topic);
     return given.read.value;
   }
@@ -228,7 +228,7 @@ export class StepLinker {
     each: Located<string> | null,
     span: ReadStep['span'],
   ): Conclusion {
-    if (!this.symbols.actor(actor)?.reader) {
+    if (!this.symbols.actor(actor)?.consumer) {
       this.#reader.report('actor-lacks', key.span, { actor, lack: 'record', action: key.value });
     }
     if (!read.record) return { outcome: read.outcome.value, record: null };

@@ -1,4 +1,4 @@
-import type { Named } from '../../model/expected.js';
+import type { NameKind } from '../../model/expected.js';
 import { parseSessionName, sessionName } from '../../model/session-name.js';
 import { programs } from '../../programs/registry.js';
 import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicSpec } from '../setup.js';
@@ -87,8 +87,8 @@ export class SymbolTable {
 
   /** The subscribers of a group. Consumers with manually assigned partitions take no part in a rebalance. */
   membersOf(group: string): string[] {
-    return [...this.processes, ...this.actors].flatMap(({ name, reader }) =>
-      reader?.group === group && reader.partitions === null ? [name] : [],
+    return [...this.processes, ...this.actors].flatMap(({ name, consumer }) =>
+      consumer?.group === group && consumer.partitions === null ? [name] : [],
     );
   }
 
@@ -153,14 +153,18 @@ export class SymbolTable {
   }
 
   /** Reports each entry whose name is also in `others`. */
-  checkNameClashes(what: Named, entries: readonly Entry<unknown>[], others: readonly string[]): void {
+  checkNameClashes(what: NameKind, entries: readonly Entry<unknown>[], others: readonly string[]): void {
     const taken = new Set(others);
     for (const { name } of entries) {
       if (taken.has(name.value)) this.reader.report('duplicate-name', name.span, { what, name: name.value });
     }
   }
 
-  #find<T extends { readonly name: string }>(what: Named, name: Located<string>, known: readonly T[]): T | undefined {
+  #find<T extends { readonly name: string }>(
+    what: NameKind,
+    name: Located<string>,
+    known: readonly T[],
+  ): T | undefined {
     const found = findByName(known, name.value);
     if (found) return found;
     const names = this.reader.isAtLimit('unknown-name') ? [] : known.map((candidate) => candidate.name);

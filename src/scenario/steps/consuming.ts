@@ -4,7 +4,7 @@ import type { ActorContext } from './word.js';
 
 /** The consumer settings of the step's participant. Reports an error if it has no group. */
 export function findConsumer({ symbols, reader, key, actor, word }: ActorContext): ConsumerSpec | undefined {
-  return symbols.participant(key)?.reader ?? reader.actorLacks(key.span, { actor, lack: 'group', action: word });
+  return symbols.participant(key)?.consumer ?? reader.actorLacks(key.span, { actor, lack: 'group', action: word });
 }
 
 /** Like {@link findConsumer}, and also reports a consumer that assigns its partitions instead of subscribing. */

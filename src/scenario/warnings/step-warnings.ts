@@ -5,7 +5,7 @@ import type { ReadStep } from '../grammar/step.js';
 import { findByName } from '../link/symbol-table.js';
 import type { PlannedFault, Step } from '../scenario.js';
 import type { ProcessSpec } from '../setup.js';
-import { mostInUnit } from '../unit-operations.js';
+import { maxSendsInUnit } from '../unit-operations.js';
 import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../yaml/reader.js';
 
 /** A step before and after linking. */
@@ -61,7 +61,7 @@ function whyNeverFires(
     return most !== null && occurrence > most ? { why: 'once', most } : null;
   }
   if (!process) return null;
-  const most = mostInUnit(process, operation);
+  const most = maxSendsInUnit(process, operation);
   if (most === 0) return { why: 'variant', most };
   const { until } = step;
   if (until === 'idle') return null;

@@ -7,7 +7,7 @@ import {
   isWarning,
   type Span,
 } from '../../model/diagnostic.js';
-import type { Expected, Found, Named } from '../../model/expected.js';
+import type { Expected, Found, NameKind } from '../../model/expected.js';
 import { findLookAlike } from './look-alike.js';
 import { nearest } from './nearest.js';
 
@@ -65,7 +65,7 @@ export class Reader {
   }
 
   /** Reports an unknown name, with suggestions. */
-  unknownName(what: Named, name: Located<string>, known: readonly string[]): undefined {
+  unknownName(what: NameKind, name: Located<string>, known: readonly string[]): undefined {
     if (this.#broken.has(what === 'session' || what === 'table' ? ownerOf(name.value) : name.value)) return undefined;
     if (this.#reportLookAlike(name, name.value, known)) return undefined;
     return this.report('unknown-name', name.span, {

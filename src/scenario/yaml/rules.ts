@@ -1,6 +1,6 @@
 import { isScalar, type Node } from 'yaml';
 import { parseDuration } from '../../base/time.js';
-import type { Expected, Named } from '../../model/expected.js';
+import type { Expected, NameKind } from '../../model/expected.js';
 import { type Located, type Reader, sourceOf, spanOf } from './reader.js';
 
 /** Integers of at most 15 digits, which JavaScript represents exactly. */
@@ -62,7 +62,7 @@ export function integer(least: number, most: number): Rule<Located<number>> {
   };
 }
 
-export function oneOf<T extends string>(what: Named, words: readonly T[]): Rule<Located<T>> {
+export function oneOf<T extends string>(what: NameKind, words: readonly T[]): Rule<Located<T>> {
   return {
     expects: { is: 'words', words },
     schema: { enum: words },

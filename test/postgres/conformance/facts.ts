@@ -237,7 +237,7 @@ export function describeFacts(server: ServerOf, { allWait, aboveReadCommitted }:
       ] as const) {
         await a.begin();
         const { answer } = await a.execute('SELECT pg_current_xact_id()');
-        const id = answer.kind === 'done' ? (answer.result.own ?? answer.result.rows)[0]?.[0] : undefined;
+        const id = answer.kind === 'done' ? (answer.result.rawRows ?? answer.result.rows)[0]?.[0] : undefined;
         const asked = async () => said(await b.execute('SELECT pg_xact_status($1)', [present(id, 'id')]));
         expect(await asked()).toBe('SELECT 1 (in progress)');
         await a[end]();

@@ -30,7 +30,7 @@ test('the rows of an answer are shown with both, and keep what PostgreSQL gave w
   const [text, oid] = [25, 26];
   const rows = [['inbox_sim_0123abcd_d.t', '16411', null]];
   expect(shown.result({ tag: 'SELECT 1', columns: ['a', 'b', 'c'], types: [text, oid, text], rows })).toEqual({
-    ...{ tag: 'SELECT 1', columns: ['a', 'b', 'c'], rows: [['d.t', '1', null]], own: rows },
+    ...{ tag: 'SELECT 1', columns: ['a', 'b', 'c'], rows: [['d.t', '1', null]], rawRows: rows },
   });
   const plain = [['x', null]];
   expect(shown.result({ tag: 'SELECT 1', columns: ['a', 'b'], types: [text, text], rows: plain })).toEqual({

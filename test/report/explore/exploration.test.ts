@@ -1,8 +1,8 @@
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { usualFaults } from '../../../src/cli/commands/explore/explore-flags.js';
+import { defaultFaults } from '../../../src/cli/commands/explore/explore-flags.js';
 import type { DatabaseServer } from '../../../src/postgres/ports.js';
-import { renderExplorationJson, type TokenedExploration } from '../../../src/report/explore/json.js';
+import { type ExplorationWithToken, renderExplorationJson } from '../../../src/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../src/report/explore/markdown.js';
 import { renderExploration } from '../../../src/report/explore/text.js';
 import { bundledText } from '../../support/bundled.js';
@@ -10,7 +10,7 @@ import { compactJson } from '../../support/compact-json.js';
 import { explored, type Wanted } from '../../support/explore.js';
 import { openServer } from '../../support/server.js';
 
-const oneFault = { faults: usualFaults, maxFaults: 1, crashes: 1 };
+const oneFault = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
 const noFaults = { faults: [], maxFaults: 0, crashes: 0 };
 
 /** What is explored, by the name of the files that show it. */
@@ -21,17 +21,17 @@ const shown: Readonly<Record<string, readonly [scenario: string, ...wanted: read
     { variant: 'inbox', bound: oneFault },
     { variant: 'split-inbox-first', bound: oneFault },
   ],
-  'not-complete': ['two-events-901', { bound: { faults: usualFaults, maxFaults: 2, crashes: 1 }, schedules: 50 }],
+  'not-complete': ['two-events-901', { bound: { faults: defaultFaults, maxFaults: 2, crashes: 1 }, schedules: 50 }],
   'actors-alone': ['batch-deadlock', { bound: noFaults }],
   nothing: ['duplicate-900', { bound: oneFault, schedules: 0 }],
 };
 
 let server: DatabaseServer;
-const found = new Map<string, readonly TokenedExploration[]>();
+const found = new Map<string, readonly ExplorationWithToken[]>();
 beforeAll(async () => {
   server = openServer();
   for (const [file, [scenario, ...all]] of Object.entries(shown)) {
-    const explorations: TokenedExploration[] = [];
+    const explorations: ExplorationWithToken[] = [];
     for (const wanted of all) {
       const exploration = await explored(server, bundledText(scenario), wanted);
       const token = exploration.counterexample && 'TOKEN';

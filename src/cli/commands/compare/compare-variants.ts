@@ -6,7 +6,7 @@ import { renderComparison } from '../../../report/compare/text.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
-import { surfaceOf } from '../../terminal/terminal.js';
+import { displayOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
@@ -29,7 +29,7 @@ export async function compareVariants(
       const comparison = compare(loaded.scenario, { left, right }, runs, lang, engine.about);
       return flags.format === 'json'
         ? renderComparisonJson(comparison)
-        : renderComparison(comparison, surfaceOf(process.stdout, process.env, flags.out !== undefined));
+        : renderComparison(comparison, displayOf(process.stdout, process.env, flags.out !== undefined));
     });
     await page(text, output, pagerPrompt(flags, lang));
     await output.finish();

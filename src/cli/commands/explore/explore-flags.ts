@@ -28,7 +28,13 @@ export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'> {
 export type Budget = { readonly schedules: number } | { readonly milliseconds: number };
 
 /** Leaves out delays: to a program that awaits each reply, a delay looks like another schedule. */
-export const usualFaults: readonly FaultKind[] = ['crash-before', 'crash-after', 'lost-request', 'lost-reply', 'error'];
+export const defaultFaults: readonly FaultKind[] = [
+  'crash-before',
+  'crash-after',
+  'lost-request',
+  'lost-reply',
+  'error',
+];
 
 /** The limits of the flags. `schedules` is the default of `--budget`, not a limit. */
 export const exploreBounds = {

@@ -10,19 +10,19 @@ import { encodeReplayToken } from '../../../explore/replay.js';
 import type { Language } from '../../../model/text.js';
 import { nodeHost } from '../../../platform/node/host.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
-import { renderExplorationJson, type TokenedExploration } from '../../../report/explore/json.js';
+import { type ExplorationWithToken, renderExplorationJson } from '../../../report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../report/explore/markdown.js';
-import { type ExplorationVerdict, grouped, verdictOf } from '../../../report/explore/summary.js';
+import { type ExplorationVerdict, formatCount, verdictOf } from '../../../report/explore/summary.js';
 import { renderExploration } from '../../../report/explore/text.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import type { FreeWorld } from '../../../scenario/scenario-text.js';
+import type { BaseScenario } from '../../../scenario/scenario-text.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
-import { surfaceOf } from '../../terminal/terminal.js';
+import { displayOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
@@ -33,7 +33,7 @@ export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): P
   const { file, flags, lang } = command;
   const world = worldToExplore(await loadAndWarn(file, lang), flags);
   const { crashes = 0, maxFaults } = flags;
-  if (maxFaults !== undefined && crashes > maxFaults) throw new UsageError(words().moreCrashes(crashes, maxFaults));
+  if (maxFaults !== undefined && crashes > maxFaults) throw new UsageError(words().tooManyCrashes(crashes, maxFaults));
   if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
     throw new UsageError(words().sameFile('--out', '--save'));
   }
@@ -42,7 +42,7 @@ export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): P
 
 async function exploreAndReport(
   command: ScenarioCommand<ExploreFlags>,
-  world: FreeWorld,
+  world: BaseScenario,
   output: Output,
 ): Promise<number> {
   const { file, flags, lang } = command;
@@ -57,7 +57,7 @@ async function exploreAndReport(
     const second =
       variant === undefined ? null : await exploreVariant({ ...world, variant }, server, flags, file, lang, signal);
     const all = [first, ...(second ? [second] : [])];
-    const display = surfaceOf(process.stdout, process.env, flags.out !== undefined);
+    const display = displayOf(process.stdout, process.env, flags.out !== undefined);
     if (flags.format === 'json') output.write(renderExplorationJson(second ? [first, second] : [first]));
     else if (flags.format === 'markdown') output.write(renderExplorationMarkdown(all, lang));
     else
@@ -78,13 +78,13 @@ async function exploreAndReport(
 }
 
 async function exploreVariant(
-  world: FreeWorld,
+  world: BaseScenario,
   server: DatabaseServer,
   flags: ExploreFlags,
   file: ScenarioFile,
   lang: Language,
   signal: AbortSignal,
-): Promise<TokenedExploration> {
+): Promise<ExplorationWithToken> {
   const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0), budget, sample, seed } = flags;
   const maxSchedules = sample ?? ('schedules' in budget ? budget.schedules : null);
   const progress = createProgressLine(lang, maxSchedules);
@@ -126,10 +126,10 @@ function createProgressLine(lang: Language, maxSchedules: number | null) {
       if (!stderr.isTTY || milliseconds - shownAt < progressMilliseconds) return;
       shownAt = milliseconds;
       const rate = Math.round((states / Math.max(1, milliseconds)) * 1000);
-      const [playedText = '', ...others] = [played, states, rate].map((number) => grouped(number, lang));
+      const [playedText = '', ...others] = [played, states, rate].map((number) => formatCount(number, lang));
       const [statesText = '', rateText = ''] = others;
       const text = wordings[lang].exploration.progress(
-        maxSchedules === null ? playedText : `${playedText}/${grouped(maxSchedules, lang)}`,
+        maxSchedules === null ? playedText : `${playedText}/${formatCount(maxSchedules, lang)}`,
         ...([statesText, rateText, breaks] as const),
       );
       stderr.write(`\r${text.slice(0, (stderr.columns || 80) - 1)}\u001b[K`);
@@ -156,6 +156,6 @@ async function saveCounterexample(
 }
 
 function exitCodeOf(verdicts: readonly ExplorationVerdict[]): number {
-  if (verdicts.includes('not-as-meant')) return exitCodes.unexpected;
+  if (verdicts.includes('not-as-expected')) return exitCodes.unexpected;
   return verdicts.includes('inconclusive') ? exitCodes.inconclusive : exitCodes.success;
 }

@@ -81,7 +81,7 @@ function checkId(id: string): void {
 /** The same rule as for `id` in the scenario grammar. */
 function findIdProblem(id: string): string | null {
   if (/^[a-z0-9][a-z0-9-]{0,63}$/.test(id)) return null;
-  return words().wrongId(visible(id));
+  return words().invalidId(visible(id));
 }
 
 function checkFolder(folder: string): void {
@@ -91,7 +91,7 @@ function checkFolder(folder: string): void {
 }
 
 function findPathConflict(path: string): string | null {
-  return existsSync(path) ? words().isThere(visible(path)) : null;
+  return existsSync(path) ? words().fileExists(visible(path)) : null;
 }
 
 function refuseExisting(path: string): void {

@@ -9,7 +9,7 @@ import { exitCodes } from '../../exit-codes.js';
 import { raiseSigint } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';
 import { LineInput } from '../../terminal/line-input.js';
-import { languageOf, surfaceOf } from '../../terminal/terminal.js';
+import { displayOf, languageOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { programTemplate } from '../new/templates/program.js';
 
@@ -34,7 +34,7 @@ export async function play(target: string | undefined, flags: PlayFlags): Promis
     ...{ processes: 1, asWritten: true, guest, guestGroup: scenario.branches[0]?.groups[0]?.name },
   };
   const options = { target: file.wanted, variant: world.variant, lang, server: null };
-  const textOptions = { ...surfaceOf(process.stdout, process.env, false), tables: 'changed' as const };
+  const textOptions = { ...displayOf(process.stdout, process.env, false), tables: 'changed' as const };
   const sandbox = new Sandbox(world, server, options, textOptions, output);
   output.write(`${words().sandbox.welcome}\n`);
   const lines = openInput(sandbox.vocabulary, flags.plain === true);

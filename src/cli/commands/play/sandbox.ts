@@ -4,13 +4,13 @@ import { FAULT_KINDS } from '../../../model/fault.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
-import type { RunOptionsShown } from '../../../report/report.js';
+import type { ReportOptions } from '../../../report/report.js';
 import type { TextOptions } from '../../../report/story/look.js';
-import { holdingsText, textOfStep } from '../../../report/story/render.js';
+import { renderStep, renderStores } from '../../../report/story/render.js';
 import { Story } from '../../../report/story/story.js';
 import { paragraph } from '../../../report/text/layout.js';
 import { visible } from '../../../report/text/visible.js';
-import { type FreeWorld, guestName } from '../../../scenario/scenario-text.js';
+import { type BaseScenario, guestName } from '../../../scenario/scenario-text.js';
 import type { ScheduledStep } from '../../../scenario/schedule.js';
 import { parseStep } from '../../../scenario/yaml/syntax.js';
 import type { Output } from '../../output.js';
@@ -38,9 +38,9 @@ export class Sandbox {
   #played: ManualRun | null = null;
 
   constructor(
-    readonly world: FreeWorld,
+    readonly world: BaseScenario,
     readonly server: DatabaseServer,
-    readonly options: RunOptionsShown,
+    readonly options: ReportOptions,
     readonly textOptions: TextOptions,
     readonly output: Output,
   ) {
@@ -84,18 +84,21 @@ export class Sandbox {
   }
 
   help(): void {
-    const { commands, steps, guest, here } = words().sandbox;
+    const { commands, steps, guest, availableNames } = words().sandbox;
     const { processes, actors, events, databases } = this.world.scenario;
     const examples = examplesOf(this.world.scenario);
     const typical = ['produce', 'run', 'fault', 'until', 'crash', 'restart', 'commit-offset', 'advance'] as const;
     const names = (kind: 'processes' | 'actors' | 'events' | 'databases', all: readonly { readonly name: string }[]) =>
-      all.length === 0 ? [] : [here(kind, all.map(({ name }) => name).join(', '))];
+      all.length === 0 ? [] : [availableNames(kind, all.map(({ name }) => name).join(', '))];
     this.#print([
       ...Object.entries(commands).map(([word, meaning]) => `${word.padEnd(7)}${meaning}`),
       '',
       steps,
       ...typical.flatMap((key) => (examples[key] ? `  ${examples[key]}` : [])),
-      ...this.#wrap([guest(this.world.guest, this.world.guestGroup), here('faults', FAULT_KINDS.join(', '))], 0),
+      ...this.#wrap(
+        [guest(this.world.guest, this.world.guestGroup), availableNames('faults', FAULT_KINDS.join(', '))],
+        0,
+      ),
       ...names('processes', processes),
       ...names('actors', actors),
       ...names('events', events),
@@ -123,14 +126,14 @@ export class Sandbox {
       this.#played = played;
     }
     const { scenario, run } = played;
-    this.output.write(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
+    this.output.write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
     this.#print(this.#wrap(stepNotes(played, number, this.lang), 3));
   }
 
   /** The consumer's only partition with records or a committed offset. */
   #defaultPartition(consumer: string): number | null {
     const { processes, actors } = this.world.scenario;
-    const subscription = [...processes, ...actors].find(({ name }) => name === consumer)?.reader;
+    const subscription = [...processes, ...actors].find(({ name }) => name === consumer)?.consumer;
     const state = this.#played?.run.world;
     const group = state?.groups.get(subscription?.group ?? this.world.guestGroup ?? '');
     if (!state || !group) return null;
@@ -141,7 +144,7 @@ export class Sandbox {
   }
 
   /** Defines the guest only as far as the steps use it: an idle consumer would show up in reports and saved files. */
-  #worldFor(lines: readonly string[]): FreeWorld {
+  #worldFor(lines: readonly string[]): BaseScenario {
     const guestLines = lines.filter((line) => line.includes(guestName));
     const consumes = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek)\b/.test(line));
     const { guest, guestGroup, ...world } = this.world;
@@ -174,14 +177,14 @@ export class Sandbox {
     const { trace } = played.run;
     const last = trace.findIndex((event) => event.kind === 'step-ended' && event.step === this.#yamlSteps.length);
     const past = trace.slice(0, this.#yamlSteps.length === 0 ? 1 : last + 1);
-    this.output.write(holdingsText(past, this.lang, this.textOptions));
+    this.output.write(renderStores(past, this.lang, this.textOptions));
   }
 
   async #judge(): Promise<void> {
     const played = await this.#currentRun();
     if (!played) return;
     const text = new Story(played.scenario, this.options, this.textOptions).verdicts(played.run);
-    this.output.write(text || `${words().sandbox.notJudged}\n`);
+    this.output.write(text || `${words().sandbox.noInvariants}\n`);
     this.#print(this.#wrap(unfiredFaults(played.run.trace), 3));
   }
 

@@ -4,7 +4,7 @@ import type { PlayFailure } from '../../../explore/stepping/by-hand.js';
 import type { Diagnostic } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { mostInUnit } from '../../../scenario/unit-operations.js';
+import { maxSendsInUnit } from '../../../scenario/unit-operations.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
 import { processVerbs, sqlKeywords, type Verb, verbs } from './typed-step.js';
 
@@ -16,7 +16,7 @@ export function examplesOf({ processes, actors, events, topics, branches, databa
   const name = (running ?? actors[0])?.name;
   const [event, topic, group] = [events[0]?.name, topics[0]?.name, branches[0]?.groups[0]?.name];
   const operation =
-    running && (['produce', 'commit', 'fetch'] as const).find((each) => mostInUnit(running, each) !== 0);
+    running && (['produce', 'commit', 'fetch'] as const).find((each) => maxSendsInUnit(running, each) !== 0);
   const replica = databases.find((each) => each.replica !== null)?.name;
   return {
     ...Object.fromEntries(processVerbs.map((verb) => [verb, name && `${verb} ${name}`])),

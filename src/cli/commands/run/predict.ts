@@ -66,10 +66,10 @@ export async function predict(story: Story, runs: readonly Run[], options: Predi
   } finally {
     quiz.answers.close();
     const { answered } = quiz;
-    const { score, nothingToAsk } = story.look.wording.prediction;
+    const { score, nothingToAsk } = story.format.wording.prediction;
     const right = answered.filter((each) => each.given === each.right).length;
     options.output.write(
-      block(story.look.prose(questions.flat().length === 0 ? nothingToAsk : score(right, answered.length), 0)),
+      block(story.format.prose(questions.flat().length === 0 ? nothingToAsk : score(right, answered.length), 0)),
     );
     const { id, hash } = story.scenario;
     const document: AnswersDocument = {
@@ -99,23 +99,23 @@ class QuizSession {
   }
 
   begin(world: WorldState): void {
-    const { paint, wording } = this.story.look;
-    this.#pager.add(`${[paint.heading(wording.prediction.title), ...this.story.cast(world)].join('\n')}\n`);
+    const { paint, wording } = this.story.format;
+    this.#pager.add(`${[paint.heading(wording.prediction.title), ...this.story.dataFlow(world)].join('\n')}\n`);
   }
 
   async showRun(run: Run, questions: readonly QuizQuestion[]): Promise<void> {
     const { story } = this;
-    const { look } = story;
+    const { format } = story;
     const { branches } = story.scenario;
-    if (story.branch(run.branch) !== '') {
-      const heading = look.wording.prediction.branch(branches.indexOf(run.branch) + 1, branches.length);
-      this.#pager.add(block(look.prose(heading, 0).map(look.paint.heading)));
+    if (story.beginBranch(run.branch) !== '') {
+      const heading = format.wording.prediction.branch(branches.indexOf(run.branch) + 1, branches.length);
+      this.#pager.add(block(format.prose(heading, 0).map(format.paint.heading)));
     }
     const byStep = new Map(questions.map((question) => [question.step, question]));
     const world = new WorldState();
     for (const event of run.trace) {
       world.apply(event);
-      const [sharedSteps, questionText, text] = story.see(withoutQuiz(event), world);
+      const [sharedSteps, questionText, text] = story.addEvent(withoutQuiz(event), world);
       if (text === '') continue;
       const question = byStep.get(world.step);
       this.#pager.add(sharedSteps);
@@ -133,15 +133,17 @@ class QuizSession {
   }
 
   async #ask(question: QuizQuestion, { branch }: Run): Promise<void> {
-    const { look } = this.story;
+    const { format } = this.story;
     const { step, lead, text, options, right } = question;
-    const { prediction } = look.wording;
+    const { prediction } = format.wording;
     const listed = this.answers.needsPrintedOptions
       ? options.flatMap(({ code, words }) =>
-          look.fact(words === code || words.startsWith(`${code}:`) ? words : `${code}: ${words}`, 5),
+          format.item(words === code || words.startsWith(`${code}:`) ? words : `${code}: ${words}`, 5),
         )
       : [];
-    this.#pager.add(block([...look.prose(look.wording.question(text)).map(look.paint.question), ...lead, ...listed]));
+    this.#pager.add(
+      block([...format.prose(format.wording.question(text)).map(format.paint.question), ...lead, ...listed]),
+    );
     if (!(await this.#pager.finish())) throw new PromptCancelled(exitCodes.inconclusive);
     const line = await this.answers.choose(
       prediction.yourAnswer,
@@ -150,7 +152,7 @@ class QuizSession {
     const codes = options.map(({ code }) => code);
     const given = line !== null && codes.includes(line) ? line : null;
     if (line !== null && given === null)
-      writeStderr(`inbox-sim: ${prediction.noAnswer(visible(line), codes.join(', '))}\n`);
+      writeStderr(`inbox-sim: ${prediction.invalidAnswer(visible(line), codes.join(', '))}\n`);
     this.answered.push({
       branch: branch.name,
       step,
@@ -162,7 +164,7 @@ class QuizSession {
     });
     // A new screenful begins with the feedback, so that it cannot scroll away unread.
     this.#pager = this.#newPager();
-    this.#pager.add(block(feedbackLines(question, given, look)));
+    this.#pager.add(block(feedbackLines(question, given, format)));
   }
 
   #newPager(): Pager {

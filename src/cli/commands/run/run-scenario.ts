@@ -8,7 +8,7 @@ import { type Run, runBranch } from '../../../engine/run.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { renderJson } from '../../../report/json.js';
-import type { RunOptionsShown } from '../../../report/report.js';
+import type { ReportOptions } from '../../../report/report.js';
 import type { TextOptions } from '../../../report/story/look.js';
 import { Story } from '../../../report/story/story.js';
 import { visible } from '../../../report/text/visible.js';
@@ -22,7 +22,7 @@ import { writeStderr } from '../../stderr.js';
 import { Pager, pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { StatusLine } from '../../terminal/status-line.js';
-import { surfaceOf } from '../../terminal/terminal.js';
+import { displayOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
@@ -34,7 +34,7 @@ interface RunContext {
   readonly loaded: LoadedScenario;
   readonly server: DatabaseServer;
   readonly flags: RunFlags;
-  readonly options: RunOptionsShown;
+  readonly options: ReportOptions;
   readonly textOptions: TextOptions;
   readonly output: Output;
 }
@@ -73,12 +73,12 @@ function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): Tex
   const { tables, sql, payloads, out } = flags;
   const branch = flags.branch === undefined ? undefined : resolveBranch(scenario, flags.branch, lang);
   return {
-    ...surfaceOf(process.stdout, process.env, out !== undefined),
+    ...displayOf(process.stdout, process.env, out !== undefined),
     tables,
     sql,
     payloads,
     branch,
-    namesLanguage: flags.lang !== undefined,
+    needsLangFlag: flags.lang !== undefined,
   };
 }
 
@@ -181,12 +181,12 @@ async function streamReport(
         branch = next;
       },
       onEvent: (event, world) => {
-        if (!hasBegun) pager.add(story.head(world));
+        if (!hasBegun) pager.add(story.header(world));
         hasBegun = true;
-        status.update(() => story.look.words.pager.playing(world.step));
-        if (!branch || !story.shows(branch)) return story.skip(event);
-        if (event.kind === 'world-began') pager.add(story.branch(branch));
-        for (const part of story.see(event, world)) pager.add(part);
+        status.update(() => story.format.words.pager.playing(world.step));
+        if (!branch || !story.shows(branch)) return story.skipEvent(event);
+        if (event.kind === 'world-began') pager.add(story.beginBranch(branch));
+        for (const part of story.addEvent(event, world)) pager.add(part);
       },
       onBranchEnd: (run) => pager.add(story.shows(run.branch) ? story.branchEnd(run) : ''),
     });
@@ -197,7 +197,7 @@ async function streamReport(
     status.clear();
     const reason = abortReasonOf(error, file.name, lang);
     if (reason === null || !hasBegun) throw error;
-    pager.add((branch && !story.shows(branch) ? story.branch(branch) : '') + story.brokenOff(reason));
+    pager.add((branch && !story.shows(branch) ? story.beginBranch(branch) : '') + story.abortedEnding(reason));
     await pager.finish();
     await output.finish();
     throw error;

@@ -6,7 +6,7 @@ import type { Language } from '../../../model/text.js';
 import { faultText } from '../../../report/fault-text.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { Step } from '../../../scenario/scenario.js';
-import type { Place } from '../../../scenario/schedule.js';
+import type { OperationOccurrence } from '../../../scenario/schedule.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { eventsOf, stepsOf } from '../../../trace/steps.js';
 
@@ -32,6 +32,6 @@ export function stepNotes({ run, messages }: ManualRun, number: number, lang: La
   return [...new Set(errors.map(wordings[lang].failure.postgresSays)), ...unfiredFaults(events)];
 }
 
-function placeText({ operation, occurrence }: Place): string {
+function placeText({ operation, occurrence }: OperationOccurrence): string {
   return occurrence === 1 ? operation : `${operation} ${occurrence}`;
 }

@@ -3,14 +3,14 @@ import type { Run } from '../../../engine/run.js';
 import type { ManualRun } from '../../../explore/stepping/by-hand.js';
 import type { Stop } from '../../../explore/stepping/stops.js';
 import type { Language } from '../../../model/text.js';
-import type { RunOptionsShown } from '../../../report/report.js';
+import type { ReportOptions } from '../../../report/report.js';
 import type { TextOptions } from '../../../report/story/look.js';
 import { operationLines } from '../../../report/story/operation.js';
-import { holdingsText, textOfStep } from '../../../report/story/render.js';
+import { renderStep, renderStores } from '../../../report/story/render.js';
 import { sqlText } from '../../../report/story/sql.js';
 import { Story } from '../../../report/story/story.js';
 import { paragraph } from '../../../report/text/layout.js';
-import { type Holdings, holdingsOf, summaryText } from '../../../report/text/summary.js';
+import { type StoreCounts, storeCountsOf, storeCountsText } from '../../../report/text/summary.js';
 import { visible } from '../../../report/text/visible.js';
 import type { Scenario, Step } from '../../../scenario/scenario.js';
 import type { TraceEvent } from '../../../trace/event.js';
@@ -24,13 +24,13 @@ export class StepScreen {
   #story: Story;
   #world = new WorldState();
   #shownEvents = 0;
-  #previousHoldings: Holdings = new Map();
+  #previousHoldings: StoreCounts = new Map();
   /** The run whose verdict has already been printed. */
   #endedRun: Run | null = null;
 
   constructor(
     readonly scenario: Scenario,
-    readonly options: RunOptionsShown,
+    readonly options: ReportOptions,
     readonly textOptions: TextOptions,
     readonly output: Output,
     /** Plays the unmodified branch, for the verdict if the user changed nothing. */
@@ -51,9 +51,9 @@ export class StepScreen {
 
   /** Prints a short summary of the stored data, and marks the changes since the previous summary. */
   showSummary(): void {
-    const now = holdingsOf(this.#world);
+    const now = storeCountsOf(this.#world);
     const { paint, columns } = this.#look;
-    this.#print(['', ...paragraph(summaryText(now, this.#previousHoldings), 3, columns).map(paint.quiet)]);
+    this.#print(['', ...paragraph(storeCountsText(now, this.#previousHoldings), 3, columns).map(paint.quiet)]);
     this.#previousHoldings = now;
   }
 
@@ -67,7 +67,7 @@ export class StepScreen {
     const isWithinStep = trace.slice(this.#shownEvents, at).every(({ kind }) => kind !== 'step-ended');
     for (const event of trace.slice(this.#shownEvents, at)) {
       this.output.write(this.#applyEvent(event));
-      if (event.kind === 'world-began') this.output.write(this.#story.head(this.#world));
+      if (event.kind === 'world-began') this.output.write(this.#story.header(this.#world));
       // The text of a finished step already includes its operations.
       if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#look));
     }
@@ -79,7 +79,7 @@ export class StepScreen {
   #applyEvent(event: TraceEvent): string {
     this.#world.apply(event);
     // `showQuestion` prints the question before the step.
-    return this.#story.see(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world).join('');
+    return this.#story.addEvent(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world).join('');
   }
 
   /** Moves to index `at` of a trace without printing anything. */
@@ -94,13 +94,13 @@ export class StepScreen {
   /** Moves to an earlier position and prints the state there. */
   goBack(trace: readonly TraceEvent[], at: number): void {
     this.seek(trace, at);
-    this.#print(['', this.#look.paint.heading(words().stepping.isBack)]);
+    this.#print(['', this.#look.paint.heading(words().stepping.restoredState)]);
     this.showState(trace);
   }
 
   /** Prints all stored data at the current position. */
   showState(trace: readonly TraceEvent[]): void {
-    this.output.write(holdingsText(trace.slice(0, this.#shownEvents), this.lang, this.textOptions));
+    this.output.write(renderStores(trace.slice(0, this.#shownEvents), this.lang, this.textOptions));
   }
 
   /** Prints the state that each program keeps between units of work. */
@@ -115,7 +115,7 @@ export class StepScreen {
     const inStep = statements.filter((each) => each.at >= began && each.at < at);
     this.#print(
       inStep.length === 0
-        ? [`   ${words().stepping.nothingSaid}`]
+        ? [`   ${words().stepping.noSqlYet}`]
         : inStep.flatMap(({ session, text, parameters }) =>
             paragraph(`${session}: ${sqlText({ text, values: parameters })}`, 3, this.columns),
           ),
@@ -125,7 +125,7 @@ export class StepScreen {
   /** Prints one step of another run, such as the user's query. */
   showStep(played: ManualRun, number: number): void {
     const { scenario, run } = played;
-    this.output.write(textOfStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
+    this.output.write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
     this.#printNotes(stepNotes(played, number, this.lang));
   }
 
@@ -140,11 +140,11 @@ export class StepScreen {
   }
 
   get #look() {
-    return this.#story.look;
+    return this.#story.format;
   }
 
   #printNotes(notes: readonly string[]): void {
-    for (const note of notes) this.#print(paragraph(note, 3, this.columns).map(this.#look.paint.doubtful));
+    for (const note of notes) this.#print(paragraph(note, 3, this.columns).map(this.#look.paint.warning));
   }
 
   #print(lines: readonly string[]): void {

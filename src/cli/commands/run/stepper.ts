@@ -19,9 +19,9 @@ import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { stepText } from '../../../report/step-text.js';
 import { visible } from '../../../report/text/visible.js';
-import { impossible } from '../../../scenario/grammar/fault.js';
+import { whyImpossible } from '../../../scenario/grammar/fault.js';
 import type { BranchSpec, Scenario, Step } from '../../../scenario/scenario.js';
-import { type FreeWorld, guestName } from '../../../scenario/scenario-text.js';
+import { type BaseScenario, guestName } from '../../../scenario/scenario-text.js';
 import type { ScheduledStep } from '../../../scenario/schedule.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { writeStderr } from '../../stderr.js';
@@ -65,7 +65,7 @@ export class Stepper {
   #stopIndex = 0;
 
   private constructor(
-    readonly world: FreeWorld,
+    readonly world: BaseScenario,
     readonly server: DatabaseServer,
     readonly screen: StepScreen,
     readonly prompter: Prompter,
@@ -78,7 +78,7 @@ export class Stepper {
   }
 
   static async begin(
-    world: FreeWorld,
+    world: BaseScenario,
     server: DatabaseServer,
     screen: StepScreen,
     prompter: Prompter,
@@ -112,7 +112,7 @@ export class Stepper {
   }
 
   #promptText(stop: Stop | undefined): string {
-    if (!stop) return words().stepping.isOver;
+    if (!stop) return words().stepping.scenarioEnded;
     const step = present(this.played.run.branch.steps[stop.step], 'step');
     return [this.#nextLine(stop, step), ...armedFaults(step, stop).map(visible)].join('\n  ');
   }
@@ -129,7 +129,7 @@ export class Stepper {
   }
 
   #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {
-    const { choices, noOperation, nobodyElse, runsUntilIdle, isBeginning, nothingChanged } = words().stepping;
+    const { choices, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } = words().stepping;
     const others = this.world.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
     const isUnsplittable = stop && insertBefore(this.#steps, branchOf(this.world), stop, { crash: '' }) === null;
     const forwardChoices: Choice<MenuAction>[] = stop
@@ -141,7 +141,7 @@ export class Stepper {
           {
             value: () => this.#insertStep(stop),
             name: choices.other,
-            disabled: others.length === 0 ? nobodyElse : isUnsplittable ? runsUntilIdle : false,
+            disabled: others.length === 0 ? noOtherProcess : isUnsplittable ? runsUntilIdle : false,
           },
         ]
       : [];
@@ -207,7 +207,7 @@ export class Stepper {
   async #injectFault(stop: Stop): Promise<undefined> {
     const { whichFault } = words().stepping;
     const { operation } = present(stop.next, 'next operation');
-    const possible = FAULT_KINDS.filter((kind) => impossible(operation, faultOf(kind, operation)) === null);
+    const possible = FAULT_KINDS.filter((kind) => whyImpossible(operation, faultOf(kind, operation)) === null);
     const kind = await this.prompter.choose(
       whichFault(operation),
       this.#withCancel(
@@ -219,19 +219,19 @@ export class Stepper {
   }
 
   async #insertStep(stop: Stop): Promise<undefined> {
-    const { whoFirst, deeds, isDead } = words().stepping;
+    const { whichAction, actions, isDead } = words().stepping;
     const choices = this.world.scenario.processes.flatMap(({ name }): Choice<ScheduledStep>[] => {
       if (!this.#canGoFirst(name, stop)) return [];
       const disabled = !this.screen.isAlive(name) && isDead;
       return [
-        { value: { run: name }, name: deeds.run(name), disabled },
-        { value: { crash: name }, name: deeds.crash(name), disabled },
-        { value: { restart: name }, name: deeds.restart(name) },
+        { value: { run: name }, name: actions.run(name), disabled },
+        { value: { crash: name }, name: actions.crash(name), disabled },
+        { value: { restart: name }, name: actions.restart(name) },
       ];
     });
     const possible = choices.filter(({ disabled }) => !disabled);
     const others = choices.filter(({ disabled }) => disabled);
-    const other = await this.prompter.choose(whoFirst, [...this.#withCancel(possible), ...others]);
+    const other = await this.prompter.choose(whichAction, [...this.#withCancel(possible), ...others]);
     if (other)
       await this.#applyChange(
         stop,
@@ -292,6 +292,6 @@ export class Stepper {
   }
 
   #withCancel<T>(choices: readonly Choice<T>[]): Choice<T | null>[] {
-    return [...choices, { value: null, name: words().stepping.nothing }];
+    return [...choices, { value: null, name: words().stepping.cancel }];
   }
 }

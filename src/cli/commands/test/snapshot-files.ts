@@ -4,7 +4,7 @@ import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
 import { fileErrorText, words } from '../../../app/words.js';
 import { visible } from '../../../report/text/visible.js';
-import { readableText } from '../../../scenario/readable-text.js';
+import { normalizeSource } from '../../../scenario/readable-text.js';
 import { variantsOf } from '../../../suite/cases.js';
 import type { SnapshotFile } from '../../../suite/snapshot.js';
 import { fileOutput } from '../../output.js';
@@ -23,7 +23,7 @@ export function snapshotFileOf({ path, file }: Pick<SuiteFile, 'path' | 'file'>,
     read: () => {
       try {
         // Git may have converted the line endings.
-        return { text: readableText(readFileSync(target, 'utf8')) };
+        return { text: normalizeSource(readFileSync(target, 'utf8')) };
       } catch (error) {
         const failure = error as NodeJS.ErrnoException;
         return failure.code === 'ENOENT' ? null : { reason: fileErrorText(failure) };

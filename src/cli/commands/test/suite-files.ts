@@ -7,11 +7,11 @@ import { limits } from '../../../base/limits.js';
 import { isWarning } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
 import { diagnosticSentence, spanFrame } from '../../../report/diagnostics.js';
-import { Places } from '../../../report/places.js';
+import { LineIndex } from '../../../report/places.js';
 import type { CaseResult, Finding } from '../../../report/reporters/result.js';
-import { blanked, visible } from '../../../report/text/visible.js';
+import { blankUnsafe, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import { readableText } from '../../../scenario/readable-text.js';
+import { normalizeSource } from '../../../scenario/readable-text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { caseOfVariant, declaredCases, type SuiteCase } from '../../../suite/cases.js';
 
@@ -19,7 +19,7 @@ export interface SuiteFile {
   /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */
   readonly file: string;
   readonly path: string;
-  readonly places: Places;
+  readonly places: LineIndex;
 }
 
 /** A case to play, or an invalid file with its ready-made result. */
@@ -39,7 +39,7 @@ export interface CaseSelection {
 }
 
 /** Loads the cases of the scenarios, in order. @throws UsageError if no case matches the variant and the filter. */
-export function suiteEntries(
+export function loadSuiteEntries(
   targets: readonly string[],
   { variant, filter }: CaseSelection,
   lang: Language,
@@ -68,7 +68,7 @@ function loadFileEntries(
     ];
   }
   const { path, name, text } = scenarioFile;
-  const places = new Places(readableText(text));
+  const places = new LineIndex(normalizeSource(text));
   const file = path === target ? displayPathOf(path) : name;
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'diagnostics') {
@@ -114,8 +114,8 @@ function invalidEntry(file: string, path: string, ...findings: Finding[]): Suite
 }
 
 /** A code frame of one numbered line. */
-export function frameOf(places: Places, line: number): string[] {
-  return [` ${line} | ${blanked(places.line(line)).trimEnd()}`];
+export function frameOf(places: LineIndex, line: number): string[] {
+  return [` ${line} | ${blankUnsafe(places.line(line)).trimEnd()}`];
 }
 
 /** Makes a path inside the current folder relative. Other paths stay as the user wrote them. */

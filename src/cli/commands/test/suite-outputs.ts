@@ -5,10 +5,10 @@ import { jsonReporter } from '../../../report/reporters/json.js';
 import { junitReporter } from '../../../report/reporters/junit.js';
 import type { SuiteReporter } from '../../../report/reporters/reporter.js';
 import { tapReporter } from '../../../report/reporters/tap.js';
-import { withoutCommands } from '../../../report/text/visible.js';
+import { escapeCiCommands } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import { fileOutput, type Output, standardOutput } from '../../output.js';
-import { surfaceOf } from '../../terminal/terminal.js';
+import { displayOf } from '../../terminal/terminal.js';
 import type { ReporterTarget } from './test-flags.js';
 
 /** Forwards each call to all reporters, and writes their text to their outputs. */
@@ -55,9 +55,9 @@ export function openSuiteOutputs(
 /** Only the `github` reporter may send workflow commands to a CI runner. */
 function withEscapedCommands({ begin, caseEnded, end }: SuiteReporter): SuiteReporter {
   return {
-    begin: (planned) => withoutCommands(begin(planned)),
-    caseEnded: (result) => withoutCommands(caseEnded(result)),
-    end: (summary) => withoutCommands(end(summary)),
+    begin: (planned) => escapeCiCommands(begin(planned)),
+    caseEnded: (result) => escapeCiCommands(caseEnded(result)),
+    end: (summary) => escapeCiCommands(end(summary)),
   };
 }
 
@@ -66,7 +66,7 @@ function createReporter({ reporter, file }: ReporterTarget, lang: Language): Sui
   switch (reporter) {
     case 'default':
       return defaultReporter(wording, {
-        ...surfaceOf(process.stdout, process.env, file !== null),
+        ...displayOf(process.stdout, process.env, file !== null),
         wraps: process.stdout.isTTY === true && file === null,
       });
     case 'junit':

@@ -6,7 +6,7 @@ import type { DatabaseServer } from '../../../postgres/ports.js';
 import { type SuiteSummary, worstStatus } from '../../../report/reporters/reporter.js';
 import { type CaseResult, type Finding, toCaseResult } from '../../../report/reporters/result.js';
 import type { CaseStatus } from '../../../report/reporters/status.js';
-import { renderSnapshotInTurns } from '../../../report/snapshot.js';
+import { renderSnapshotAsync } from '../../../report/snapshot.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { playCase } from '../../../suite/play-case.js';
@@ -16,7 +16,7 @@ import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../int
 import { isInCi } from '../../terminal/terminal.js';
 import { bugText } from '../../version.js';
 import { findObsoleteSnapshots, removeSnapshots, snapshotFileOf } from './snapshot-files.js';
-import { frameOf, type SuiteEntry, suiteEntries } from './suite-files.js';
+import { frameOf, loadSuiteEntries, type SuiteEntry } from './suite-files.js';
 import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.js';
 import type { TestFlags } from './test-flags.js';
 
@@ -27,7 +27,7 @@ export async function runSuite(
   lang: Language,
   engines: readonly Promise<Engine>[],
 ): Promise<number> {
-  const entries = await withoutSignalHandlers(() => suiteEntries(targets, flags, lang));
+  const entries = await withoutSignalHandlers(() => loadSuiteEntries(targets, flags, lang));
   const outputs = openOutputs(entries, flags, lang);
   const signal = interruptSignal();
   try {
@@ -35,7 +35,7 @@ export async function runSuite(
     const servers = started.map(({ server }) => server);
     const summary = await runEntries(entries, flags, lang, servers, outputs, signal);
     await outputs.finish();
-    return signal.aborted ? (signal.reason as number) : suiteCodes[worstStatus(summary.results)];
+    return signal.aborted ? (signal.reason as number) : exitCodeByStatus[worstStatus(summary.results)];
   } finally {
     outputs.abandon();
   }
@@ -47,7 +47,7 @@ export function openOutputs(entries: readonly SuiteEntry[], { reporter }: TestFl
   return openSuiteOutputs(reporter ?? [{ reporter: 'default', file: null }], inputs, lang);
 }
 
-export const suiteCodes: Readonly<Record<CaseStatus, number>> = {
+export const exitCodeByStatus: Readonly<Record<CaseStatus, number>> = {
   passed: exitCodes.success,
   failed: exitCodes.unexpected,
   invalid: exitCodes.usage,
@@ -98,7 +98,7 @@ async function runEntry(
   const { name, file, source, suiteCase } = entry;
   const snapshotFile = snapshotFileOf(source, name);
   const frame = (line: number) => frameOf(source.places, line);
-  const options = { render: renderSnapshotInTurns, place: snapshotFile, policy: policyOf(flags), repeat: flags.repeat };
+  const options = { render: renderSnapshotAsync, place: snapshotFile, policy: policyOf(flags), repeat: flags.repeat };
   try {
     const played = await playCase(suiteCase, server, options);
     return toCaseResult({ suiteCase, file, snapshot: snapshotFile.name, frame }, played, wordings[lang]);

@@ -9,9 +9,9 @@ import { worstStatus } from '../../../report/reporters/reporter.js';
 import { interruptSignal, withoutSignalHandlers } from '../../interrupt.js';
 import { expandTargets, globBaseOf, isYaml } from '../../scenario-paths.js';
 import { writeStderr } from '../../stderr.js';
-import { type SuiteEntry, suiteEntries } from './suite-files.js';
+import { loadSuiteEntries, type SuiteEntry } from './suite-files.js';
 import type { TestFlags } from './test-flags.js';
-import { openOutputs, runEntries, suiteCodes } from './test-suite.js';
+import { exitCodeByStatus, openOutputs, runEntries } from './test-suite.js';
 
 /** Several files are often saved at once. */
 const debounceMilliseconds = 80;
@@ -53,7 +53,7 @@ export async function watchSuite(
           ...[...notPassed].filter((name) => !rerun.has(name)),
           ...results.flatMap(({ name, status }) => (status === 'passed' ? [] : [name])),
         ]);
-        code = suiteCodes[worstStatus(results)];
+        code = exitCodeByStatus[worstStatus(results)];
       }
       writeStderr(`\n${words().watching}\n`);
     }
@@ -73,7 +73,7 @@ async function selectEntries(
   notPassed: ReadonlySet<string>,
 ): Promise<SuiteEntry[]> {
   try {
-    const entries = await withoutSignalHandlers(() => suiteEntries(expandTargets(paths), flags, lang));
+    const entries = await withoutSignalHandlers(() => loadSuiteEntries(expandTargets(paths), flags, lang));
     if (trigger === 'not-passed') return entries.filter(({ name }) => notPassed.has(name));
     if (typeof trigger === 'string') return entries;
     return entries.filter(({ inputs }) => inputs.some((path) => trigger.changed.has(resolve(path))));

@@ -11,7 +11,7 @@ export async function test(paths: readonly string[], flags: TestFlags): Promise<
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {
     throw new UsageError(words().needsTerminal('--watch'));
   }
-  if (flags.postgres !== undefined && flags.workers > 1) throw new UsageError(words().oneAtATime);
+  if (flags.postgres !== undefined && flags.workers > 1) throw new UsageError(words().noWorkersOnServer);
   if (flags.list) {
     const { listCases } = await import('./test-list.js');
     return listCases(expandTargets(paths), flags, lang);

@@ -18,7 +18,7 @@ const replay: Readonly<Record<'no-token' | 'other-version' | 'other-scenario', (
 
 /** Errors, help and prompts of the command line. Callers escape the names that they pass. */
 export const en = {
-  reasons: {
+  fileErrors: {
     ENOENT: 'there is no such file or folder',
     EACCES: 'permission denied',
     EPERM: 'permission denied',
@@ -30,7 +30,7 @@ export const en = {
   } satisfies Record<FileErrorCode, string>,
   cannotRead: (name: string, reason: string) => `${name} cannot be read: ${reason}`,
   cannotWrite: (name: string, reason: string) => `${name} cannot be written: ${reason}`,
-  noStandardOutput: (reason: string) => `cannot write to standard output: ${reason}`,
+  cannotWriteStdout: (reason: string) => `cannot write to standard output: ${reason}`,
   outIsScenario: (name: string) =>
     `${name} is part of the scenario and would be overwritten; choose another output file`,
   outIsFolder: (name: string) => `${name} is a folder; --out needs the name of a file`,
@@ -41,7 +41,7 @@ export const en = {
       path === null ? '' : ` To use a file, give its path: ${path}`
     }`,
   scenarioIsFolder: (name: string) => `${name} is a folder; a scenario is a YAML file`,
-  noPlainFile: (name: string) => `${name} is not a regular file; a scenario is a YAML file`,
+  notRegularFile: (name: string) => `${name} is not a regular file; a scenario is a YAML file`,
   tooLarge: (name: string, mebibytes: string, max: number) =>
     `${name} is ${mebibytes} MiB; the limit for a scenario is ${max} MiB`,
   notUtf8: (name: string) => `${name} is not UTF-8 text; save it as UTF-8`,
@@ -49,10 +49,10 @@ export const en = {
   noScenarioIn: (folder: string) => `${folder} contains no scenarios (.yaml or .yml files)`,
   noVariant: (name: string, suggestions: string, known: string) =>
     `there is no variant "${name}"; ${suggestions === '' ? `this scenario has ${known === '' ? 'none' : known}.` : `did you mean ${suggestions}?`}`,
-  variantElsewhere: (name: string, program: string, used: string) =>
+  variantOfOtherProgram: (name: string, program: string, used: string) =>
     `"${name}" is a variant of the program ${program}, which this scenario does not run; it runs ${used}.`,
   variantTwice: (name: string) => `"${name}" is given twice; choose two different variants`,
-  variantsOfTwo: (one: string, other: string) =>
+  variantsOfDifferentPrograms: (one: string, other: string) =>
     `"${one}" and "${other}" are variants of different programs; choose two variants of the same program`,
   nothingToCompare: (scenario: string) =>
     `${scenario} runs no program, so there are no variants to compare; use "inbox-sim run ${scenario}"`,
@@ -60,7 +60,7 @@ export const en = {
     `there is no branch "${name}"; ${suggestions === '' ? (known === '' ? 'this scenario has none.' : `this scenario has ${known}.`) : `did you mean ${suggestions}?`}`,
   replicaNotExplored: (scenario: string, replica: string) =>
     `${scenario} cannot be explored: its database ${replica} is a replica, and replication lag depends on the clock, which "explore" does not advance`,
-  moreCrashes: (crashes: number, faults: number) =>
+  tooManyCrashes: (crashes: number, faults: number) =>
     `--crashes ${crashes} exceeds --max-faults ${faults}; a crash counts as a fault, so raise --max-faults too`,
   sameFile: (flag: string, other: string) => `${flag} and ${other} name the same file; use two different files`,
   nothingToSave: 'nothing was saved: no failing schedule was found',
@@ -68,7 +68,7 @@ export const en = {
   noCaseFor: (filter: string) => `no case matches --filter ${filter}; use --list without --filter to see all cases`,
   noCaseOfVariant: (variant: string) => `none of these scenarios has a program with the variant "${variant}"`,
   needsTerminal: (flag: string) => `${flag} needs a terminal`,
-  oneAtATime:
+  noWorkersOnServer:
     'scenarios run one at a time on a server, because advisory locks and open transactions of one would affect the others; remove --workers or --postgres',
   watching: 'Watching. Keys: a runs all, f reruns failures, u updates snapshots, q quits.',
   noArchive:
@@ -81,19 +81,19 @@ export const en = {
   menu,
   sandbox,
   /** Hints shown with prompts. */
-  talk: {
+  prompts: {
     keys: '↑ ↓ and Enter',
     number: (max: number) => `A number from 1 to ${max}`,
-    notNow: 'That option is not available now.',
+    unavailable: 'That option is not available now.',
   },
 
   needsId: 'a new scenario needs an id: inbox-sim new <id>',
   needsTemplate: (flags: readonly string[]) => `a new scenario needs a template: use ${flags.join(' or ')}`,
-  wrongId: (id: string) =>
+  invalidId: (id: string) =>
     `"${id}" is not a valid id; use at most 64 lowercase letters, digits and "-", starting with a letter or a digit`,
   noFolder: (name: string) => `there is no folder ${name}; create it, or choose another with --dir`,
   notFolder: (name: string) => `${name} is not a folder; pass a folder to --dir`,
-  isThere: (name: string) => `${name} already exists; choose another id, or another folder with --dir`,
+  fileExists: (name: string) => `${name} already exists; choose another id, or another folder with --dir`,
   schemaNameTaken: (name: string) => `${name} already exists and is not an inbox-sim schema; rename it`,
   askId: 'Scenario id (also the file name)',
   askTemplate: 'Which template?',

@@ -3,12 +3,12 @@ export const comparison = {
   /** Above the step in which two variants begin to differ. */
   firstDifference: 'the first difference',
   noDifference: 'Both variants do the same in every step.',
-  sameLeft: 'The final state is the same.',
-  left: 'final state',
-  notTaken: 'not reached',
+  sameFinalState: 'The final state is the same.',
+  finalState: 'final state',
+  notReached: 'not reached',
   furtherRows: (count: number) => `... ${count} more`,
   /** For a branch without invariants. */
-  notJudged: 'No invariants are checked here.',
+  noInvariants: 'No invariants are checked here.',
   violatesNothing: (variant: string) => `${variant} violates no invariants.`,
   violates: (variant: string, invariants: string) => `${variant} violates ${invariants}.`,
   /** For a variant that missed a step, a fault or a check of the scenario. */

@@ -1,5 +1,5 @@
 import type { FileProblem, ImpossibleFault, OddCharacter, YamlProblem } from '../../../model/diagnostic.js';
-import type { Expected, Found, Named, PlainExpectation } from '../../../model/expected.js';
+import type { Expected, Found, NameKind, PlainExpectation } from '../../../model/expected.js';
 import type { NotSimulated, SettingConflict } from '../../../model/kafka-setting.js';
 import { codePoint } from '../../text/code-point.js';
 
@@ -171,7 +171,7 @@ export const parts = {
     'server-view': 'server view',
     slot: 'replication slot for',
     setting: 'setting',
-  } satisfies Record<Named, string>,
+  } satisfies Record<NameKind, string>,
   /** These replace the parser's messages, which do not say how to fix the problem. */
   yaml: {
     'key-does-not-fit': 'unexpected key; check the indentation, and quote any string that contains ": "',

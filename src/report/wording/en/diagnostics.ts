@@ -118,7 +118,7 @@ export const en = {
   error: 'error',
   warning: 'warning',
   errors: (count: number) => `${count} ${count === 1 ? 'error' : 'errors'}`,
-  notYet: (file: string, errors: string) => `${file} is not a valid scenario (${errors}):`,
+  invalidScenario: (file: string, errors: string) => `${file} is not a valid scenario (${errors}):`,
   /** Replaces the diagnostics over the display limit. */
   further: (count: number) => `... and ${count} more; mend these first`,
   /** The last line of `validate` for several files. */

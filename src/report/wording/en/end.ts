@@ -26,7 +26,7 @@ export const end = {
   notAsked: 'Its query never ran.',
   exerciseThem: 'Add steps that exercise the invariant, or remove it from "invariants".',
   /** The last line of an aborted report; `step` is null if all steps had finished. */
-  brokenOff: (step: number | null) =>
+  aborted: (step: number | null) =>
     `The run stopped ${step === null ? 'after the steps' : `at step ${step}`}; nothing was judged.`,
   /** Adds the branch name to a problem that is shown outside its branch. */
   inBranch: (branch: string, problem: string) => `branch ${branch}: ${problem}`,

@@ -12,14 +12,14 @@ export const exploration = {
     `Complete. Schedules: ${schedules}; states: ${states}; schedules played: ${played}; queries: ${queries}.`,
   incomplete: (schedules: string, states: string, played: string, queries: string) =>
     `Not complete. Schedules so far: ${schedules}; states: ${states}; schedules played: ${played}; queries: ${queries}.`,
-  full: (states: string) =>
+  stateLimitReached: (states: string) =>
     `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
   refused: (count: number, reasons: readonly EngineRefusal['reason'][]) =>
     `In ${pluralize(count, 'case')} the embedded PostgreSQL could not continue like a real server (${reasons.join(', ')}), so the result there is unknown.`,
   endless: (count: number) =>
     `The search gave up on ${pluralize(count, 'schedule')} in which a process keeps repeating the same work.`,
-  leftOut: (steps: string) => `These steps depend on time or on a fixed order and were skipped: ${steps}.`,
-  neverStruck: (kinds: string) => `These faults apply to no operation here: ${kinds}.`,
+  skippedSteps: (steps: string) => `These steps depend on time or on a fixed order and were skipped: ${steps}.`,
+  inapplicableFaults: (kinds: string) => `These faults apply to no operation here: ${kinds}.`,
   nothingExplored: 'Nothing was explored.',
 
   statistics: 'Statistics',
@@ -42,7 +42,7 @@ export const exploration = {
     `The shortest way to break it: ${faults === 0 ? 'no fault' : pluralize(faults, 'fault')}, ${pluralize(steps, 'step')}`,
   drained: 'Then every process restarts and runs until idle.',
   /** Follows a violation that appears only after the final restart. */
-  afterwards: ' (after the restart)',
+  afterRestart: ' (after the restart)',
   noFault: 'This happens without any fault.',
   notFound: 'The search found no short example of the violation. Try a larger --budget.',
 
@@ -53,7 +53,7 @@ export const exploration = {
     holdsBut: (invariants: string) =>
       `It holds, except for ${invariants}: no transaction can roll back an action outside the database.`,
     breaks: 'It breaks, although the variant is supposed to be correct.',
-    breaksAsMeant: 'It breaks, as expected: the variant has a deliberate bug.',
+    breaksAsExpected: 'It breaks, as expected: the variant has a deliberate bug.',
     holdsThoughWrong:
       'Nothing is violated within the limits below, although the variant has a deliberate bug. Try more --faults, --max-faults or --processes.',
     notBrokenYet: 'Nothing is violated so far, although the variant has a deliberate bug.',

@@ -15,7 +15,7 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
 export const failure = {
   postgresSays: (message: string) => `PostgreSQL says: ${message}`,
   refused: (words: string) => `${words} is not allowed`,
-  changesSomething: (message: string) =>
+  invariantWrites: (message: string) =>
     `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
   noQuery: 'an invariant must be a query, but this statement has no result set',
   /** For reports, which never include PostgreSQL's own message. */

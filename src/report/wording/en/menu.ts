@@ -1,6 +1,6 @@
 /** Texts of the main menu. */
 export const menu = {
-  what: 'What would you like to do?',
+  mainPrompt: 'What would you like to do?',
   next: (lesson: string) => `next lesson: ${lesson}`,
   course: 'the course ...',
   search: 'find a scenario ...',
@@ -13,8 +13,8 @@ export const menu = {
   whichLesson: 'Which lesson?',
   wordToSearch: 'Search for',
   nothingFound: 'No lesson has this word.',
-  how: (lesson: string) => `${lesson}. How do you want to take it?`,
-  ways: {
+  whichMode: (lesson: string) => `${lesson}. How do you want to take it?`,
+  modes: {
     run: 'watch it',
     predict: 'take the quiz',
     step: 'go through it operation by operation',

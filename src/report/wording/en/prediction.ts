@@ -58,11 +58,11 @@ export const prediction = {
   option,
   right: 'Right.',
   /** Shown after a wrong or missing answer. */
-  itIs: (answer: string) => `The answer is: ${answer}`,
+  correctAnswer: (answer: string) => `The answer is: ${answer}`,
   /** Explains the correct answer. Keyed by question kind and answer code, or by kind alone for numeric answers. */
   because,
   score: (right: number, all: number) => `Right answers: ${right} of ${all}.`,
   /** For a line of redirected input that matches no answer. */
-  noAnswer: (line: string, answers: string) => `"${line}" is none of the answers; they are ${answers}`,
+  invalidAnswer: (line: string, answers: string) => `"${line}" is none of the answers; they are ${answers}`,
   nothingToAsk: 'Nothing in this scenario can be predicted: it has no decisive step.',
 };

@@ -62,7 +62,7 @@ export const en = {
     },
     /** `partitions` can be empty if the group has more members than partitions. */
     assigned: (process: string, partitions: string) => `${process} gets ${partitions || 'no partition'}`,
-    givenUp: (process: string, cause: 'revoked' | 'lost') =>
+    partitionsReleased: (process: string, cause: 'revoked' | 'lost') =>
       cause === 'lost' ? `${process} has lost its partitions` : `${process} gives up its partitions`,
     logStart: (partition: string, from: number, offset: number, cause: LogStartMoved['cause']) =>
       `${partition}: ${offset - from === 1 ? `record ${from} is` : `records ${from} to ${offset - 1} are`} deleted (${
@@ -81,7 +81,7 @@ export const en = {
     /** `timeout` names the PostgreSQL timeout setting that expired. */
     sessionEnded: (session: string, timeout: string | undefined) =>
       `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
-    brokerAway: 'the broker is down',
+    brokerDown: 'the broker is down',
   },
   ledger: 'effects outside the databases',
 
@@ -90,7 +90,7 @@ export const en = {
     noReply: 'no reply',
     crashed: 'dies',
     notSent: 'not sent',
-    underWay: 'under way',
+    inFlight: 'under way',
     error: (code: string) => `error ${code}`,
     acked: 'acked',
     changes: (count: number) => `${count} ${count === 1 ? 'transaction' : 'transactions'}`,

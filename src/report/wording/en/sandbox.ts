@@ -18,9 +18,10 @@ export const sandbox = {
   didYouMean: (line: string) => `Try: ${line}`,
   forExample: (line: string) => `For example: ${line}`,
   seeHelp: 'Type "help" to see the steps and names you can use.',
-  here: (kind: 'processes' | 'actors' | 'events' | 'databases' | 'faults', names: string) => `${kind}: ${names}`,
+  availableNames: (kind: 'processes' | 'actors' | 'events' | 'databases' | 'faults', names: string) =>
+    `${kind}: ${names}`,
   undone: (step: string) => `Undone: ${step}`,
   nothingToUndo: 'There is nothing to undo.',
   nothingToSave: 'There is nothing to save yet.',
-  notJudged: 'This scenario has no invariants to check.',
+  noInvariants: 'This scenario has no invariants to check.',
 };

@@ -13,7 +13,7 @@ export const stepping = {
   armed: (fault: string, operation: string) => `Fault armed: ${fault} at ${operation}`,
   unfired: (fault: string, operation: string, step: number) =>
     `The fault ${fault} never fired: step ${step} did not send ${operation}. A fault applies only to its own step.`,
-  isOver: 'End of the scenario',
+  scenarioEnded: 'End of the scenario',
   choices: {
     on: 'continue',
     step: 'to the end of this step',
@@ -27,8 +27,8 @@ export const stepping = {
   },
   whichBranch: 'Which branch?',
   whichFault: (operation: string) => `What happens to ${operation}?`,
-  whoFirst: 'What happens first?',
-  deeds: actions,
+  whichAction: 'What happens first?',
+  actions,
   lookAt: 'What do you want to see?',
   views: {
     state: 'tables, log and offsets',
@@ -38,23 +38,23 @@ export const stepping = {
   },
   query: 'SQL (its changes are not kept)',
   whichDatabase: 'In which database?',
-  nothingSaid: 'No SQL so far.',
+  noSqlYet: 'No SQL so far.',
   backTo: 'Go back to which point? Your later changes are undone.',
   beginning: 'the beginning',
-  isBack: 'The state at that point:',
+  restoredState: 'The state at that point:',
   fileName: 'File name',
   /** Returns to the previous menu. */
-  nothing: 'cancel',
+  cancel: 'cancel',
   /** The next six explain why a menu item is disabled. */
   noOperation: 'this step sends no request',
-  nobodyElse: 'there is no other process',
+  noOtherProcess: 'there is no other process',
   isDead: 'it has crashed',
   runsUntilIdle: 'this step runs until idle',
   isBeginning: 'this is the beginning',
   nothingChanged: 'no changes yet',
   impossible: 'This change conflicts with the rest of the scenario and was not made.',
   notSaved: 'Not saved: these steps do not pass when they run as a scenario.',
-  isTaken: (name: string) => `${name} already exists. Choose another name.`,
+  fileExists: (name: string) => `${name} already exists. Choose another name.`,
   /** Describes a `say` step. */
   remark: "the author's remark",
 };

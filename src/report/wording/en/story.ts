@@ -32,7 +32,7 @@ export const story = {
       : 'the committed offset stays where it was',
 
   timedOut: 'the client times out; the connection stays open',
-  givenUp: 'the delivery timeout runs out',
+  deliveryTimedOut: 'the delivery timeout runs out',
   failed: {
     ok: 'failed',
     error: 'failed',

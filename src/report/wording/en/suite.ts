@@ -32,7 +32,7 @@ export const suite = {
   unwritable: (name: string, reason: string) => `${name} cannot be written: ${reason}`,
 
   /** `run` is the number of the repetition that differs, from 2. */
-  unlike: (run: number) => `run ${run} differs from the first (- run 1, + run ${run}):`,
+  repeatDiffers: (run: number) => `run ${run} differs from the first (- run 1, + run ${run}):`,
   sameId: (id: string, other: string) =>
     `the id "${id}" is already used by ${other}; change one of them, because results are named by id`,
 

@@ -7,7 +7,7 @@ import { stepping } from './stepping.js';
 import { usage } from './usage.js';
 
 export const ru = {
-  reasons: {
+  fileErrors: {
     ENOENT: 'нет такого файла или папки',
     EACCES: 'нет прав доступа',
     EPERM: 'нет прав доступа',
@@ -19,7 +19,7 @@ export const ru = {
   },
   cannotRead: (name, reason) => `не удалось прочитать ${name}: ${reason}`,
   cannotWrite: (name, reason) => `не удалось записать ${name}: ${reason}`,
-  noStandardOutput: (reason) => `не удалось записать результат в stdout: ${reason}`,
+  cannotWriteStdout: (reason) => `не удалось записать результат в stdout: ${reason}`,
   outIsScenario: (name) => `${name} входит в сценарий и был бы перезаписан; укажите другой файл для отчёта`,
   outIsFolder: (name) => `${name} — папка; для --out нужно имя файла`,
 
@@ -28,17 +28,17 @@ export const ru = {
       path === null ? '' : ` Если это файл, укажите путь: ${path}`
     }`,
   scenarioIsFolder: (name) => `${name} — папка, а сценарий — это файл YAML`,
-  noPlainFile: (name) => `${name} — не обычный файл, а сценарий — это файл YAML`,
+  notRegularFile: (name) => `${name} — не обычный файл, а сценарий — это файл YAML`,
   tooLarge: (name, mebibytes, max) => `${name} занимает ${mebibytes} MiB, а лимит для сценария — ${max} MiB`,
   notUtf8: (name) => `${name} — не текст в UTF-8; сохраните его в UTF-8`,
   nothingMatches: (pattern) => `под ${pattern} не подходит ни один файл`,
   noScenarioIn: (folder) => `в папке ${folder} нет сценариев: ни одного файла .yaml или .yml`,
   noVariant: (name, suggestions, known) =>
     `варианта "${name}" нет; ${suggestions === '' ? (known === '' ? 'в этом сценарии вариантов нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${suggestions}?`}`,
-  variantElsewhere: (name, program, used) =>
+  variantOfOtherProgram: (name, program, used) =>
     `"${name}" — вариант программы ${program}, а этот сценарий её не запускает; он запускает ${used}.`,
   variantTwice: (name) => `"${name}" указан дважды; выберите два разных варианта`,
-  variantsOfTwo: (one, other) =>
+  variantsOfDifferentPrograms: (one, other) =>
     `"${one}" и "${other}" — варианты разных программ; выберите два варианта одной программы`,
   nothingToCompare: (scenario) =>
     `в ${scenario} нет программ, поэтому сравнивать нечего; используйте "inbox-sim run ${scenario}"`,
@@ -46,7 +46,7 @@ export const ru = {
     `ветки "${name}" нет; ${suggestions === '' ? (known === '' ? 'в этом сценарии веток нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${suggestions}?`}`,
   replicaNotExplored: (scenario, replica) =>
     `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание зависит от времени, которое при переборе не идёт`,
-  moreCrashes: (crashes, faults) =>
+  tooManyCrashes: (crashes, faults) =>
     `--crashes ${crashes} больше, чем --max-faults ${faults}; падение — тоже сбой, увеличьте и --max-faults`,
   sameFile: (flag, other) => `${flag} и ${other} указывают на один файл; задайте разные`,
   nothingToSave: 'ничего не сохранено: не нашлось расписания, которое что-нибудь ломает',
@@ -60,7 +60,7 @@ export const ru = {
   noCaseFor: (filter) => `под --filter ${filter} не подходит ни один тест; все тесты покажет --list без --filter`,
   noCaseOfVariant: (variant) => `ни у одного из этих сценариев нет программы с вариантом "${variant}"`,
   needsTerminal: (flag) => `для ${flag} нужен терминал`,
-  oneAtATime:
+  noWorkersOnServer:
     'на сервере сценарии выполняются по одному: иначе они мешали бы друг другу через advisory locks и открытые транзакции; уберите --workers или --postgres',
   watching: 'Слежу за файлами. Клавиши: a — запустить все, f — упавшие, u — обновить снимки, q — выйти.',
   noArchive:
@@ -72,19 +72,19 @@ export const ru = {
   stepping,
   menu,
   sandbox,
-  talk: {
+  prompts: {
     keys: '↑ ↓ и Enter',
     number: (max) => `Номер от 1 до ${max}`,
-    notNow: 'Сейчас это выбрать нельзя.',
+    unavailable: 'Сейчас это выбрать нельзя.',
   },
 
   needsId: 'новому сценарию нужен id: inbox-sim new <id>',
   needsTemplate: (flags) => `новому сценарию нужен шаблон: укажите ${flags.join(' или ')}`,
-  wrongId: (id) =>
+  invalidId: (id) =>
     `"${id}" не подходит как id: допустимо до 64 строчных латинских букв, цифр и "-", первый символ — буква или цифра`,
   noFolder: (name) => `папки ${name} нет; создайте её или укажите другую в --dir`,
   notFolder: (name) => `${name} — не папка; укажите папку в --dir`,
-  isThere: (name) => `${name} уже существует; укажите другой id или другую папку в --dir`,
+  fileExists: (name) => `${name} уже существует; укажите другой id или другую папку в --dir`,
   schemaNameTaken: (name) => `${name} уже существует, и это не схема inbox-sim; переименуйте его`,
   askId: 'Id сценария, он же имя файла',
   askTemplate: 'Какой шаблон взять?',

@@ -3,11 +3,11 @@ import type * as en from '../en/comparison.js';
 export const comparison = {
   firstDifference: 'первое различие',
   noDifference: 'Оба варианта делают на каждом шаге одно и то же.',
-  sameLeft: 'Итоговое состояние одинаковое.',
-  left: 'итоговое состояние',
-  notTaken: 'не дошёл',
+  sameFinalState: 'Итоговое состояние одинаковое.',
+  finalState: 'итоговое состояние',
+  notReached: 'не дошёл',
   furtherRows: (count) => `... ещё ${count}`,
-  notJudged: 'Инварианты здесь не проверяются.',
+  noInvariants: 'Инварианты здесь не проверяются.',
   violatesNothing: (variant) => `${variant} не нарушает инварианты.`,
   violates: (variant, invariants) => `${variant} нарушает ${invariants}.`,
   inconclusive: (variant) =>

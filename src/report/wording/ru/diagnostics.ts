@@ -9,7 +9,7 @@ export const ru = {
   error: 'ошибка',
   warning: 'предупреждение',
   errors: (count) => `ошибок: ${count}`,
-  notYet: (file, errors) => `${file} не прошёл проверку (${errors}):`,
+  invalidScenario: (file, errors) => `${file} не прошёл проверку (${errors}):`,
   further: (count) => `... и ещё ${count}; сначала исправьте эти`,
   totals: (files, wrong, warnings) => `сценариев: ${files}, с ошибками: ${wrong}, предупреждений: ${warnings}`,
   explain: (code) => `Подробнее, с примерами: inbox-sim explain ${code}`,

@@ -18,6 +18,6 @@ export const end = {
   stillBlocked: (names) => `всё ещё ждёт блокировку: ${names}`,
   notAsked: 'Его запрос ни разу не выполнялся.',
   exerciseThem: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',
-  brokenOff: (step) => `Запуск остановлен ${step === null ? 'после шагов' : `на шаге ${step}`}; ничего не проверено.`,
+  aborted: (step) => `Запуск остановлен ${step === null ? 'после шагов' : `на шаге ${step}`}; ничего не проверено.`,
   inBranch: (branch, problem) => `ветка ${branch}: ${problem}`,
 } satisfies typeof en.end;

@@ -5,7 +5,7 @@ import { engineRefusals, waitObstacles } from './engine-refusals.js';
 export const failure = {
   postgresSays: (message) => `PostgreSQL сообщает: ${message}`,
   refused: (words) => `${words} не допускается`,
-  changesSomething: (message) =>
+  invariantWrites: (message) =>
     `инвариант должен только читать, а этот запрос меняет данные; PostgreSQL сообщает: ${message}`,
   noQuery: 'инвариант должен быть выборкой, а эта команда строк не возвращает',
   postgresRefuses: 'PostgreSQL вернул ошибку; её текст выведен в stderr.',

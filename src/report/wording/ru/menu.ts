@@ -1,7 +1,7 @@
 import type * as en from '../en/menu.js';
 
 export const menu = {
-  what: 'Что будем делать?',
+  mainPrompt: 'Что будем делать?',
   next: (lesson) => `следующий урок: ${lesson}`,
   course: 'весь курс ...',
   search: 'найти сценарий ...',
@@ -13,8 +13,8 @@ export const menu = {
   whichLesson: 'Какой урок?',
   wordToSearch: 'Что ищем',
   nothingFound: 'Уроков с таким словом нет.',
-  how: (lesson) => `${lesson}. Как будем проходить?`,
-  ways: {
+  whichMode: (lesson) => `${lesson}. Как будем проходить?`,
+  modes: {
     run: 'посмотреть',
     predict: 'пройти квиз',
     step: 'пройти по одной операции',

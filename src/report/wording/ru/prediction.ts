@@ -30,7 +30,7 @@ export const prediction = {
     'offset none': 'никакой',
   },
   right: 'Верно.',
-  itIs: (answer) => `Правильный ответ: ${answer}`,
+  correctAnswer: (answer) => `Правильный ответ: ${answer}`,
   because: {
     'try-inbox true': 'Маркера этого события в inbox не было, теперь он есть, ещё не закоммиченный',
     'try-inbox false': 'Маркер уже был в inbox, поэтому строка не вернулась',
@@ -51,6 +51,6 @@ export const prediction = {
     offset: 'Offset сдвигается, только когда консьюмер его коммитит, и указывает на следующую запись',
   },
   score: (right, all) => `Верных ответов: ${right} из ${all}.`,
-  noAnswer: (line, answers) => `«${line}» — не ответ; ответить можно так: ${answers}`,
+  invalidAnswer: (line, answers) => `«${line}» — не ответ; ответить можно так: ${answers}`,
   nothingToAsk: 'В этом сценарии нечего предсказывать: решающих шагов в нём нет.',
 } satisfies typeof en.prediction;

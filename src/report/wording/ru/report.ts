@@ -51,7 +51,7 @@ export const ru = {
     },
     assigned: (process, partitions) =>
       partitions === '' ? `${process} не получает ни одной партиции` : `${process} получает ${partitions}`,
-    givenUp: (process, cause) =>
+    partitionsReleased: (process, cause) =>
       cause === 'lost' ? `${process} потерял свои партиции` : `${process} отдаёт свои партиции`,
     logStart: (partition, from, offset, cause) =>
       `${partition}: ${offset - from === 1 ? `запись ${from} удалена` : `записи с ${from} по ${offset - 1} удалены`} (${
@@ -66,7 +66,7 @@ export const ru = {
     commitRefused: (process, code, exception) => `коммит от ${process} отклонён: ${code} (${exception})`,
     sessionEnded: (session, timeout) =>
       `сервер завершил сессию ${session}${timeout ? ` (${timeout})` : ''}, клиент об этом ещё не знает`,
-    brokerAway: 'брокер недоступен',
+    brokerDown: 'брокер недоступен',
   },
   ledger: 'эффекты вне баз данных',
 
@@ -74,7 +74,7 @@ export const ru = {
     noReply: 'ответа нет',
     crashed: 'упал',
     notSent: 'не отправлен',
-    underWay: 'в пути',
+    inFlight: 'в пути',
     error: (code) => `ошибка ${code}`,
     acked: 'ack',
     changes: (count) => `прочитано транзакций — ${count}`,

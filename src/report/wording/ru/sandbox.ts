@@ -25,9 +25,9 @@ export const sandbox = {
   didYouMean: (line) => `Попробуйте: ${line}`,
   forExample: (line) => `Например: ${line}`,
   seeHelp: 'Примеры шагов и список имён — в "help".',
-  here: (kind, names) => `${kinds[kind]}: ${names}`,
+  availableNames: (kind, names) => `${kinds[kind]}: ${names}`,
   undone: (step) => `Отменено: ${step}`,
   nothingToUndo: 'Отменять нечего.',
   nothingToSave: 'Сохранять пока нечего.',
-  notJudged: 'В этом сценарии нет инвариантов.',
+  noInvariants: 'В этом сценарии нет инвариантов.',
 } satisfies typeof en.sandbox;

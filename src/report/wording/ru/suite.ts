@@ -23,7 +23,7 @@ export const suite = {
   unreadable: (name, reason) => `не удалось прочитать ${name}: ${reason}`,
   unwritable: (name, reason) => `не удалось записать ${name}: ${reason}`,
 
-  unlike: (run) => `запуск ${run} отличается от первого (- запуск 1, + запуск ${run}):`,
+  repeatDiffers: (run) => `запуск ${run} отличается от первого (- запуск 1, + запуск ${run}):`,
   sameId: (id, other) => `id "${id}" уже занят в ${other}; поменяйте один из них, иначе результаты не различить`,
 
   failures: 'не прошли',

@@ -91,7 +91,7 @@ function findProcess(name: Located<string>, { symbols, reader }: LinkContext): P
   const actor = symbols.actor(name.value);
   if (!actor) return symbols.process(name);
   const write = Object.hasOwn(actor.sessions, '') ? 'SELECT ...' : '{produce: ...}';
-  return reader.report('actor-runs', name.span, { actor: actor.name, example: actor.reader ? 'fetch' : write });
+  return reader.report('actor-runs', name.span, { actor: actor.name, example: actor.consumer ? 'fetch' : write });
 }
 
 function linkUntil(
