@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import type { CatalogueEntry } from '../report/catalogue.js';
+import type { CatalogueEntry } from '../report/course/catalogue.js';
 
 const { files } = platform;
 

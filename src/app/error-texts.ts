@@ -4,7 +4,7 @@ import type { PlayFailure } from '../explore/stepping/by-hand.js';
 import type { Language } from '../model/text.js';
 import { LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
-import { diagnosticSentence } from '../report/diagnostics.js';
+import { diagnosticSentence } from '../report/errors/diagnostics.js';
 import {
   abortText,
   limitText,
@@ -12,7 +12,7 @@ import {
   refusalText,
   scenarioFailedText,
   setupStoppedText,
-} from '../report/failures.js';
+} from '../report/errors/failures.js';
 import { wordings } from '../report/wording/wordings.js';
 import { NothingPlayed, UsageError } from './errors.js';
 import { serverErrorText } from './words.js';

@@ -1,5 +1,5 @@
 import { visible } from '../report/text/visible.js';
-import type { BaseScenario } from '../scenario/scenario-text.js';
+import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import { nearest } from '../scenario/yaml/nearest.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';

@@ -1,9 +1,9 @@
 import { type Diagnostic, isWarning } from '../model/diagnostic.js';
 import type { Language } from '../model/text.js';
-import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/diagnostics.js';
+import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.js';
 import { loadScenario } from '../scenario/load.js';
-import { normalizeSource } from '../scenario/readable-text.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { normalizeSource } from '../scenario/yaml/normalize-source.js';
 import { UsageError } from './errors.js';
 import { filesBeside, type ScenarioFile } from './scenario-files.js';
 

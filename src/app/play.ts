@@ -1,6 +1,6 @@
 import type { Run } from '../engine/run.js';
 import type { DatabaseServer } from '../postgres/ports.js';
-import { notesText } from '../report/failures.js';
+import { notesText } from '../report/errors/failures.js';
 import { wordings } from '../report/wording/wordings.js';
 import { type PlayOptions, playScenario } from '../suite/play.js';
 import { explainError } from './error-texts.js';

@@ -1,8 +1,8 @@
 import { limits } from '../base/limits.js';
 import type { Run } from '../engine/run.js';
-import { traceDocument } from '../report/json.js';
-import { runFindings } from '../report/run-findings.js';
-import { renderSnapshot } from '../report/snapshot.js';
+import { runFindings } from '../report/findings/run-findings.js';
+import { traceDocument } from '../report/stored/json-trace.js';
+import { renderSnapshot } from '../report/stored/snapshot.js';
 import { storedWords } from '../report/stored-words/en.js';
 import type { SuiteCase } from '../suite/cases.js';
 import { overallVerdict } from '../suite/play.js';

@@ -1,8 +1,8 @@
 import { platform } from '#platform';
 import { limits } from '../base/limits.js';
+import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
+import type { Schedule } from '../scenario/generate/schedule.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { BaseScenario } from '../scenario/scenario-text.js';
-import type { Schedule } from '../scenario/schedule.js';
 import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
 
 /** Increment this when the meaning of a token changes. */

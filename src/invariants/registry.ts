@@ -4,6 +4,7 @@ import type { Language } from '../model/text.js';
 import type { TraceEvent } from '../trace/event.js';
 import { WorldState } from '../trace/world-state.js';
 import { contiguousCheckpoint } from './contiguous-checkpoint.js';
+import { type CustomInvariantSpec, createCustomInvariant, customEvidence } from './custom-invariant.js';
 import { drained } from './drained.js';
 import { effectOnce } from './effect-once.js';
 import { honestOutcome } from './honest-outcome.js';
@@ -14,7 +15,6 @@ import { monotonicReads } from './monotonic-reads.js';
 import { noLostEvent } from './no-lost-event.js';
 import { noPhantomEvent } from './no-phantom-event.js';
 import { oneRowPerEvent } from './one-row-per-event.js';
-import { type CustomInvariantSpec, createCustomInvariant, customEvidence } from './own-invariant.js';
 import { readYourWrites } from './read-your-writes.js';
 import { repositoryContract } from './repository-contract.js';
 

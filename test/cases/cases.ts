@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { renderSnapshot } from '../../src/report/snapshot.js';
+import { renderSnapshot } from '../../src/report/stored/snapshot.js';
 import { overallVerdict } from '../../src/suite/play.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';

@@ -3,7 +3,7 @@ import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, syml
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { course } from '../../src/report/lesson-order.js';
+import { course } from '../../src/report/course/lesson-order.js';
 import { bundledText } from '../support/bundled.js';
 import { bin, cli, ended, inFolder, program, shell } from '../support/cli.js';
 import { smallWorld } from '../support/play.js';

@@ -5,7 +5,7 @@ import { CachingServerPool } from '../../src/explore/reply-cache/caching-server-
 import { insertBefore, playByHand, stepsAsWritten } from '../../src/explore/stepping/by-hand.js';
 import { stopsOf } from '../../src/explore/stepping/stops.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
-import type { ScheduledStep } from '../../src/scenario/schedule.js';
+import type { ScheduledStep } from '../../src/scenario/generate/schedule.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';

@@ -4,7 +4,7 @@ import type { Exploration } from '../../src/explore/explore.js';
 import type { Bound } from '../../src/explore/search/bound.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { programs } from '../../src/programs/registry.js';
-import { stepText } from '../../src/report/step-text.js';
+import { stepText } from '../../src/report/show/step-text.js';
 import { bundledText } from '../support/bundled.js';
 import { explored } from '../support/explore.js';
 import { openServer } from '../support/server.js';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { CachingServerPool } from '../../src/explore/reply-cache/caching-server-pool.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { programs } from '../../src/programs/registry.js';
-import { runFindings } from '../../src/report/run-findings.js';
+import { runFindings } from '../../src/report/findings/run-findings.js';
 import { wordings } from '../../src/report/wording/wordings.js';
 import { bundledScenarios } from '../support/bundled.js';
 import { openServer } from '../support/server.js';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { renderCatalogue } from '../../src/report/catalogue.js';
-import { catalogueEntry } from '../../src/report/catalogue-entry.js';
-import { chaptersOf, course } from '../../src/report/lesson-order.js';
+import { renderCatalogue } from '../../src/report/course/catalogue.js';
+import { catalogueEntry } from '../../src/report/course/catalogue-entry.js';
+import { chaptersOf, course } from '../../src/report/course/lesson-order.js';
 import { bundledIds, bundledScenarios } from '../support/bundled.js';
 
 const entries = bundledScenarios().map(catalogueEntry);

@@ -4,13 +4,13 @@ import type { Expected } from '../../src/model/expected.js';
 import { NAME_KINDS, PLAIN_EXPECTATIONS } from '../../src/model/expected.js';
 import { REFUSAL_CODES } from '../../src/model/refusal.js';
 import { LANGUAGES } from '../../src/model/text.js';
-import { diagnosticWordings, renderDiagnostics } from '../../src/report/diagnostics.js';
+import { diagnosticWordings, renderDiagnostics } from '../../src/report/errors/diagnostics.js';
+import { renderValidation } from '../../src/report/errors/validation.js';
 import { diagnosticExamples } from '../../src/report/explain/diagnostic-examples.js';
-import { renderValidation } from '../../src/report/validation.js';
 import { parts as english } from '../../src/report/wording/en/diagnostic-parts.js';
 import { parts as russian } from '../../src/report/wording/ru/diagnostic-parts.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { normalizeSource } from '../../src/scenario/readable-text.js';
+import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
 import { scenarioAround } from '../support/example.js';
 
 /** What is said of the wrong example of a code, without the frame. */

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import { differenceLines } from '../../src/report/difference.js';
-import { renderJson, traceDocument } from '../../src/report/json.js';
-import { statementFrame } from '../../src/report/statement-frame.js';
+import { statementFrame } from '../../src/report/errors/statement-frame.js';
+import { differenceLines } from '../../src/report/findings/difference.js';
+import { renderJson, traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
 import { wordings } from '../../src/report/wording/wordings.js';
 import { play, scenarioOf } from '../support/play.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memberNames } from '../../src/report/text/news.js';
+import { memberNames } from '../../src/report/run-facts/background-events.js';
 import type { GroupChanged } from '../../src/trace/group-event.js';
 
 function group(state: string, ...members: [memberId: string, process: string | null, partitions: number[]][]) {

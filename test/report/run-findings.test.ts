@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { runFindings } from '../../src/report/run-findings.js';
+import { runFindings } from '../../src/report/findings/run-findings.js';
 import { wordings } from '../../src/report/wording/wordings.js';
 import { playScenario } from '../../src/suite/play.js';
 import { scenarioOf, smallWorld } from '../support/play.js';

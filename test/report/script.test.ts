@@ -3,7 +3,7 @@ import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
 import { ACTOR_STEPS, STEP_MODIFIERS, WORLD_STEPS } from '../../src/model/names.js';
 import { LANGUAGES } from '../../src/model/text.js';
-import { renderScript } from '../../src/report/script.js';
+import { renderScript } from '../../src/report/show/script.js';
 import { bundledScenarios, bundledText } from '../support/bundled.js';
 import { scenarioOf } from '../support/play.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { statementFrame } from '../../src/report/statement-frame.js';
+import { statementFrame } from '../../src/report/errors/statement-frame.js';
 
 test.each([
   ...['\u2028', '\u2029', '\u0085', '\u202a', '\u202e', '\u2066', '\u2069', '\u200e', '\u200f', '\ufeff', '\u061c'],

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
-import { customEvidence } from '../../src/invariants/own-invariant.js';
+import { customEvidence } from '../../src/invariants/custom-invariant.js';
 import { invariantTexts } from '../../src/invariants/registry.js';
 import { INVARIANTS } from '../../src/model/names.js';
 import { programs } from '../../src/programs/registry.js';
-import { stopText } from '../../src/report/failures.js';
+import { stopText } from '../../src/report/errors/failures.js';
 import { storedWords } from '../../src/report/stored-words/en.js';
 import { storedSummaries } from '../../src/report/stored-words/summaries.js';
 import { traceEn } from '../../src/report/stored-words/trace-en.js';

@@ -3,7 +3,7 @@ import { Ajv } from 'ajv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import { traceDocument } from '../../src/report/json.js';
+import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
 import { playScenario } from '../../src/suite/play.js';
 import { traceSchema } from '../../src/trace/document-schema.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type DiagnosticCode, ERROR_CODES } from '../../src/model/diagnostic.js';
-import { renderDiagnostics } from '../../src/report/diagnostics.js';
+import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { slips } from './slips.js';
 

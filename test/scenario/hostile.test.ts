@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
-import { diagnosticSentence } from '../../src/report/diagnostics.js';
+import { diagnosticSentence } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { normalizeSource } from '../../src/scenario/readable-text.js';
+import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
 
 /** A scenario that is right until a test changes `from` into `to`. */
 const right = `id: right

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnosticSentence } from '../../src/report/diagnostics.js';
+import { diagnosticSentence } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { scenarioOf } from '../support/play.js';
 

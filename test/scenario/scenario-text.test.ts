@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { generateScenarioYaml } from '../../src/scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { generateScenarioYaml } from '../../src/scenario/scenario-text.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { scenarioOf } from '../support/play.js';
 

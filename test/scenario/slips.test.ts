@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderDiagnostics } from '../../src/report/diagnostics.js';
+import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { slips } from './slips.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { WARNING_CODES } from '../../src/model/diagnostic.js';
 import { programs } from '../../src/programs/registry.js';
-import { renderDiagnostics } from '../../src/report/diagnostics.js';
+import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { maxSendsInUnit } from '../../src/scenario/unit-operations.js';
+import { maxSendsInUnit } from '../../src/scenario/max-sends.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { scenarioAround } from '../support/example.js';
 

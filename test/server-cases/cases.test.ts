@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
-import { runFindings } from '../../src/report/run-findings.js';
+import { runFindings } from '../../src/report/findings/run-findings.js';
 import { wordings } from '../../src/report/wording/wordings.js';
 import { overallVerdict, playScenario } from '../../src/suite/play.js';
 import { openSharedServer } from '../support/embedded-server.js';

@@ -1,6 +1,6 @@
 import { type Exploration, type ExploreOptions, explore } from '../../src/explore/explore.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
-import type { BaseScenario } from '../../src/scenario/scenario-text.js';
+import type { BaseScenario } from '../../src/scenario/generate/scenario-yaml.js';
 import { scenarioOf } from './play.js';
 
 export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Partial<Omit<BaseScenario, 'source'>> {

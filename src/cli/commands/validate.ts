@@ -1,15 +1,15 @@
 import { UsageError } from '../../app/errors.js';
 import { parseFile } from '../../app/load.js';
 import { readScenario } from '../../app/scenario-files.js';
-import { visible } from '../../report/text/visible.js';
 import {
   isValid,
   renderValidation,
   renderValidationJson,
   type ValidatedFile,
   warningCount,
-} from '../../report/validation.js';
-import { normalizeSource } from '../../scenario/readable-text.js';
+} from '../../report/errors/validation.js';
+import { visible } from '../../report/text/visible.js';
+import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';

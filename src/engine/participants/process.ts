@@ -4,7 +4,7 @@ import type { Outcome } from '../../model/names.js';
 import type { Database } from '../../postgres/ports.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { UnitEnd } from '../../programs/program.js';
-import type { ResolvedVariant } from '../../programs/variant-of.js';
+import type { ResolvedVariant } from '../../programs/resolve-variant.js';
 import type { GroupSpec, ProcessSpec } from '../../scenario/setup.js';
 import type { Until } from '../../scenario/steps/world/run.js';
 import type { Connection } from '../clients/connection.js';

@@ -1,5 +1,5 @@
 import { programOf } from '../../programs/registry.js';
-import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/variant-of.js';
+import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 
 /** The explorer builds many worlds from the same specs. */

@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import type { LocalText } from '../../model/text.js';
+import type { BaseScenario, ScenarioScript } from '../../scenario/generate/scenario-yaml.js';
 import type { Scenario, Step } from '../../scenario/scenario.js';
-import type { BaseScenario, ScenarioScript } from '../../scenario/scenario-text.js';
 
 export type Description = Pick<ScenarioScript, 'title' | 'teaches'>;
 

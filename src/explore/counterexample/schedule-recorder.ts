@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import type { Operation } from '../../model/names.js';
 import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
-import type { ScheduledFault, ScheduledStep } from '../../scenario/schedule.js';
+import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { faultOf, type Move } from '../free-run/move.js';
 

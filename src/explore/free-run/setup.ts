@@ -6,9 +6,9 @@ import { World } from '../../engine/world/world.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
 import type { InvariantName } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
+import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { type BaseScenario, generateScenarioYaml } from '../../scenario/scenario-text.js';
 import { FreeRun } from './free-run.js';
 import { type Script, scriptOf } from './script.js';
 

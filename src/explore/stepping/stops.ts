@@ -1,5 +1,5 @@
 import type { Operation } from '../../model/names.js';
-import type { OperationOccurrence } from '../../scenario/schedule.js';
+import type { OperationOccurrence } from '../../scenario/generate/schedule.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 
 /** A point at which the user can pause a run: before a step, or before an operation within a `run` step. */

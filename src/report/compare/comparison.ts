@@ -4,7 +4,7 @@ import type { Language } from '../../model/text.js';
 import type { ProgramVariant } from '../../programs/program.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { type StepEvents, stepsOf } from '../../trace/steps.js';
-import { stepText } from '../step-text.js';
+import { stepText } from '../show/step-text.js';
 import { stepHeading } from '../story/heading.js';
 import { wordings } from '../wording/wordings.js';
 import { align, type Pair, type Similarity } from './alignment.js';

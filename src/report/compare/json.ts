@@ -1,7 +1,7 @@
 import type { InvariantVerdict } from '../../model/names.js';
 import type { StepDocument } from '../../trace/document.js';
-import { escapedJson } from '../escaped-json.js';
-import { stepDocument } from '../json.js';
+import { stepDocument } from '../stored/json-trace.js';
+import { escapedJson } from '../text/escaped-json.js';
 import { wordings } from '../wording/wordings.js';
 import type { Pair } from './alignment.js';
 import type { Both, ComparedBranch, Comparison } from './comparison.js';

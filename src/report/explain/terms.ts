@@ -4,7 +4,7 @@ import { FAULT_KINDS, faultTexts } from '../../model/fault.js';
 import { INVARIANTS, OUTCOMES } from '../../model/names.js';
 import { REFUSAL_CODES } from '../../model/refusal.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
-import { diagnosticWordings } from '../diagnostics.js';
+import { diagnosticWordings } from '../errors/diagnostics.js';
 import { type ExplainWording, en } from '../wording/en/explain.js';
 import { IDENTIFIERS } from '../wording/en/explain-identifiers.js';
 import { WORDS } from '../wording/en/explain-words.js';

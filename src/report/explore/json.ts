@@ -1,8 +1,8 @@
 import type { Exploration } from '../../explore/explore.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
-import { escapedJson } from '../escaped-json.js';
-import { stepText } from '../step-text.js';
+import { stepText } from '../show/step-text.js';
+import { escapedJson } from '../text/escaped-json.js';
 import type { NamedExploration } from './text.js';
 
 interface CellDocument {

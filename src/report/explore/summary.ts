@@ -1,7 +1,7 @@
 import { limits } from '../../base/limits.js';
 import type { Exploration } from '../../explore/explore.js';
 import type { Language } from '../../model/text.js';
-import { stepText } from '../step-text.js';
+import { stepText } from '../show/step-text.js';
 import type { Wording } from '../wording/wordings.js';
 
 /** Whether the result is as expected: correct variants keep the invariants, and wrong ones violate some. */

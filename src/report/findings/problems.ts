@@ -1,10 +1,10 @@
 import { hasChecks, type Run } from '../../engine/run.js';
 import type { ProblemDocument } from '../../trace/document.js';
 import type { Expectation, StepBegan } from '../../trace/event.js';
-import { differenceLines, summarizeUnmet } from '../difference.js';
-import { stopText } from '../failures.js';
+import { stopText } from '../errors/failures.js';
 import type { ShownCounts } from '../report.js';
 import type { ReportWords, TraceWords } from '../stored-words/words.js';
+import { differenceLines, summarizeUnmet } from './difference.js';
 
 export interface Problem extends ProblemDocument {
   /** Set for an unmet expectation of a step. A report prints it at the step and summarizes it at the end. */

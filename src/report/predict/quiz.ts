@@ -1,8 +1,8 @@
 import type { Run } from '../../engine/run.js';
 import { stepsOf } from '../../trace/steps.js';
-import { overriddenProcesses } from '../running-variants.js';
-import { stepText } from '../step-text.js';
-import type { Formatter } from '../story/look.js';
+import { overriddenProcesses } from '../run-facts/running-variants.js';
+import { stepText } from '../show/step-text.js';
+import type { Formatter } from '../story/formatter.js';
 import { statementLines } from '../story/step.js';
 import type { Story } from '../story/story.js';
 import { toSentence } from './answer.js';

@@ -1,6 +1,6 @@
 import { limits } from '../../base/limits.js';
-import type { DiagnosticLayout } from '../diagnostics.js';
-import type { TextOptions } from '../story/look.js';
+import type { DiagnosticLayout } from '../errors/diagnostics.js';
+import type { TextOptions } from '../story/formatter.js';
 import { differenceLine, hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { visible } from '../text/visible.js';

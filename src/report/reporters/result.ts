@@ -5,9 +5,9 @@ import type { SuiteCase } from '../../suite/cases.js';
 import { overallVerdict } from '../../suite/play.js';
 import type { PlayedCase } from '../../suite/play-case.js';
 import type { SnapshotResult } from '../../suite/snapshot.js';
-import { lineDifference } from '../line-difference.js';
-import { type RunFinding, runFindings } from '../run-findings.js';
-import { scenarioLine } from '../snapshot.js';
+import { lineDifference } from '../findings/line-difference.js';
+import { type RunFinding, runFindings } from '../findings/run-findings.js';
+import { scenarioLine } from '../stored/snapshot.js';
 import type { Wording } from '../wording/wordings.js';
 import type { CaseStatus } from './status.js';
 

@@ -1,4 +1,4 @@
-import { escapedJson } from '../escaped-json.js';
+import { escapedJson } from '../text/escaped-json.js';
 import type { Wording } from '../wording/wordings.js';
 import type { SuiteReporter } from './reporter.js';
 

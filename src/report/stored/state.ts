@@ -5,6 +5,7 @@ import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf } from '../../trace/steps.js';
 import type { TableRows } from '../../trace/table-rows.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { membershipTexts } from '../run-facts/background-events.js';
 import { changedPartitions, changesTable, removedRows } from '../run-facts/step-facts.js';
 import {
   changedRow,
@@ -18,7 +19,6 @@ import {
   tableRows,
 } from '../run-facts/store-rows.js';
 import { storedWords as wording } from '../stored-words/en.js';
-import { membershipTexts } from '../text/news.js';
 import { cell, columns, line } from './lines.js';
 
 const shownCounts = limits.stored;

@@ -3,8 +3,9 @@ import { isoInstant } from '../../base/time.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { differenceLines } from '../difference.js';
-import { stopText } from '../failures.js';
+import { stopText } from '../errors/failures.js';
+import { differenceLines } from '../findings/difference.js';
+import { backgroundEventText } from '../run-facts/background-events.js';
 import {
   checkpointStatus,
   hiddenUnitsText,
@@ -15,7 +16,6 @@ import {
   unitsToShow,
 } from '../run-facts/step-facts.js';
 import { storedWords as wording } from '../stored-words/en.js';
-import { backgroundEventText } from '../text/news.js';
 import { stepHeading } from './heading.js';
 import { differenceLine, line } from './lines.js';
 import { operationLines, outcomeLines } from './operations.js';

@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { eventsOf } from '../../trace/steps.js';
-import type { Formatter } from './look.js';
+import type { Formatter } from './formatter.js';
 import { databasesOf, namedTables } from './tables.js';
 
 const maxFacts = 4;

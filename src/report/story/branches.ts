@@ -3,7 +3,7 @@ import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
 import { differingEnds } from './branch-ends.js';
-import type { Formatter } from './look.js';
+import type { Formatter } from './formatter.js';
 
 /** Table cells do not wrap at this space. */
 const noBreakSpace = '\u00a0';

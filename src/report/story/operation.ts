@@ -7,10 +7,10 @@ import { summarizeSql } from '../../scenario/sql-summary.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { statementFrame } from '../statement-frame.js';
+import { statementFrame } from '../errors/statement-frame.js';
 import { wrap } from '../text/layout.js';
 import { visible } from '../text/visible.js';
-import { type Formatter, indent } from './look.js';
+import { type Formatter, indent } from './formatter.js';
 import { conditionNames } from './sql.js';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };

@@ -3,8 +3,9 @@ import type { OperationDone, RecordConcluded, TraceEvent } from '../../trace/eve
 import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { differenceLines } from '../difference.js';
-import { stopText } from '../failures.js';
+import { stopText } from '../errors/failures.js';
+import { differenceLines } from '../findings/difference.js';
+import { backgroundEventText } from '../run-facts/background-events.js';
 import {
   checkpointStatus,
   hiddenUnitsText,
@@ -15,8 +16,7 @@ import {
   unitsToShow,
 } from '../run-facts/step-facts.js';
 import { differenceLine, packItems } from '../text/layout.js';
-import { backgroundEventText } from '../text/news.js';
-import { type Formatter, indent } from './look.js';
+import { type Formatter, indent } from './formatter.js';
 import {
   abnormalOperationLines,
   errorText,

@@ -5,6 +5,7 @@ import type { StepEnded, TraceEvent } from '../../trace/event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { membershipTexts } from '../run-facts/background-events.js';
 import { changedPartitions, changesTable, removedRows } from '../run-facts/step-facts.js';
 import {
   changedRow,
@@ -18,10 +19,9 @@ import {
   tableRows,
 } from '../run-facts/store-rows.js';
 import { packItems } from '../text/layout.js';
-import { membershipTexts } from '../text/news.js';
 import { fits, type GridRow, grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
-import { type Formatter, indent } from './look.js';
+import { type Formatter, indent } from './formatter.js';
 import { type NamedTable, namedTables } from './tables.js';
 
 const shownCounts = limits.report;

@@ -1,12 +1,12 @@
 import type { Run } from '../../engine/run.js';
 import { programOf } from '../../programs/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { course, twins } from '../lesson-order.js';
+import { course, twins } from '../course/lesson-order.js';
 import type { Report } from '../report.js';
-import { runningVariants } from '../running-variants.js';
+import { runningVariants } from '../run-facts/running-variants.js';
 import { shellWord } from '../text/visible.js';
 import { branchNumber, branchTitle } from './branches.js';
-import type { Formatter } from './look.js';
+import type { Formatter } from './formatter.js';
 
 export interface Suggestion {
   /** Without the leading `inbox-sim`. */

@@ -2,9 +2,9 @@ import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { eventsOf } from '../../trace/steps.js';
 import { problemsOf, unmetInStepText } from '../findings/problems.js';
-import { notExercisedReason } from '../run-findings.js';
+import { notExercisedReason } from '../findings/run-findings.js';
 import { differenceLine } from '../text/layout.js';
-import { type Formatter, indent } from './look.js';
+import { type Formatter, indent } from './formatter.js';
 
 const shownCounts = limits.report;
 

@@ -1,8 +1,8 @@
 import { type Document, isMap, type Node, YAMLMap } from 'yaml';
 import { present } from '../../base/assert.js';
 import type { Arrival } from '../../model/fault.js';
-import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../schedule.js';
 import { parseYaml } from '../yaml/syntax.js';
+import type { OperationOccurrence, ScheduledFault, ScheduledStep } from './schedule.js';
 
 /** The modifiers that hold only if the steps run in the author's order. */
 const orderDependentKeys = ['expect', 'fault', 'first-partition', 'say', 'ask', 'label'];

@@ -1,7 +1,7 @@
 import { type KnobValues, knobText } from '../../programs/knob.js';
 import type { Program } from '../../programs/program.js';
 import { programOf, programs } from '../../programs/registry.js';
-import { type ResolvedVariant, resolveVariant, variantKnobsOf } from '../../programs/variant-of.js';
+import { type ResolvedVariant, resolveVariant, variantKnobsOf } from '../../programs/resolve-variant.js';
 import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';

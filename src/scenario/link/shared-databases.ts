@@ -1,5 +1,5 @@
 import { programOf } from '../../programs/registry.js';
-import { resolveVariant } from '../../programs/variant-of.js';
+import { resolveVariant } from '../../programs/resolve-variant.js';
 import type { ProcessSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';

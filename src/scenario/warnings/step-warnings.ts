@@ -3,9 +3,9 @@ import type { DiagnosticArgs, Span } from '../../model/diagnostic.js';
 import { FAULT_KINDS } from '../../model/fault.js';
 import type { ReadStep } from '../grammar/step.js';
 import { findByName } from '../link/symbol-table.js';
+import { maxSendsInUnit } from '../max-sends.js';
 import type { PlannedFault, Step } from '../scenario.js';
 import type { ProcessSpec } from '../setup.js';
-import { maxSendsInUnit } from '../unit-operations.js';
 import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../yaml/reader.js';
 
 /** A step before and after linking. */

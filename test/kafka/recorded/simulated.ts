@@ -1,7 +1,7 @@
 import type { Run } from '../../../src/engine/run.js';
 import { exceptionOf } from '../../../src/kafka/errors.js';
 import type { DatabaseServer } from '../../../src/postgres/ports.js';
-import { traceDocument } from '../../../src/report/json.js';
+import { traceDocument } from '../../../src/report/stored/json-trace.js';
 import { loadScenario } from '../../../src/scenario/load.js';
 import { playScenario } from '../../../src/suite/play.js';
 import type { FinalDocument } from '../../../src/trace/document.js';

@@ -16,7 +16,7 @@ import { type ExplorationVerdict, formatCount, verdictOf } from '../../../report
 import { renderExploration } from '../../../report/explore/text.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import type { BaseScenario } from '../../../scenario/scenario-text.js';
+import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';

@@ -3,8 +3,8 @@ import { words } from '../../../app/words.js';
 import type { PlayFailure } from '../../../explore/stepping/by-hand.js';
 import type { Diagnostic } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
+import { maxSendsInUnit } from '../../../scenario/max-sends.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { maxSendsInUnit } from '../../../scenario/unit-operations.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
 import { processVerbs, sqlKeywords, type Verb, verbs } from './typed-step.js';
 

@@ -1,6 +1,6 @@
 import { ACTOR_STEPS, type ActorStep, WORLD_STEPS, type WorldStep } from '../../../model/names.js';
+import { guestName } from '../../../scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { guestName } from '../../../scenario/scenario-text.js';
 import { findOperation, splitModifiers } from './typed-modifiers.js';
 
 export type Verb = WorldStep | ActorStep;

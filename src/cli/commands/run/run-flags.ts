@@ -1,5 +1,5 @@
 import type { LimitOptions } from '../../../app/limits.js';
-import type { TableChoice } from '../../../report/story/look.js';
+import type { TableChoice } from '../../../report/story/formatter.js';
 
 export interface RunFlags extends LimitOptions {
   readonly variant?: string;

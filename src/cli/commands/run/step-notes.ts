@@ -3,10 +3,10 @@ import type { ManualRun } from '../../../explore/stepping/by-hand.js';
 import type { Stop } from '../../../explore/stepping/stops.js';
 import { isSqlOperation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
-import { faultText } from '../../../report/fault-text.js';
+import { faultText } from '../../../report/show/fault-text.js';
 import { wordings } from '../../../report/wording/wordings.js';
+import type { OperationOccurrence } from '../../../scenario/generate/schedule.js';
 import type { Step } from '../../../scenario/scenario.js';
-import type { OperationOccurrence } from '../../../scenario/schedule.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { eventsOf, stepsOf } from '../../../trace/steps.js';
 

@@ -4,7 +4,7 @@ import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
 import { fileErrorText, words } from '../../../app/words.js';
 import { visible } from '../../../report/text/visible.js';
-import { normalizeSource } from '../../../scenario/readable-text.js';
+import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
 import { variantsOf } from '../../../suite/cases.js';
 import type { SnapshotFile } from '../../../suite/snapshot.js';
 import { fileOutput } from '../../output.js';

@@ -6,13 +6,13 @@ import { words } from '../../../app/words.js';
 import { limits } from '../../../base/limits.js';
 import { isWarning } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
-import { diagnosticSentence, spanFrame } from '../../../report/diagnostics.js';
-import { LineIndex } from '../../../report/places.js';
+import { diagnosticSentence, spanFrame } from '../../../report/errors/diagnostics.js';
+import { LineIndex } from '../../../report/errors/line-index.js';
 import type { CaseResult, Finding } from '../../../report/reporters/result.js';
 import { blankUnsafe, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import { normalizeSource } from '../../../scenario/readable-text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
 import { caseOfVariant, declaredCases, type SuiteCase } from '../../../suite/cases.js';
 
 export interface SuiteFile {

@@ -1,5 +1,5 @@
 import type { Language } from '../../../model/text.js';
-import { escapedJson } from '../../../report/escaped-json.js';
+import { escapedJson } from '../../../report/text/escaped-json.js';
 import { padEnd, widthOf } from '../../../report/text/layout.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';

@@ -6,7 +6,7 @@ import type { DatabaseServer } from '../../../postgres/ports.js';
 import { type SuiteSummary, worstStatus } from '../../../report/reporters/reporter.js';
 import { type CaseResult, type Finding, toCaseResult } from '../../../report/reporters/result.js';
 import type { CaseStatus } from '../../../report/reporters/status.js';
-import { renderSnapshotAsync } from '../../../report/snapshot.js';
+import { renderSnapshotAsync } from '../../../report/stored/snapshot.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { playCase } from '../../../suite/play-case.js';

@@ -1,8 +1,8 @@
-import { limits } from '../base/limits.js';
-import type { Expectation } from '../trace/event.js';
+import { limits } from '../../base/limits.js';
+import type { Expectation } from '../../trace/event.js';
+import type { ShownCounts } from '../report.js';
+import type { TraceWords } from '../stored-words/words.js';
 import { lineDifference } from './line-difference.js';
-import type { ShownCounts } from './report.js';
-import type { TraceWords } from './stored-words/words.js';
 
 /** Describes an unmet expectation: a sentence if each side has at most one line, otherwise a diff. */
 export function differenceLines(

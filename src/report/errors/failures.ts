@@ -1,13 +1,13 @@
-import { formatDuration } from '../base/time.js';
-import { StepRefused } from '../engine/player.js';
-import type { ErrorNote } from '../engine/recorder.js';
-import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../engine/scenario-failed.js';
-import { LimitExceeded } from '../postgres/ports.js';
-import type { RunStopped, StopReason } from '../trace/end-event.js';
+import { formatDuration } from '../../base/time.js';
+import { StepRefused } from '../../engine/player.js';
+import type { ErrorNote } from '../../engine/recorder.js';
+import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../../engine/scenario-failed.js';
+import { LimitExceeded } from '../../postgres/ports.js';
+import type { RunStopped, StopReason } from '../../trace/end-event.js';
+import type { TraceWords } from '../stored-words/words.js';
+import { visible } from '../text/visible.js';
+import type { Wording } from '../wording/wordings.js';
 import { statementFrame } from './statement-frame.js';
-import type { TraceWords } from './stored-words/words.js';
-import { visible } from './text/visible.js';
-import type { Wording } from './wording/wordings.js';
 
 const frameIndent = '  ';
 const frameColumns = 80;

@@ -1,4 +1,4 @@
-import type { LocalText } from '../model/text.js';
+import type { LocalText } from '../../model/text.js';
 
 /** A group of related lessons. */
 export interface Theme {

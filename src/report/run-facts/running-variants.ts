@@ -1,6 +1,6 @@
-import { variantOf } from '../engine/participants/variant.js';
-import type { ProgramVariant } from '../programs/program.js';
-import type { Scenario } from '../scenario/scenario.js';
+import { variantOf } from '../../engine/participants/variant.js';
+import type { ProgramVariant } from '../../programs/program.js';
+import type { Scenario } from '../../scenario/scenario.js';
 
 export interface RunningVariant {
   readonly program: string;

@@ -1,15 +1,15 @@
-import { limits } from '../base/limits.js';
-import type { Language } from '../model/text.js';
-import { knobText } from '../programs/knob.js';
-import { programs } from '../programs/registry.js';
-import { expectedViolationsFor } from '../scenario/expectation.js';
-import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
-import { expectationTexts, stateTexts } from './show/expectation-text.js';
-import { setupLines } from './show/script-setup.js';
+import { limits } from '../../base/limits.js';
+import type { Language } from '../../model/text.js';
+import { knobText } from '../../programs/knob.js';
+import { programs } from '../../programs/registry.js';
+import { expectedViolationsFor } from '../../scenario/expectation.js';
+import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
+import { excerpt } from '../text/excerpt.js';
+import { padEnd, paragraph } from '../text/layout.js';
+import { wordings } from '../wording/wordings.js';
+import { expectationTexts, stateTexts } from './expectation-text.js';
+import { setupLines } from './script-setup.js';
 import { stepText } from './step-text.js';
-import { excerpt } from './text/excerpt.js';
-import { padEnd, paragraph } from './text/layout.js';
-import { wordings } from './wording/wordings.js';
 
 /** The output of `show`: a scenario's setup and steps, without running it. */
 export function renderScript(scenario: Scenario, language: Language, columns: number): string {

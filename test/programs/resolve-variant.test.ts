@@ -3,7 +3,7 @@ import { present } from '../../src/base/assert.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { KnobValues } from '../../src/programs/knob.js';
 import { programs } from '../../src/programs/registry.js';
-import { resolveVariant, switchVariant } from '../../src/programs/variant-of.js';
+import { resolveVariant, switchVariant } from '../../src/programs/resolve-variant.js';
 
 const relay = present(
   programs.find(({ name }) => name === 'relay'),

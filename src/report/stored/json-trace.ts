@@ -1,9 +1,9 @@
-import { limits } from '../base/limits.js';
-import type { Run } from '../engine/run.js';
-import { lsnText } from '../model/lsn.js';
-import type { Row, TableInfo } from '../model/sql.js';
-import type { Language } from '../model/text.js';
-import { overallVerdict } from '../suite/play.js';
+import { limits } from '../../base/limits.js';
+import type { Run } from '../../engine/run.js';
+import { lsnText } from '../../model/lsn.js';
+import type { Row, TableInfo } from '../../model/sql.js';
+import type { Language } from '../../model/text.js';
+import { overallVerdict } from '../../suite/play.js';
 import type {
   BranchDocument,
   ChangesDocument,
@@ -13,17 +13,17 @@ import type {
   RowDocument,
   StepDocument,
   TraceDocument,
-} from '../trace/document.js';
-import type { OperationDone } from '../trace/event.js';
-import { eventsOf, type StepEvents, stepsOf } from '../trace/steps.js';
-import type { WorldState } from '../trace/world-state.js';
-import { escapedJson } from './escaped-json.js';
-import { faultText } from './fault-text.js';
-import { problemsOf } from './findings/problems.js';
-import type { Report } from './report.js';
-import { traceEn } from './stored-words/trace-en.js';
-import { traceRu } from './stored-words/trace-ru.js';
-import type { TraceWords } from './stored-words/words.js';
+} from '../../trace/document.js';
+import type { OperationDone } from '../../trace/event.js';
+import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { problemsOf } from '../findings/problems.js';
+import type { Report } from '../report.js';
+import { faultText } from '../show/fault-text.js';
+import { traceEn } from '../stored-words/trace-en.js';
+import { traceRu } from '../stored-words/trace-ru.js';
+import type { TraceWords } from '../stored-words/words.js';
+import { escapedJson } from '../text/escaped-json.js';
 
 const traceWords: Readonly<Record<Language, TraceWords>> = { en: traceEn, ru: traceRu };
 

@@ -1,5 +1,5 @@
-import { programs } from '../programs/registry.js';
-import type { Scenario } from '../scenario/scenario.js';
+import { programs } from '../../programs/registry.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { CatalogueEntry } from './catalogue.js';
 
 /** Creates a lesson's entry for the index that the build writes. */

@@ -1,6 +1,6 @@
 import type { Operation } from '../model/names.js';
 import { programOf } from '../programs/registry.js';
-import { resolveVariant } from '../programs/variant-of.js';
+import { resolveVariant } from '../programs/resolve-variant.js';
 import type { ProcessSpec } from './setup.js';
 
 /**

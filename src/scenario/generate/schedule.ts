@@ -1,6 +1,6 @@
-import type { Fault } from '../model/fault.js';
-import type { Operation, Outcome } from '../model/names.js';
-import type { Request } from '../programs/ports.js';
+import type { Fault } from '../../model/fault.js';
+import type { Operation, Outcome } from '../../model/names.js';
+import type { Request } from '../../programs/ports.js';
 
 /** The nth operation of a name within a step, counting from 1. */
 export interface OperationOccurrence {

@@ -1,8 +1,8 @@
 import type { ColorSupportLevel } from 'chalk';
-import type { Language, LocalText } from '../model/text.js';
+import type { Language, LocalText } from '../../model/text.js';
+import { paragraph } from '../text/layout.js';
+import { paintFor } from '../text/paint.js';
 import { chaptersOf } from './lesson-order.js';
-import { paragraph } from './text/layout.js';
-import { paintFor } from './text/paint.js';
 
 /** A lesson in the index that the build writes, so that `list` need not parse YAML. */
 export interface CatalogueEntry {

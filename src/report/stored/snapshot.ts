@@ -1,7 +1,7 @@
-import { yieldIfDue } from '../base/event-loop.js';
-import type { Run } from '../engine/run.js';
-import type { SuiteCase } from '../suite/cases.js';
-import { snapshotPieces } from './stored/report.js';
+import { yieldIfDue } from '../../base/event-loop.js';
+import type { Run } from '../../engine/run.js';
+import type { SuiteCase } from '../../suite/cases.js';
+import { snapshotPieces } from './report.js';
 
 /** Renders a snapshot. It is always in English and does not depend on the terminal or the display options. */
 export function renderSnapshot(suiteCase: SuiteCase, runs: readonly Run[]): string {

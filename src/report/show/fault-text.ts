@@ -1,5 +1,5 @@
-import { formatDuration } from '../base/time.js';
-import type { Arrival, Fault } from '../model/fault.js';
+import { formatDuration } from '../../base/time.js';
+import type { Arrival, Fault } from '../../model/fault.js';
 
 /** Formats a fault in the scenario language: `lost-reply`, `error: 53300`, `lost-request, noticed: later`. */
 export function faultText(fault: Fault): string {

@@ -1,5 +1,5 @@
-import { type Diagnostic, isWarning } from '../model/diagnostic.js';
-import type { Language } from '../model/text.js';
+import { type Diagnostic, isWarning } from '../../model/diagnostic.js';
+import type { Language } from '../../model/text.js';
 import {
   type DiagnosticLayout,
   diagnosticBlocks,
@@ -7,7 +7,7 @@ import {
   diagnosticWordings,
   primaryDiagnostic,
 } from './diagnostics.js';
-import { LineIndex } from './places.js';
+import { LineIndex } from './line-index.js';
 
 /** The result of `validate` for one file. */
 export interface ValidatedFile {

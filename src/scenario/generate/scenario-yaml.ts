@@ -1,14 +1,14 @@
 import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
-import { present } from '../base/assert.js';
-import type { LocalText } from '../model/text.js';
-import { programOf } from '../programs/registry.js';
-import { resolveVariant, switchVariant, variantKnobsOf } from '../programs/variant-of.js';
-import { mapOf, stepNode } from './generate/step-node.js';
-import { normalizeSource } from './readable-text.js';
-import type { Scenario } from './scenario.js';
+import { present } from '../../base/assert.js';
+import type { LocalText } from '../../model/text.js';
+import { programOf } from '../../programs/registry.js';
+import { resolveVariant, switchVariant, variantKnobsOf } from '../../programs/resolve-variant.js';
+import type { Scenario } from '../scenario.js';
+import type { ProcessSpec } from '../setup.js';
+import { normalizeSource } from '../yaml/normalize-source.js';
+import { parseYaml } from '../yaml/syntax.js';
 import type { Schedule } from './schedule.js';
-import type { ProcessSpec } from './setup.js';
-import { parseYaml } from './yaml/syntax.js';
+import { mapOf, stepNode } from './step-node.js';
 
 /** A scenario's setup, with the changes to make before it is explored or played interactively. */
 export interface BaseScenario {

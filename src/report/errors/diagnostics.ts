@@ -1,12 +1,12 @@
-import { limits } from '../base/limits.js';
-import { type Diagnostic, isWarning, type Span } from '../model/diagnostic.js';
-import type { Language } from '../model/text.js';
-import { LineIndex } from './places.js';
-import { hanging } from './text/layout.js';
-import { blankUnsafe, visible } from './text/visible.js';
-import type { DiagnosticWording } from './wording/en/diagnostics.js';
-import { en } from './wording/en/diagnostics.js';
-import { ru } from './wording/ru/diagnostics.js';
+import { limits } from '../../base/limits.js';
+import { type Diagnostic, isWarning, type Span } from '../../model/diagnostic.js';
+import type { Language } from '../../model/text.js';
+import { hanging } from '../text/layout.js';
+import { blankUnsafe, visible } from '../text/visible.js';
+import type { DiagnosticWording } from '../wording/en/diagnostics.js';
+import { en } from '../wording/en/diagnostics.js';
+import { ru } from '../wording/ru/diagnostics.js';
+import { LineIndex } from './line-index.js';
 
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };
 

@@ -1,5 +1,5 @@
-import type { ShownCounts } from './report.js';
-import type { TraceWords } from './stored-words/words.js';
+import type { ShownCounts } from '../report.js';
+import type { TraceWords } from '../stored-words/words.js';
 
 /**
  * A line diff: `-` marks lines only in `expected`, and `+` lines only in `found`. Unchanged lines appear only as
