@@ -69,7 +69,7 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
         break;
       case 'record-appended': {
         const { topic, key } = event.record;
-        if (event.event !== null && key !== null) judgeArrival(state, world, event.event, topic, key, 'log');
+        if (event.event !== null && key !== null) judgeArrival(state, world, event.event, topic, key, null);
         break;
       }
       case 'concluded':
@@ -99,9 +99,16 @@ function judgeApplied(state: State, world: WorldState, { process, record }: Trac
   judgeArrival(state, world, record.event, record.topic, key, group);
 }
 
-/** Only the first arrival of an event counts, because a redelivery is always late. */
-function judgeArrival(state: State, world: WorldState, event: string, topic: string, key: string, where: string): void {
-  const streamKey = JSON.stringify([where, topic, key]);
+/** Only the first arrival of an event counts, because a redelivery is always late. `group` is null for the log. */
+function judgeArrival(
+  state: State,
+  world: WorldState,
+  event: string,
+  topic: string,
+  key: string,
+  group: string | null,
+): void {
+  const streamKey = JSON.stringify([group, topic, key]);
   const arrivalKey = JSON.stringify([streamKey, event]);
   if (state.seen[arrivalKey]) return;
   state.seen[arrivalKey] = true;
@@ -112,6 +119,6 @@ function judgeArrival(state: State, world: WorldState, event: string, topic: str
     state.last[streamKey] = { event, rank };
     return;
   }
-  const args = { event, later: last.event, key, where: where === 'log' ? topic : where };
+  const args = { event, later: last.event, key, where: group ?? topic };
   addEvidence(state.findings, { code: 'later-before-earlier', step: world.step, args });
 }

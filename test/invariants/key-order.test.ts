@@ -174,6 +174,12 @@ const inAGroup: readonly TraceCase[] = [
     verdict: holds,
   },
   {
+    what: 'tells a group named "log" from the log',
+    world: { groups: [group('log')], processes: [consumer('history', { group: 'log' })] },
+    trace: (t) => twoRecords(t).concluded('applied', 0, { partition: 2 }).step().concluded('applied', 0),
+    verdict: violated(before(3, 'e1', 'e2', 'log')),
+  },
+  {
     what: 'judges each group by itself',
     world: {
       databases: [{ name: 'tickets', tables: [table('outbox', 'source')] }],
