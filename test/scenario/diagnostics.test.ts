@@ -507,7 +507,7 @@ const cases: Case[] = [
     'knobs-conflict',
     'program: history, group: g, database: history}',
     'program: relay, topic: t, database: history, variant: xmin, strategy: flag}',
-    '11:77 error knobs-conflict: relay cannot combine "strategy: flag" with "variant: xmin": the variant says it otherwise',
+    '11:77 error knobs-conflict: relay cannot combine "strategy: flag" with "variant: xmin": this variant needs a different value',
   ],
   [
     'unknown-name',

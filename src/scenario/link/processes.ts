@@ -90,7 +90,7 @@ function checkKnobs(
     program: program.name,
     knob: setting(stray.name.value),
     other: `variant: ${value.variant.value}`,
-    why: { en: 'the variant says it otherwise', ru: 'вариант говорит об этом иначе' },
+    why: { en: 'this variant needs a different value', ru: 'этому варианту нужно другое значение' },
   });
 }
 
