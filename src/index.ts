@@ -94,9 +94,9 @@ const sharedServer = new SharedServer(startPglite);
  */
 export async function runScenario(scenario: string | URL, options: ScenarioOptions = {}): Promise<ScenarioResult> {
   checkLimits(options);
-  const wanted = typeof scenario === 'string' ? scenario : platform.files.urlToPath(scenario);
+  const target = typeof scenario === 'string' ? scenario : platform.files.urlToPath(scenario);
   try {
-    return await play(wanted, options);
+    return await play(target, options);
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof NothingPlayed)) throw error;
     throw new ScenarioError(visibleLines(error.message));
@@ -104,9 +104,9 @@ export async function runScenario(scenario: string | URL, options: ScenarioOptio
 }
 
 /** @throws UsageError or NothingPlayed if the scenario cannot be played. */
-async function play(wanted: string, options: ScenarioOptions): Promise<ScenarioResult> {
+async function play(target: string, options: ScenarioOptions): Promise<ScenarioResult> {
   const { variant } = options;
-  const loaded = loadFile(readScenario(wanted), 'en');
+  const loaded = loadFile(readScenario(target), 'en');
   const { scenario, warnings } = loaded;
   checkVariant(scenario, variant);
   const suiteCase = (variant === undefined ? null : caseOfVariant(scenario, variant)) ?? caseOf(scenario, null);

@@ -15,8 +15,11 @@ export interface ExploreTarget {
   readonly processes: number;
 }
 
-/** @throws UsageError for an unknown branch or variant, and for a replica, which advances only as time passes. */
-export function worldToExplore({ scenario, file }: LoadedScenario, target: ExploreTarget): BaseScenario {
+/**
+ * @throws UsageError if the branch or a variant is unknown, or if the scenario has a replica: replication needs time to
+ * pass, and the clock does not advance in an exploration.
+ */
+export function baseToExplore({ scenario, file }: LoadedScenario, target: ExploreTarget): BaseScenario {
   checkVariant(scenario, target.variant);
   checkVariant(scenario, target.against);
   const names = scenario.branches.flatMap(({ name }) => name ?? []);

@@ -17,7 +17,7 @@ const maxMilliseconds = 24 * 3_600_000;
 export const limitRanges: Readonly<Record<keyof LimitOptions, readonly [min: number, max: number]>> = {
   statementTimeout: [1, maxMilliseconds],
   scenarioTimeout: [1, maxMilliseconds],
-  // PGlite alone needs about the minimum.
+  // PGlite alone needs about 256 MiB.
   memoryLimit: [256, 65_536],
   maxRows: [1, 10_000_000],
 };

@@ -22,13 +22,13 @@ export function parseFile({ path, text }: Pick<ScenarioFile, 'path' | 'text'>): 
 }
 
 /**
- * @param place the terminal that will show the diagnostics, if known.
+ * @param layout the width and wrapping of the diagnostics.
  * @throws UsageError with all diagnostics, if the scenario has errors.
  */
-export function loadFile(file: ScenarioFile, lang: Language, place?: DiagnosticLayout): LoadedScenario {
+export function loadFile(file: ScenarioFile, lang: Language, layout?: DiagnosticLayout): LoadedScenario {
   const parsed = parseFile(file);
   const render = (diagnostics: readonly Diagnostic[]) =>
-    renderDiagnostics(file.name, normalizeSource(file.text), diagnostics, lang, place);
+    renderDiagnostics(file.name, normalizeSource(file.text), diagnostics, lang, layout);
   if (parsed.kind === 'scenario') {
     const warnings = parsed.warnings.length > 0 ? `${render(parsed.warnings)}\n` : '';
     return { scenario: parsed.scenario, file, lang, warnings };

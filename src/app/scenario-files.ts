@@ -12,7 +12,7 @@ const { files } = platform;
 
 export interface ScenarioFile {
   /** What the user typed: an id or a path. */
-  readonly wanted: string;
+  readonly target: string;
   readonly path: string;
   /** The name for messages: the path, for a lesson relative to the package. */
   readonly name: string;
@@ -20,18 +20,18 @@ export interface ScenarioFile {
 }
 
 /** Reads a lesson by its id, or any scenario by its path. @throws UsageError */
-export function readScenario(wanted: string): ScenarioFile {
-  if (/[/\\]|\.ya?ml$/i.test(wanted))
-    return { wanted, path: wanted, name: visible(wanted), text: readText(wanted, wanted) };
+export function readScenario(target: string): ScenarioFile {
+  if (/[/\\]|\.ya?ml$/i.test(target))
+    return { target, path: target, name: visible(target), text: readText(target, target) };
   const known = catalogue().map(({ id }) => id);
-  if (known.includes(wanted)) {
-    const name = `scenarios/${wanted}.yaml`;
+  if (known.includes(target)) {
+    const name = `scenarios/${target}.yaml`;
     const path = files.packagePath(name);
-    return { wanted, path, name, text: readText(path, name) };
+    return { target, path, name, text: readText(path, name) };
   }
-  const near = nearest(wanted, known);
-  const path = files.exists(wanted) ? `./${visible(wanted)}` : null;
-  throw new UsageError(words().noScenario(visible(wanted), near.join(', '), path));
+  const near = nearest(target, known);
+  const path = files.exists(target) ? `./${visible(target)}` : null;
+  throw new UsageError(words().noScenario(visible(target), near.join(', '), path));
 }
 
 function readText(path: string, name: string): string {

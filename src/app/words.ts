@@ -1,8 +1,7 @@
 import type { Language } from '../model/text.js';
 import type { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { visible } from '../report/text/visible.js';
-import type { CliWording } from '../report/wording/en/cli.js';
-import { en } from '../report/wording/en/cli.js';
+import { type CliWording, en } from '../report/wording/en/cli.js';
 import { ru } from '../report/wording/ru/cli.js';
 
 const wordings: Readonly<Record<Language, CliWording>> = { en, ru };

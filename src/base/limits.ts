@@ -17,7 +17,7 @@ export const limits = {
   recordsPerFetch: 10_000,
   /** Units of work of a process that runs until idle. */
   unitsPerStep: 1_000_000,
-  /** That process also stops after this many unknown outcomes in a row for one record, or it would retry forever. */
+  /** A process that runs until idle gives up after this many unknown outcomes in a row for one record. */
   attemptsPerRecord: 10,
   /** Virtual time that consumer groups get at the end of a run to finish rebalancing. */
   settlingMilliseconds: 3_600_000,
@@ -45,7 +45,7 @@ export const limits = {
     rowsPerAnswer: 10_000,
     answerBytes: 16 * 1024 * 1024,
   },
-  /** After these the PGlite thread is replaced: every table and every change leaves some garbage in it. */
+  /** The PGlite thread is replaced at either limit: every table and every change leaves some garbage in it. */
   databasesPerThread: 500,
   resetsPerThread: 5000,
   /** How far the virtual clock can advance. */
@@ -91,7 +91,7 @@ export const limits = {
     /** Length of a longer text: a statement, a record, a sentence. */
     passageChars: 1000,
   },
-  /** The same for snapshots, results and traces. Never change these: users compare stored output across releases. */
+  /** Like `report`, for snapshots, results and traces. Never change these: users compare output across releases. */
   stored: {
     rows: 1000,
     records: 1000,

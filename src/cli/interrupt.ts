@@ -13,7 +13,7 @@ const handlers = Object.entries(signalExitCodes).map(
 
 const cleanUps: (() => unknown)[] = [];
 
-/** The time limit for cleanup: enough for a healthy server, and an unresponsive one must not block the exit. */
+/** Long enough to clean up a healthy server, short enough that an unresponsive one does not block the exit. */
 const cleanUpMilliseconds = 900;
 
 /** Registers `cleanUp` to run before a signal ends the process. It gets at most {@link cleanUpMilliseconds}. */
@@ -36,8 +36,8 @@ export async function ignoreCtrlCDuring<T>(work: () => Promise<T>): Promise<T> {
 let gracefulStop: AbortController | null = null;
 
 /**
- * Lets a command print partial results when it is interrupted. After this call, the first Ctrl-C only aborts the
- * returned signal, with the exit code as its reason. The second one ends the process.
+ * Lets a command print partial results when it is interrupted. After this call, the first SIGINT, SIGTERM or SIGHUP
+ * only aborts the returned AbortSignal, with the exit code as its reason. The second one ends the process.
  */
 export function interruptSignal(): AbortSignal {
   gracefulStop ??= new AbortController();

@@ -76,8 +76,8 @@ export function fileOutput(path: string, inputs: readonly string[] = []): Output
     close();
     if (!isDirect) rmSync(target, { force: true });
   };
-  // That only tested for write access. Remove the temporary file until `finish`, so that a signal leaves nothing
-  // behind.
+  // The temporary file was opened only to test write access. Remove it now, so that a signal leaves nothing behind;
+  // `finish` creates it again.
   if (!isDirect) abandon();
   const chunks: string[] = [];
   return {

@@ -4,6 +4,7 @@ import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
 import {
+  defaultBudget,
   defaultFaults,
   type ExploreFlags,
   exploreBounds,
@@ -227,7 +228,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .addOption(
       new Option('--budget <n|duration>', help.explore.budget)
         .argParser(parseBudget)
-        .default({ schedules: exploreBounds.schedules }, String(exploreBounds.schedules)),
+        .default(defaultBudget, String(defaultBudget.schedules)),
     )
     .addOption(
       new Option('--sample <n>', help.explore.sample).argParser(upTo(exploreBounds.samples)).conflicts('budget'),

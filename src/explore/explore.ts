@@ -39,8 +39,7 @@ export interface Progress {
   /** The number of schedules actually played. */
   readonly played: number;
   readonly states: number;
-  /** Whether a violation has been found. */
-  readonly breaks: boolean;
+  readonly foundViolation: boolean;
 }
 
 export interface ExploreOptions {
@@ -92,29 +91,36 @@ export interface Exploration {
 
 /** Explores every schedule within the bound, until the caller or the limit on states stops the search. */
 export async function explore(
-  world: BaseScenario,
+  base: BaseScenario,
   server: DatabaseServer,
   { bound, shouldStop, chooser, signal }: ExploreOptions,
 ): Promise<Exploration> {
-  const setup = prepareSetup(world);
+  const setup = prepareSetup(base);
   const cachingServer = new CachingServer(server);
   const explorer = await Explorer.open(setup, cachingServer, bound);
   const { root, space, played } = explorer;
   for (let more = true; more && space.size < limits.explore.states; ) {
-    if (await shouldStop({ played: played.schedules, states: space.size, breaks: space.breaks })) break;
+    if (await shouldStop({ played: played.schedules, states: space.size, foundViolation: space.foundViolation })) break;
     more = await (chooser ? explorer.playChosen(chooser) : explorer.explore());
   }
   const states = postOrder(root);
   const ends = endsOf(root, states);
-  const breaks = ends.some(({ violated }) => violated.length > 0);
-  const counterexample = breaks
+  const foundViolation = ends.some(({ violated }) => violated.length > 0);
+  const counterexample = foundViolation
     ? await findCounterexample(setup, root, states, ends, cachingServer, server, signal)
     : null;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
   const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];
   const { byOperation: cells, byCallSite: callSites } = cellsOf(root, programs, faultFreeViolations, states);
   return {
-    ...{ world, branch: branchOf(world), scenario: setup.scenario, bound, ends, cells, callSites, counterexample },
+    world: base,
+    branch: branchOf(base),
+    scenario: setup.scenario,
+    bound,
+    ends,
+    cells,
+    callSites,
+    counterexample,
     complete: root.done && space.refused.size === 0 && space.endless === 0,
     isFull: !root.done && space.size >= limits.explore.states,
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),

@@ -25,7 +25,7 @@ export interface RepeatMismatch {
 export interface CaseOptions {
   /** Renders the snapshot text. */
   readonly render: (suiteCase: SuiteCase, runs: readonly Run[]) => string | Promise<string>;
-  readonly place: SnapshotFile;
+  readonly snapshotFile: SnapshotFile;
   readonly policy: SnapshotPolicy;
   /** How many times to play the case. All runs must be identical, byte for byte. */
   readonly repeat: number;
@@ -37,7 +37,7 @@ export async function playCase(
   server: DatabaseServer,
   options: CaseOptions,
 ): Promise<PlayedCase> {
-  const { render, place, policy, repeat } = options;
+  const { render, snapshotFile, policy, repeat } = options;
   const play = () => playScenario(suiteCase.scenario, server, { variant: suiteCase.variant ?? undefined });
   const runs = await play();
   const text = await render(suiteCase, runs);
@@ -45,11 +45,11 @@ export async function playCase(
   for (let run = 2; run <= repeat && !mismatch; run++) {
     const again = await play();
     const inText = firstDifference(text.split('\n'), (await render(suiteCase, again)).split('\n'));
-    const inTrace = inText ?? firstDifference(serializeRuns(runs), serializeRuns(again));
-    mismatch = inTrace && { ...inTrace, run, line: inText?.line ?? null };
+    const difference = inText ?? firstDifference(serializeRuns(runs), serializeRuns(again));
+    mismatch = difference && { ...difference, run, line: inText?.line ?? null };
   }
   const isAsExpected = overallVerdict(runs) === 'as-announced' && mismatch === null;
-  return { runs, text, mismatch, snapshot: await compareSnapshot(text, place, policy, isAsExpected) };
+  return { runs, text, mismatch, snapshot: await compareSnapshot(text, snapshotFile, policy, isAsExpected) };
 }
 
 /** All trace events and verdicts, including details that the snapshot omits. */

@@ -10,7 +10,7 @@ function state(...next: Next[]): State {
   const edges = next.map(([actor, to, fault = null]) => ({
     move: { actor, action: 'commit', fault } as Move,
     to,
-    refused: false,
+    pruned: false,
   }));
   return { edges, violated: null, done: true };
 }

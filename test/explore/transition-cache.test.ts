@@ -27,7 +27,7 @@ function numbers(): (count: number) => number {
   };
 }
 
-function numbersOf({ server: state, shared, locals: own, invariants: checks }: GlobalState) {
+function numbersOf({ serverStateId: state, shared, locals: own, invariants: checks }: GlobalState) {
   return { state, shared: shared.id, own: own.map(({ id }) => id), checks: checks.map(({ id }) => id) };
 }
 

@@ -32,8 +32,8 @@ const menuPrompter: Prompter = {
     const { keys, unavailable } = words().prompts;
     const choices = all.map(({ disabled, ...choice }) => ({ ...choice, disabled: disabled ? `(${disabled})` : false }));
     const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: unavailable } };
-    const first = defaultValue == null ? {} : { default: defaultValue as NoInfer<T> };
-    const config = { message, choices, theme, pageSize: menuLines, loop: false, ...first };
+    const preselected = defaultValue == null ? {} : { default: defaultValue as NoInfer<T> };
+    const config = { message, choices, theme, pageSize: menuLines, loop: false, ...preselected };
     return runPrompt((context) => select<T>(config, context));
   },
   input: (message, defaultText, findProblem = () => null) => {
@@ -68,13 +68,13 @@ class LinePrompter implements Prompter {
     const listed = enabled.map(({ name }, index) => `${index + 1} ${name}`);
     const isNumber = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabled.length;
     const { number, unavailable } = words().prompts;
-    const first = Math.max(
+    const defaultIndex = Math.max(
       0,
       enabled.findIndex(({ value }) => value === defaultValue),
     );
     const answer = await this.input(
       [message, ...listed, number(enabled.length)].join('\n'),
-      String(first + 1),
+      String(defaultIndex + 1),
       (text) => (isNumber(text) ? null : unavailable),
     );
     const chosen = enabled[Number(answer) - 1];

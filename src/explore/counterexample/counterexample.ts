@@ -36,12 +36,12 @@ type ServerFor = (scenario: Scenario) => DatabaseServer;
  * cause the violation itself, by cutting a script short or removing every process.
  */
 async function isCausedByVariant(
-  world: BaseScenario,
+  base: BaseScenario,
   schedule: Schedule,
   { invariant }: Violation,
   serverFor: ServerFor,
 ): Promise<boolean> {
-  const corrected = await play(scheduleToYaml({ ...world, useCorrectVariants: true }, schedule, {}), serverFor);
+  const corrected = await play(scheduleToYaml({ ...base, useCorrectVariants: true }, schedule, {}), serverFor);
   if (!corrected || corrected === 'refused') return false;
   return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
@@ -61,21 +61,21 @@ export async function shrink(
   server: DatabaseServer,
   signal?: AbortSignal,
 ): Promise<Counterexample | null> {
-  const { world } = setup;
+  const { base } = setup;
   const hasWrongVariant = runsWrongVariant(setup);
   const pool = new CachingServerPool(server);
   const serverFor: ServerFor = (scenario) => pool.of(scenario);
   let schedule: Schedule = { steps, without: {} };
   const tried = new Set<string>();
   const isCounterexample = async (smaller: Schedule) => {
-    const text = scheduleToYaml(world, smaller, {});
+    const text = scheduleToYaml(base, smaller, {});
     // Removing a name that the YAML does not define gives the same text again.
     if (tried.has(text)) return false;
     tried.add(text);
     if (!reproduces(violation, await play(text, serverFor))) return false;
-    return !hasWrongVariant || isCausedByVariant(world, smaller, violation, serverFor);
+    return !hasWrongVariant || isCausedByVariant(base, smaller, violation, serverFor);
   };
-  const first = await play(scheduleToYaml(world, schedule, {}), serverFor);
+  const first = await play(scheduleToYaml(base, schedule, {}), serverFor);
   if (first === 'refused') return null;
   assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
   if (!(await isCounterexample(schedule))) return null;
@@ -89,8 +89,8 @@ export async function shrink(
       break;
     }
   }
-  const found = await toScenario(world, schedule, server);
-  assert(found, `a counterexample of ${world.scenario.id} is not reproducible`);
+  const found = await toScenario(base, schedule, server);
+  assert(found, `a counterexample of ${base.scenario.id} is not reproducible`);
   return found;
 }
 
@@ -168,11 +168,11 @@ function reproduces({ invariant, reason }: Violation, played: Played | 'refused'
  * scenario does not pass, because a step is skipped or a fault does not fire.
  */
 export async function toScenario(
-  world: BaseScenario,
+  base: BaseScenario,
   schedule: Schedule,
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
-  const first = await playAgain(scheduleToYaml(world, schedule, {}), server);
+  const first = await playAgain(scheduleToYaml(base, schedule, {}), server);
   // An invariant that the schedule does not exercise would make the scenario inconclusive.
   const notExercised = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
   const without = { ...schedule.without, invariants: notExercised.map(({ name }) => name) };
@@ -183,7 +183,7 @@ export async function toScenario(
   });
   const violated = first.run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
   const end = { ...finalStateOf(first.run.world), violates: violated };
-  const text = scheduleToYaml(world, { steps, without }, end, describeRun(world, first.scenario, first.run));
+  const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, first.scenario, first.run));
   const second = await playAgain(text, server);
   if (second.run.verdict !== 'as-announced') return null;
   const faults = steps.reduce((sum, step) => sum + ('run' in step ? (step.faults?.length ?? 0) : 0), 0);
@@ -235,28 +235,28 @@ function finalStateOf(world: WorldState): Readonly<Record<string, unknown>> {
 
 /** Writes a schedule as a YAML scenario. `end` holds the final expectations. Pass `description` for a file to save. */
 export function scheduleToYaml(
-  world: BaseScenario,
+  base: BaseScenario,
   { steps, without }: Schedule,
   end: Readonly<Record<string, unknown>>,
   description?: Description,
 ): string {
-  const { scenario, variant } = world;
+  const { scenario, variant } = base;
   const subject = variant ?? scenario.id;
   const violated = Array.isArray(end.violates) ? end.violates.join(', ') : '';
   const violatedText = violated || '-';
-  const story = { steps, without, end, ...description, withoutComments: description !== undefined };
-  if (world.asWritten) {
-    return generateScenarioYaml(world, {
+  const script = { steps, without, end, ...description, withoutComments: description !== undefined };
+  if (base.asWritten) {
+    return generateScenarioYaml(base, {
       id: `${scenario.id.slice(0, 56)}-by-hand`,
       title: { en: `${scenario.id}, played by hand`, ru: `${scenario.id}, сыграно вручную` },
       teaches: { en: `Violated: ${violatedText}.`, ru: `Нарушено: ${violatedText}.` },
-      ...story,
+      ...script,
     });
   }
-  return generateScenarioYaml(world, {
+  return generateScenarioYaml(base, {
     id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, 64),
     title: { en: `How ${subject} breaks`, ru: `Как ломается ${subject}` },
     teaches: { en: `This schedule violates ${violatedText}.`, ru: `Это расписание нарушает ${violatedText}.` },
-    ...story,
+    ...script,
   });
 }

@@ -32,14 +32,14 @@ const ru: typeof en = {
 };
 
 /** Builds the title and summary of a saved scenario from its run, because the author's texts describe other steps. */
-export function describeRun(world: BaseScenario, { processes }: Scenario, { branch, invariants }: Run): Description {
-  const { id } = world.scenario;
+export function describeRun(base: BaseScenario, { processes }: Scenario, { branch, invariants }: Run): Description {
+  const { id } = base.scenario;
   const violated = invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
   const isChecked = invariants.some(({ verdict }) => verdict === 'holds');
   return {
     title: inBothLanguages((words) => {
       const [only, ...others] = branch.steps.flatMap((step) => faultsOf(step, words));
-      const title = world.asWritten ? words.byHand(id) : words.breaks(world.variant ?? id);
+      const title = base.asWritten ? words.byHand(id) : words.breaks(base.variant ?? id);
       return only && others.length === 0 ? `${title} (${only})` : title;
     }),
     teaches: inBothLanguages((words) => {
@@ -48,7 +48,7 @@ export function describeRun(world: BaseScenario, { processes }: Scenario, { bran
         faultsOf(step, words).map((fault) => `${fault} (${words.step} ${index + 1})`),
       );
       return [
-        words.origin(id, world.branch),
+        words.origin(id, base.branch),
         ...formatList(words.variants, variants),
         ...formatList(words.faults, faults),
         ...(violated.length > 0 ? formatList(words.violated, violated) : [isChecked ? words.holds : words.unchecked]),

@@ -20,6 +20,8 @@ interface Turn {
   /** Whether the process had to wait for a reply. That ends the turn, because the process resumes by itself. */
   waited: boolean;
   readonly firstPartition?: number;
+  /** Set if a delayed operation arrives right before this turn. */
+  readonly label?: string;
 }
 
 interface DelayedOperation {
@@ -65,7 +67,7 @@ export class ScheduleRecorder {
     return [...this.#steps.map((step) => ('operations' in step ? toStep(step) : step)), ...this.#unstartedRequests()];
   }
 
-  /** Steps that hand over requests which a process has received but not started, so that the drain handles them. */
+  /** One step per request that a process has received but not started. Without it, a replay would lack the request. */
   #unstartedRequests(): ScheduledStep[] {
     return this.run.processes.flatMap((process) => {
       const { unit, request, next } = this.run.statusOf(process);
@@ -132,9 +134,9 @@ function toStep({
   faults,
   next,
   firstPartition,
-  ...rest
+  label,
 }: Turn): ScheduledStep {
-  const label = 'label' in rest ? { label: String(rest.label) } : {};
+  // When a step resumes a unit of work, `until` does not count the operation that it was paused before.
   const earlier = (resumesUnit ? operations.slice(1) : operations).filter((name) => name === next).length;
   return {
     run: process,
@@ -142,6 +144,6 @@ function toStep({
     ...(request ? { request } : {}),
     ...(faults.length > 0 ? { faults } : {}),
     ...(firstPartition === undefined ? {} : { firstPartition }),
-    ...label,
+    ...(label === undefined ? {} : { label }),
   };
 }

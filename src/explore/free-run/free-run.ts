@@ -63,14 +63,17 @@ export class FreeRun {
 
   constructor(
     readonly world: World,
-    judge: ExpectationChecker,
+    expectations: ExpectationChecker,
     { steps, requests }: Script,
   ) {
-    this.#executor = new StepExecutor(world, judge);
+    this.#executor = new StepExecutor(world, expectations);
     for (const [actor, script] of steps) this.#scripts.set(actor, script);
     for (const process of world.processes.values()) {
       this.#loops.set(process.name, {
-        ...{ ...initialLoopState, process, requests: requests.get(process.name) ?? [], currentRequest: null },
+        ...initialLoopState,
+        process,
+        requests: requests.get(process.name) ?? [],
+        currentRequest: null,
       });
     }
   }
@@ -83,8 +86,8 @@ export class FreeRun {
   /** Actors first, then processes, in a fixed order. */
   get participants(): readonly ParticipantSessions[] {
     return [...this.#scripts.keys(), ...this.#loops.keys()].map((name) => {
-      const actor = this.world.participant(name);
-      const sessions = actor instanceof Actor ? [...actor.databases.keys()] : [''];
+      const participant = this.world.participant(name);
+      const sessions = participant instanceof Actor ? [...participant.databases.keys()] : [''];
       return { name, sessions: sessions.map((session) => sessionName(name, session)) };
     });
   }
@@ -95,8 +98,8 @@ export class FreeRun {
     const logs = [...world.partitions.values()].flat();
     const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
     return {
-      memory: [world.fingerprint(), idCount, changes],
-      ends: Object.fromEntries(logs.map(({ topic, partition, end }) => [`${topic}-${partition}`, end])),
+      fingerprint: [world.fingerprint(), idCount, changes],
+      endOffsets: Object.fromEntries(logs.map(({ topic, partition, end }) => [`${topic}-${partition}`, end])),
       senders: inFlight.senders,
       dependsOnNames: inFlight.size > 0 || changes.some((unread) => unread !== null),
     };
@@ -106,14 +109,14 @@ export class FreeRun {
     const { world: state } = this.world.recorder.watch;
     const loop = this.#loops.get(name);
     const script = this.#scripts.get(name) ?? [];
-    const memory = loop ? this.#memoryOf(loop) : [script.length, this.#replies.fingerprint(name, 0)];
+    const progress = loop ? this.#fingerprintOf(loop) : [script.length, this.#replies.fingerprint(name, 0)];
     const next = loop ? nextActionOf(loop.process) : this.#canStep(name, script[0]) ? 'step' : null;
     const step = next === 'step' ? script[0]?.step : undefined;
-    const isMember = state.processes.get(name)?.partitions === null;
-    const actor = this.world.participant(name);
+    const isGroupMember = state.processes.get(name)?.partitions === null;
+    const participant = this.world.participant(name);
     return {
-      memory: [
-        memory,
+      fingerprint: [
+        progress,
         state.fingerprintOf(name),
         !loop && !this.#replies.hasPolled(name) && mayStartAtOtherOffset(state, name),
       ],
@@ -121,7 +124,7 @@ export class FreeRun {
       occurrence: loop ? this.#replies.count(name, loop.process.unit, next) + 1 : 1,
       fetchPositions: next === 'fetch' || step?.action === 'fetch' ? positionsOf(state, name) : null,
       fetchesAnyPartition: step?.action !== 'fetch' || step.partition === null,
-      changedBy: isMember ? 'anything' : loop?.isIdle ? 'wake-up' : actor.waiting ? 'unblocking' : 'nothing',
+      changedBy: isGroupMember ? 'anything' : loop?.isIdle ? 'wake-up' : participant.waiting ? 'unblocking' : 'nothing',
     };
   }
 
@@ -184,8 +187,8 @@ export class FreeRun {
     return this.#scripts.get(actor)?.[0]?.index ?? null;
   }
 
-  /** Everything in a process that can affect its later moves. The search merges states that are equal in this. */
-  #memoryOf(loop: ProcessLoop): unknown {
+  /** Everything in a process that can affect its later moves. The search ignores any other difference. */
+  #fingerprintOf(loop: ProcessLoop): unknown {
     const { process, requests, currentRequest, isIdle, isStopped, hadFault, memory, failedAttempts } = loop;
     const { name, unit, state, volatileState } = loop.process;
     const { connection, stream, request, ids } = volatileState ?? {};

@@ -1,7 +1,7 @@
 import type { Process } from '../../engine/participants/process.js';
 import type { Request } from '../../programs/ports.js';
 
-/** The state of the loop that runs a process's units of work. A new field must also go into `FreeRun.#memoryOf`. */
+/** The state of the loop that runs a process's units of work. Add any new field to `FreeRun.#fingerprintOf`. */
 export interface ProcessLoop {
   readonly process: Process;
   /** Client requests not yet handed to the process. */

@@ -6,9 +6,10 @@ import type { MoveAction } from './move.js';
 
 /** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
 export interface SharedState {
-  readonly memory: unknown;
+  /** Plain data, used only to tell states apart. */
+  readonly fingerprint: unknown;
   /** The end offset of each partition. */
-  readonly ends: Readonly<Record<string, number>>;
+  readonly endOffsets: Readonly<Record<string, number>>;
   /** The senders of requests in flight, in sending order. */
   readonly senders: readonly string[];
   /** Whether a request in flight or a replication slot belongs to one participant, so that names matter. */
@@ -23,7 +24,7 @@ export interface ParticipantSessions {
 
 /** A consumer's position in a partition. */
 export interface Position {
-  /** The key of the partition in {@link SharedState.ends}. */
+  /** The key of the partition in {@link SharedState.endOffsets}. */
   readonly log: string;
   readonly partition: number;
   /** Null if the consumer has no position yet. */
@@ -33,10 +34,10 @@ export interface Position {
 /** The state of one participant. */
 export interface LocalState {
   /** Plain data, used only to tell states apart. */
-  readonly memory: unknown;
+  readonly fingerprint: unknown;
   /** Null if the participant cannot move. */
   readonly next: MoveAction | null;
-  /** Counts operations named `next` within the unit of work, from 1. `memory` implies it, so it adds no states. */
+  /** Which call of `next` this is in the unit of work, from 1. It adds no states: `fingerprint` implies it. */
   readonly occurrence: number;
   /** Null unless the next action is a fetch. The fetch is enabled once a position differs from the end offset. */
   readonly fetchPositions: readonly Position[] | null;

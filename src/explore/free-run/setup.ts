@@ -14,13 +14,14 @@ import { type Script, scriptOf } from './script.js';
 
 /** Everything needed to start a free run, any number of times. */
 export interface RunSetup {
-  readonly world: BaseScenario;
+  readonly base: BaseScenario;
+  /** Generated from `base` by {@link prepareSetup}; `branch` is its only branch. */
   readonly scenario: Scenario;
   readonly branch: BranchSpec;
   readonly script: Script;
 }
 
-/** The branch of the original scenario that the world is based on. */
+/** The selected branch of the original scenario. */
 export function branchOf({ scenario, branch }: BaseScenario): BranchSpec {
   return present(
     scenario.branches.find(({ name }) => name === branch),
@@ -39,16 +40,16 @@ export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[
 }
 
 /** Reduces the branch to actors' steps and clients' requests, and loads the result as an ordinary scenario. */
-export function prepareSetup(world: BaseScenario): RunSetup {
-  const original = scriptOf(world.scenario, branchOf(world));
+export function prepareSetup(base: BaseScenario): RunSetup {
+  const original = scriptOf(base.scenario, branchOf(base));
   const scripted = [...original.steps.values()].flat().toSorted((one, other) => one.index - other.index);
   const requestSteps = [...original.requests].flatMap(([run, requests]) =>
     requests.map((request) => ({ run, request })),
   );
   const steps = [...scripted.map(({ index }) => ({ step: index })), ...requestSteps];
-  const { id, title, teaches } = world.scenario;
-  const loaded = loadScenario(generateScenarioYaml(world, { id, title, teaches, steps, without: {}, end: {} }));
-  assert(loaded.kind === 'scenario', `the free world of ${id} is not a valid scenario`);
+  const { id, title, teaches } = base.scenario;
+  const loaded = loadScenario(generateScenarioYaml(base, { id, title, teaches, steps, without: {}, end: {} }));
+  assert(loaded.kind === 'scenario', `the scenario generated for a free run of ${id} is invalid`);
   const { scenario } = loaded;
   const branch = present(scenario.branches[0], 'branch');
   const reloaded = scriptOf(scenario, branch);
@@ -59,7 +60,7 @@ export function prepareSetup(world: BaseScenario): RunSetup {
       all.map(({ index, step }) => ({ index: present(scripted[index], 'step').index, step })),
     ]),
   );
-  return { world, scenario, branch, script: { ...reloaded, steps: reindexed, omitted: original.omitted } };
+  return { base, scenario, branch, script: { ...reloaded, steps: reindexed, omitted: original.omitted } };
 }
 
 /** Starts a free run, with every participant paused before its first move. */

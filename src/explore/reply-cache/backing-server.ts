@@ -19,11 +19,11 @@ interface DefinedDatabase {
   database: Database;
 }
 
-/** `uncommitted` has the session's uncommitted changes, but only if the statement and reply do not determine them. */
 export interface QueryResult {
   readonly reply: Reply;
-  /** The transaction held nothing and was rolled back. The session's next statement begins it again. */
+  /** The transaction had no locks or writes and was rolled back. The session's next statement begins it again. */
   readonly holdsNothing: boolean;
+  /** The session's uncommitted changes. Left empty if they follow from the statement and its reply. */
   readonly uncommitted: readonly RowChange[];
 }
 
@@ -38,7 +38,7 @@ const usesCounter = /uuid|xid|snapshot/i;
 
 /**
  * The real server behind the cache. It can return to any earlier state by restoring a baseline and replaying the
- * queries since. It moves lazily, so cache hits leave it behind the run.
+ * queries since. Cache hits do not reach it, so it lags behind the run and catches up on the next miss.
  */
 export class BackingServer {
   readonly #defined: DefinedDatabase[] = [];
@@ -86,6 +86,7 @@ export class BackingServer {
   /** Saves a baseline. No transaction may be open. */
   async save(): Promise<SavedState> {
     const saved = await this.server.save();
+    // One sequence always exists: the one that generates UUIDs.
     this.hasCounters ||=
       saved.sequences.length > 1 || this.#defined.some(({ definition }) => usesCounter.test(definition));
     return saved;

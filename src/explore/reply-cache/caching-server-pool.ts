@@ -9,7 +9,7 @@ import { CachingServer } from './caching-server.js';
  */
 export class CachingServerPool {
   readonly #byDefinitions = new Map<string, CachingServer>();
-  #last: CachingServer | null = null;
+  #active: CachingServer | null = null;
 
   constructor(readonly server: DatabaseServer) {}
 
@@ -20,8 +20,8 @@ export class CachingServerPool {
     // A replica cannot be restored, so a scenario with one runs uncached.
     const found = definitions && (this.#byDefinitions.get(key) ?? new CachingServer(this.server));
     if (found) this.#byDefinitions.set(key, found);
-    if (found !== this.#last) this.#last?.release();
-    this.#last = found;
+    if (found !== this.#active) this.#active?.release();
+    this.#active = found;
     return found ?? this.server;
   }
 }

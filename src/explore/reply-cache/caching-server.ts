@@ -107,7 +107,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     const cached = current.tables.get(database);
     if (cached) return cached;
     await this.#backing.moveTo(current);
-    // Reading tables parks the open transactions, which may alter them.
+    // Reading tables parks the open transactions (see src/postgres/sessions/README.md), which may alter them.
     this.#backing.forgetState();
     const tables = await this.#backing.database(database).tables();
     current.tables.set(database, tables);

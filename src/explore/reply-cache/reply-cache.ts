@@ -71,7 +71,7 @@ export class ReplyCache {
 
   /** Loads the missing replies, in an order that keeps the routes between their states short. */
   async loadReplies(pending: readonly PendingQuery[]): Promise<void> {
-    const all = pending.map(({ server, query }) => ({ state: this.#stateById(server), query }));
+    const all = pending.map(({ serverStateId, query }) => ({ state: this.#stateById(serverStateId), query }));
     for (const { state, query } of all.toSorted(compareByRoute)) {
       // An earlier query of this batch may have been symmetric to this one.
       if (this.find(state, query)) continue;

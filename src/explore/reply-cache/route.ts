@@ -28,7 +28,7 @@ export function routeBetween(from: ServerState, to: ServerState): Route | null {
       sent[0]?.beginAt != null && sent.every(({ beginAt }, index) => index === 0 || beginAt === null);
     return isOneTransaction && !earlierSessions.has(session) && isOpen(from, session);
   });
-  // Close the newest session first, so that closing an older one does not unblock it.
+  // Close the newest session first, because closing an older one could unblock a newer one.
   return canUndo ? { sessionsToClose: sessions.reverse(), queries: target.slice(common) } : null;
 }
 
@@ -44,7 +44,7 @@ interface QueryInState {
 }
 
 /**
- * Orders queries so that the routes between them are short: by baseline, then by the queries since, a prefix first.
+ * Orders queries so that the routes between them are short: by baseline, then lexicographically by `baseline.since`.
  * Within one state, queries that begin a transaction come first, because a rollback undoes them.
  */
 export function compareByRoute(one: QueryInState, other: QueryInState): number {

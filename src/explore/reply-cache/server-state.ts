@@ -14,9 +14,9 @@ export interface CachedReply {
   readonly unblocksOthers: boolean;
 }
 
-/** A query whose reply is not cached for the state with the id `server`. */
+/** A query whose reply is not cached for the given server state. */
 export interface PendingQuery {
-  readonly server: number;
+  readonly serverStateId: number;
   readonly query: Query;
 }
 
@@ -37,6 +37,7 @@ export interface StateTracker {
 
 /** A call on a session: a statement, an injected error (`raise`, with its code in `text`), or a disconnect. */
 export interface Query {
+  /** A key from `sessionKey`, not a session name. */
   readonly session: string;
   readonly database: string;
   readonly kind: 'execute' | 'raise' | 'close';
@@ -62,7 +63,7 @@ interface Baseline {
   readonly since: readonly Query[];
 }
 
-/** `text` is the JSON of a statement and its reply. */
+/** `text` is the JSON of a statement and its reply, or the marker `aborted` from {@link collapseIfAborted}. */
 interface ExecutedStatement {
   readonly text: string;
   /** Session names, not keys. */

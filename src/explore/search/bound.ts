@@ -18,7 +18,7 @@ export interface FaultsUsed {
 
 export const noFaultsUsed: FaultsUsed = { faults: 0, crashes: 0 };
 
-export function isCrash(kind: FaultKind | null): boolean {
+function isCrash(kind: FaultKind | null): boolean {
   return kind === 'crash-before' || kind === 'crash-after';
 }
 

@@ -45,7 +45,7 @@ export class Explorer {
   /** Advances the search by one schedule or one batch of queries. Returns false once the search is complete. */
   async explore(): Promise<boolean> {
     const { space, root } = this;
-    let path = space.findPathToUnknown(root, 0);
+    let path = space.findPathToUnexplored(root, 0);
     if (!path || space.pendingQueries.size >= limits.explore.queriesPerBatch) {
       await this.#runPendingQueries();
       return !root.done;
@@ -63,10 +63,10 @@ export class Explorer {
         await this.#judge(run, state);
         break;
       }
-      path = space.findPathToUnknown(state, depth);
+      path = space.findPathToUnexplored(state, depth);
       if (path || state.done) continue;
       await this.#runPendingQueries();
-      path = space.findPathToUnknown(state, depth);
+      path = space.findPathToUnexplored(state, depth);
     }
     return true;
   }
@@ -82,7 +82,7 @@ export class Explorer {
     const run = await this.#startRun();
     const path = [this.root];
     for (let state: SearchState | null = this.root; state; ) {
-      const edges: SearchEdge[] = this.space.edgesOf(state).filter(({ refused }) => !refused);
+      const edges: SearchEdge[] = this.space.edgesOf(state).filter(({ pruned }) => !pruned);
       const names = edges.map(({ move }) => moveText(move));
       const edge = names.length === 0 ? undefined : edges[await chooser.choose('move', names)];
       if (edge && path.length > limits.explore.moves) this.space.markEndless(edge);

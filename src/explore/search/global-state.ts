@@ -16,7 +16,7 @@ export interface StatePart<State = unknown> {
  */
 export interface GlobalState {
   /** The id of PostgreSQL's state in the reply cache. */
-  readonly server: number;
+  readonly serverStateId: number;
   readonly shared: StatePart<SharedState>;
   /** One per participant, in the order of {@link FreeRun.participants}. */
   readonly locals: readonly StatePart<LocalState>[];
@@ -43,11 +43,11 @@ export class StateInterner {
     const { participants, shared } = run;
     const { openSessions } = this.server;
     return {
-      server: this.server.state,
+      serverStateId: this.server.state,
       shared: this.#shared.intern(canonicalJson(shared), shared),
       locals: participants.map(({ name, sessions }) => {
         const local = run.localStateOf(name);
-        // A first session outside a transaction is equivalent to one not yet opened.
+        // Session number 0 outside a transaction behaves like a session not yet opened, so leave it out.
         const open = openSessions.flatMap(({ key, inTransaction }) => {
           const index = sessions.indexOf(nameOfKey(key));
           return index >= 0 && (inTransaction || numberOfKey(key) > 0)

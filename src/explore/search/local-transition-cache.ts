@@ -23,8 +23,8 @@ export interface ReplySource {
 
 /** `pending`: the lookup needs the reply to `query` before it can continue. */
 export type LookupResult =
-  | { readonly kind: 'hit'; readonly transition: LocalTransition; readonly server: number }
-  | { readonly kind: 'pending'; readonly server: number; readonly query: Query }
+  | { readonly kind: 'hit'; readonly transition: LocalTransition; readonly serverStateId: number }
+  | { readonly kind: 'pending'; readonly serverStateId: number; readonly query: Query }
   | { readonly kind: 'refused'; readonly reason: EngineRefusal['reason'] }
   | { readonly kind: 'miss' };
 
@@ -56,19 +56,19 @@ export class LocalTransitionCache {
 
   /** Walks the move's tree with cached replies, from server state `start`. `sessions` are the mover's session names. */
   lookUp(moveKey: string, sessions: readonly string[], start: number): LookupResult {
-    let server = start;
+    let serverStateId = start;
     for (let node = this.#roots.get(moveKey); node; ) {
       const { transition, query, replies } = node;
-      if (transition) return { kind: 'hit', transition, server };
+      if (transition) return { kind: 'hit', transition, serverStateId };
       if (!query) break;
       const name = present(sessions[query.sessionIndex], 'session');
-      const key = `${server} ${name}`;
-      const reply = replies.get(key) ?? this.replies.cachedReply(server, resolveQuery(query, name));
-      if (reply === null) return { kind: 'pending', server, query: resolveQuery(query, name) };
+      const key = `${serverStateId} ${name}`;
+      const reply = replies.get(key) ?? this.replies.cachedReply(serverStateId, resolveQuery(query, name));
+      if (reply === null) return { kind: 'pending', serverStateId, query: resolveQuery(query, name) };
       if (typeof reply === 'string') return { kind: 'refused', reason: reply };
       replies.set(key, reply);
       if (reply.unblocksOthers) break;
-      server = reply.to;
+      serverStateId = reply.to;
       node = node.next.get(reply.fingerprint);
     }
     return { kind: 'miss' };
@@ -82,7 +82,7 @@ export class LocalTransitionCache {
     queries: readonly Query[],
     to: Omit<LocalTransition, 'id'> | null,
   ): LocalTransition | null {
-    let server = start;
+    let serverStateId = start;
     let node = this.#roots.get(moveKey) ?? createNode();
     this.#roots.set(moveKey, node);
     for (const query of queries) {
@@ -90,9 +90,9 @@ export class LocalTransitionCache {
       const sessionIndex = sessions.indexOf(nameOfKey(session));
       if (sessionIndex < 0) return null;
       node.query ??= { body: rest, sessionIndex, number: numberOfKey(session) };
-      const reply = this.replies.cachedReply(server, query);
+      const reply = this.replies.cachedReply(serverStateId, query);
       if (reply === null || typeof reply === 'string' || reply.unblocksOthers) return null;
-      server = reply.to;
+      serverStateId = reply.to;
       const next = node.next.get(reply.fingerprint) ?? createNode();
       node.next.set(reply.fingerprint, next);
       node = next;

@@ -9,7 +9,8 @@ export interface Edge {
   readonly move: Move;
   /** Null until the edge is resolved. Stays null if the embedded PostgreSQL refuses the move. */
   to: State | null;
-  refused: boolean;
+  /** The search does not follow this edge: its move is refused or impossible, or its path loops or is too long. */
+  pruned: boolean;
 }
 
 /** A node of the graph. Schedules that reach equal states share one node. A state without edges is an end state. */
@@ -47,8 +48,8 @@ export function postOrder(root: State): State[] {
 }
 
 /**
- * Counts the schedules (paths to an end state) by the invariants they violate. Pass `states` if you have them: {@link
- * postOrder} is the slowest part on 250,000 states, and an interrupted exploration must report quickly.
+ * Counts the schedules (paths to an end state) by the invariants they violate. Pass `states` if you have them:
+ * {@link postOrder} is the slowest part on 250,000 states, and an interrupted exploration must report quickly.
  */
 export function endsOf(root: State, states = postOrder(root)): End[] {
   const ends = new Map<State, ReadonlyMap<string, End>>();

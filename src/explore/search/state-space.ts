@@ -31,8 +31,7 @@ export class StateSpace {
   #searches = 0;
   /** Queries whose replies are needed to resolve edges, keyed by their JSON. */
   readonly pendingQueries = new Map<string, PendingQuery>();
-  /** Whether a violation has been found. */
-  breaks = false;
+  foundViolation = false;
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
   endless = 0;
   /** The number of refusals by PostgreSQL, by reason. Everything after a refusal stays unexplored. */
@@ -66,7 +65,7 @@ export class StateSpace {
    * of `start` from the root. Returns null if there is no such path or this pass reaches its limit.
    * On the way it collects pending queries and marks fully explored states as done.
    */
-  findPathToUnknown(start: SearchState, depth: number): SearchEdge[] | null {
+  findPathToUnexplored(start: SearchState, depth: number): SearchEdge[] | null {
     const search = ++this.#searches;
     const states = [start];
     const path: SearchEdge[] = [];
@@ -75,16 +74,16 @@ export class StateSpace {
       if (!state) return null;
       if (state.lastSearch !== search) {
         state.lastSearch = search;
-        const unknown = this.#resolveEdges(state);
-        if (unknown) return [...path, unknown];
+        const uncached = this.#resolveEdges(state);
+        if (uncached) return [...path, uncached];
         // An edge back into the current path is a cycle.
         for (const edge of this.edgesOf(state)) if (edge.to && states.includes(edge.to)) this.markEndless(edge);
       }
       // A state also becomes an end if all its moves turn out to be impossible.
       if (state.edges?.length === 0 && !state.done && !this.#reuseVerdict(state)) return path;
-      const next = state.edges?.find(({ to, refused }) => to && !refused && !to.done && to.lastSearch !== search);
+      const next = state.edges?.find(({ to, pruned }) => to && !pruned && !to.done && to.lastSearch !== search);
       if (!next?.to) {
-        state.done ||= state.edges?.every(({ to, refused }) => refused || to?.done) ?? false;
+        state.done ||= state.edges?.every(({ to, pruned }) => pruned || to?.done) ?? false;
         states.pop();
         path.pop();
       } else if (depth + states.length > limits.explore.moves) this.markEndless(next);
@@ -100,13 +99,13 @@ export class StateSpace {
     state.edges ??= this.#movesFrom(state.globalState, state.faultsUsed).map((move) => ({
       move,
       to: null,
-      refused: false,
+      pruned: false,
     }));
     return state.edges;
   }
 
   markEndless(edge: SearchEdge): void {
-    edge.refused = true;
+    edge.pruned = true;
     this.endless++;
   }
 
@@ -114,7 +113,7 @@ export class StateSpace {
   markDone(path: readonly SearchState[]): void {
     for (const state of path.toReversed()) {
       state.done ||=
-        this.edgesOf(state).length > 0 && this.edgesOf(state).every(({ to, refused }) => refused || to?.done);
+        this.edgesOf(state).length > 0 && this.edgesOf(state).every(({ to, pruned }) => pruned || to?.done);
       if (!state.done) return;
     }
   }
@@ -130,7 +129,7 @@ export class StateSpace {
     if (typeof found === 'string') this.#countRefusal(found);
     else {
       state.violated = found;
-      this.breaks ||= found.length > 0;
+      this.foundViolation ||= found.length > 0;
     }
   }
 
@@ -146,7 +145,7 @@ export class StateSpace {
    */
   #resolveEdges(state: SearchState): SearchEdge | undefined {
     for (const edge of [...this.edgesOf(state)]) {
-      if (edge.to || edge.refused) continue;
+      if (edge.to || edge.pruned) continue;
       const found = this.transitions.lookUp(state.globalState, edge.move);
       if (found === null) return edge;
       if (typeof found === 'object' && 'query' in found) this.pendingQueries.set(JSON.stringify(found), found);
@@ -157,10 +156,10 @@ export class StateSpace {
 
   #connect(state: SearchState, edge: SearchEdge, found: GlobalState | MoveFailure): void {
     if (found === 'impossible') {
-      edge.refused = true;
+      edge.pruned = true;
       state.edges = this.edgesOf(state).filter((each) => each !== edge);
     } else if (typeof found === 'string') {
-      edge.refused = true;
+      edge.pruned = true;
       this.#countRefusal(found);
     } else edge.to = this.stateOf(found, countFault(state.faultsUsed, edge.move));
   }
@@ -171,9 +170,9 @@ export class StateSpace {
 
   /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */
   #movesFrom({ locals, shared }: GlobalState, faultsUsed: FaultsUsed): Move[] {
-    const { ends, senders } = shared.state;
+    const { endOffsets, senders } = shared.state;
     const moves = locals.flatMap(({ state: { next, occurrence, fetchPositions, fetchesAnyPartition } }, index) => {
-      const ready = fetchPositions?.filter(({ log, offset }) => offset !== ends[log]);
+      const ready = fetchPositions?.filter(({ log, offset }) => offset !== endOffsets[log]);
       if (next === null || ready?.length === 0) return [];
       const options = this.#movesWithFaults(
         this.transitions.participants[index]?.name ?? '',
@@ -201,6 +200,6 @@ export class StateSpace {
   }
 }
 
-function keyOf({ server, shared, locals, invariants }: GlobalState): string {
-  return [server, shared.id, ...locals.map(({ id }) => id), ...invariants.map(({ id }) => id)].join(' ');
+function keyOf({ serverStateId, shared, locals, invariants }: GlobalState): string {
+  return [serverStateId, shared.id, ...locals.map(({ id }) => id), ...invariants.map(({ id }) => id)].join(' ');
 }

@@ -26,15 +26,16 @@ export interface PlayedMove {
 type LocalPart = GlobalState['locals'][number];
 
 /** The cached result of a move that involves several participants. `locals` holds only the changed parts. */
-interface JointTransition extends Pick<GlobalState, 'server' | 'shared'> {
+interface JointTransition extends Pick<GlobalState, 'serverStateId' | 'shared'> {
   readonly id: number;
   readonly locals: ReadonlyMap<number, LocalPart>;
 }
 
 /**
  * Predicts the state after a move from moves played in other states, so that most moves are never played.
- * A local transition involves only the mover, the participant that makes the move, and is reused widely (see {@link
- * LocalTransitionCache}). A joint transition is reused only if every part it may depend on is equal.
+ * The mover is the participant that makes the move. A local transition involves only the mover and is reused widely;
+ * see {@link LocalTransitionCache}. A joint transition involves other participants too, and is reused only if every
+ * part of the state that it may depend on is equal.
  */
 export class TransitionCache {
   readonly #local: LocalTransitionCache;
@@ -57,17 +58,17 @@ export class TransitionCache {
     const mover = this.#moverIndex(move);
     let pending: PendingQuery | null = null;
     for (const key of mayBeLocal(from, mover) ? localKeys(from, mover, move) : []) {
-      const found = this.#local.lookUp(key, this.#sessionsOf(mover), from.server);
+      const found = this.#local.lookUp(key, this.#sessionsOf(mover), from.serverStateId);
       if (found.kind === 'refused') return found.reason;
       if (found.kind === 'pending') pending ??= found;
-      if (found.kind === 'hit') return this.#applyLocal(found.transition, found.server, from, move);
+      if (found.kind === 'hit') return this.#applyLocal(found.transition, found.serverStateId, from, move);
     }
     const joint = this.#joint.get(this.#jointKey(from, mover, move));
     if (typeof joint === 'string') return joint;
     if (!joint) return pending;
     const invariants = this.#invariantsAfter(from, () => `joint ${joint.id}`);
     const locals = from.locals.map((part, index) => joint.locals.get(index) ?? part);
-    return invariants && { server: joint.server, shared: joint.shared, locals, invariants };
+    return invariants && { serverStateId: joint.serverStateId, shared: joint.shared, locals, invariants };
   }
 
   record(from: GlobalState, move: Move, played: PlayedMove): void {
@@ -88,7 +89,7 @@ export class TransitionCache {
     }
   }
 
-  #applyLocal(transition: LocalTransition, server: number, from: GlobalState, move: Move): GlobalState | null {
+  #applyLocal(transition: LocalTransition, serverStateId: number, from: GlobalState, move: Move): GlobalState | null {
     const mover = this.#moverIndex(move);
     const locals: LocalPart[] = [];
     for (const [index, part] of from.locals.entries()) {
@@ -98,7 +99,7 @@ export class TransitionCache {
       locals.push(next);
     }
     const invariants = this.#invariantsAfter(from, (index) => this.#invariantKey(transition, index, from, move));
-    return invariants && { server, shared: transition.shared ?? from.shared, locals, invariants };
+    return invariants && { serverStateId, shared: transition.shared ?? from.shared, locals, invariants };
   }
 
   #recordLocal(
@@ -119,7 +120,13 @@ export class TransitionCache {
     const [databaseKey, sharedKey] = localKeys(from, mover, move);
     const result = local && succeeded ? { local, shared: usesShared ? to.shared : null, wakesIdle, interests } : null;
     const sessions = this.#sessionsOf(mover);
-    const transition = this.#local.record(usesShared ? sharedKey : databaseKey, sessions, from.server, queries, result);
+    const transition = this.#local.record(
+      usesShared ? sharedKey : databaseKey,
+      sessions,
+      from.serverStateId,
+      queries,
+      result,
+    );
     if (!transition || !succeeded) return null;
     for (const [index, part] of others) {
       if (wakesIdle && isIdle(part)) this.#woken.set(part, present(to.locals[index], 'participant'));
@@ -134,7 +141,7 @@ export class TransitionCache {
     const locals = new Map([...to.locals.entries()].filter(([index, part]) => part !== from.locals[index]));
     for (const index of locals.keys())
       assert(mayAffect(from, mover, index), `${moveText(move)} has changed an unrelated participant`);
-    const joint = { server: to.server, shared: to.shared, locals, id: this.#joint.size };
+    const joint = { serverStateId: to.serverStateId, shared: to.shared, locals, id: this.#joint.size };
     this.#joint.set(key, joint);
     return joint;
   }
@@ -160,14 +167,14 @@ export class TransitionCache {
   ): string | null {
     const interest = interests[index] ?? 'everything';
     if (interest === 'nothing') return null;
-    const rows = interest === 'rows' || interest === 'everything' ? this.server.rowsIdOf(from.server) : '';
+    const rows = interest === 'rows' || interest === 'everything' ? this.server.rowsIdOf(from.serverStateId) : '';
     const logs = interest === 'logs' || interest === 'everything' ? from.shared.id : '';
     return `${id} ${name} ${rows} ${logs}`;
   }
 
   #jointKey(from: GlobalState, mover: number, move: Move): string {
     const locals = from.locals.map(({ id }, index) => (mayAffect(from, mover, index) ? id : ''));
-    return `${from.server} ${from.shared.id} ${locals.join()} ${moveText(move)}`;
+    return `${from.serverStateId} ${from.shared.id} ${locals.join()} ${moveText(move)}`;
   }
 
   #moverIndex({ actor: mover }: Move): number {

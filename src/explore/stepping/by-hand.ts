@@ -1,4 +1,4 @@
-// Edits and plays schedules for the `step` and `play` commands. An edit never changes a running world: it produces a
+// Edits and plays schedules for `run --step` and `play`. An edit never changes a running world: it produces a
 // new list of steps, which is played from the start.
 
 import { present } from '../../base/assert.js';
@@ -29,10 +29,10 @@ export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
 function toEditable(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
   const written = 'step' in step ? steps[step.step] : undefined;
   if (!('step' in step) || written?.action !== 'run') return step;
-  return { ...turnOf(written), ...(step.faults ? { faults: step.faults } : {}) };
+  return { ...toScheduledRun(written), ...(step.faults ? { faults: step.faults } : {}) };
 }
 
-function turnOf({ actor, until, request, label, firstPartition, faults }: Step & { readonly action: 'run' }) {
+function toScheduledRun({ actor, until, request, label, firstPartition, faults }: Step & { readonly action: 'run' }) {
   return {
     run: actor,
     ...(until ? { until } : {}),
@@ -54,16 +54,16 @@ export function withFault(
   { step: index, next }: Stop,
   fault: Fault,
 ): ScheduledStep[] {
-  const place = present(next, 'next operation');
+  const target = present(next, 'next operation');
   const step = present(steps[index], 'step');
   if (!('run' in step || 'step' in step)) return [...steps];
   const writtenFaults = 'step' in step ? (written[step.step]?.faults ?? []).map(withoutLine) : [];
-  const others = (step.faults ?? writtenFaults).filter((each) => !isAt(each, place));
-  return steps.toSpliced(index, 1, { ...step, faults: [...others, { ...place, fault }] });
+  const others = (step.faults ?? writtenFaults).filter((each) => !isAt(each, target));
+  return steps.toSpliced(index, 1, { ...step, faults: [...others, { ...target, fault }] });
 }
 
-function isAt({ operation, occurrence }: OperationOccurrence, place: OperationOccurrence): boolean {
-  return operation === place.operation && occurrence === place.occurrence;
+function isAt({ operation, occurrence }: OperationOccurrence, target: OperationOccurrence): boolean {
+  return operation === target.operation && occurrence === target.occurrence;
 }
 
 /**
@@ -97,13 +97,14 @@ export function insertBefore(
   return steps.toSpliced(index, 1, { ...step, until: pause, faults: faults.filter(isDone) }, other, rest);
 }
 
-/** The steps before `stop`, or all steps without one. Null if the stop is inside a step that cannot be split. */
+/** The steps before `stop`; all steps if it is undefined. Null if it is inside a step that cannot be split. */
 export function stepsUpTo(
   steps: readonly ScheduledStep[],
   branch: BranchSpec,
   stop: Stop | undefined,
 ): readonly ScheduledStep[] | null {
   if (!stop) return steps;
+  // Insert a placeholder at the stop, and cut the list there.
   const end: ScheduledStep = { yaml: '' };
   const split = insertBefore(steps, branch, stop, end);
   return split?.slice(0, split.indexOf(end)) ?? null;
@@ -133,22 +134,22 @@ function labelOnly({ label }: Step): ScheduledStep[] {
  * pass. All of the author's remarks are dropped, because even an early one may describe the original ending.
  */
 export async function scenarioToSave(
-  world: BaseScenario,
+  base: BaseScenario,
   all: readonly ScheduledStep[],
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
-  for (let steps = withoutNarration(all, branchOf(world), 0); ; ) {
-    const played = await playByHand(world, steps, server);
+  for (let steps = withoutNarration(all, branchOf(base), 0); ; ) {
+    const played = await playByHand(base, steps, server);
     if ('problems' in played) return null;
-    const cleaned = withoutFirstMiss(steps, played.run);
+    const cleaned = withoutFirstUnplayed(steps, played.run);
     if (!cleaned || canonicalJson(cleaned) === canonicalJson(steps))
-      return toScenario({ ...world, asWritten: true }, { steps, without: {} }, server);
+      return toScenario({ ...base, asWritten: true }, { steps, without: {} }, server);
     steps = cleaned;
   }
 }
 
 /** Removes the first skipped step, unreached pause or unfired fault. Returns null if there is none. */
-function withoutFirstMiss(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[] | null {
+function withoutFirstUnplayed(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[] | null {
   let number = 0;
   for (const event of trace) {
     if (event.kind === 'step-began') number = event.step;
@@ -161,7 +162,7 @@ function withoutFirstMiss(steps: readonly ScheduledStep[], { branch, trace }: Ru
       return steps.with(index, { ...step, faults });
     }
     if (event.why === 'never-came' && played.action === 'run')
-      return steps.with(index, turnOf({ ...played, until: null }));
+      return steps.with(index, toScheduledRun({ ...played, until: null }));
     return steps.toSpliced(index, 1, ...labelOnly(played));
   }
   return null;
@@ -185,12 +186,12 @@ export interface PlayFailure {
 
 /** Plays an edited schedule. `visit` receives the world after the last step. */
 export async function playByHand(
-  world: BaseScenario,
+  base: BaseScenario,
   steps: readonly ScheduledStep[],
   server: DatabaseServer,
   visit?: (world: World) => void,
 ): Promise<ManualRun | PlayFailure> {
-  const loaded = loadScenario(scheduleToYaml({ ...world, asWritten: true }, { steps, without: {} }, {}));
+  const loaded = loadScenario(scheduleToYaml({ ...base, asWritten: true }, { steps, without: {} }, {}));
   if (loaded.kind !== 'scenario') {
     return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
   }

@@ -36,11 +36,12 @@ export const defaultFaults: readonly FaultKind[] = [
   'error',
 ];
 
-/** The limits of the flags. `schedules` is the default of `--budget`, not a limit. */
+export const defaultBudget = { schedules: 10_000 } as const;
+
+/** The maximum or the range of each numeric flag. */
 export const exploreBounds = {
   faults: 9,
   processes: [1, 8],
-  schedules: 10_000,
   samples: 1_000_000,
   seed: 999_999_999,
 } as const;

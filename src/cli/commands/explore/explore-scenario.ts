@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { worldToExplore } from '../../../app/explore.js';
+import { baseToExplore } from '../../../app/explore.js';
 import type { ScenarioFile } from '../../../app/scenario-files.js';
 import { words } from '../../../app/words.js';
 import { yieldIfDue } from '../../../base/event-loop.js';
@@ -31,18 +31,18 @@ import type { ExploreFlags } from './explore-flags.js';
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
   const { file, flags, lang } = command;
-  const world = worldToExplore(await loadAndWarn(file, lang), flags);
+  const base = baseToExplore(await loadAndWarn(file, lang), flags);
   const { crashes = 0, maxFaults } = flags;
   if (maxFaults !== undefined && crashes > maxFaults) throw new UsageError(words().tooManyCrashes(crashes, maxFaults));
   if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
     throw new UsageError(words().sameFile('--out', '--save'));
   }
-  return withReportOutput(command, (output) => exploreAndReport(command, world, output));
+  return withReportOutput(command, (output) => exploreAndReport(command, base, output));
 }
 
 async function exploreAndReport(
   command: ScenarioCommand<ExploreFlags>,
-  world: BaseScenario,
+  base: BaseScenario,
   output: Output,
 ): Promise<number> {
   const { file, flags, lang } = command;
@@ -52,10 +52,10 @@ async function exploreAndReport(
     const engine = await unlessAborted(command.engine, signal);
     if (!engine) return signal.reason as number;
     const { server } = engine;
-    const first = await exploreVariant(world, server, flags, file, lang, signal);
+    const first = await exploreVariant(base, server, flags, file, lang, signal);
     const variant = flags.against;
     const second =
-      variant === undefined ? null : await exploreVariant({ ...world, variant }, server, flags, file, lang, signal);
+      variant === undefined ? null : await exploreVariant({ ...base, variant }, server, flags, file, lang, signal);
     const all = [first, ...(second ? [second] : [])];
     const display = displayOf(process.stdout, process.env, flags.out !== undefined);
     if (flags.format === 'json') output.write(renderExplorationJson(second ? [first, second] : [first]));
@@ -78,7 +78,7 @@ async function exploreAndReport(
 }
 
 async function exploreVariant(
-  world: BaseScenario,
+  base: BaseScenario,
   server: DatabaseServer,
   flags: ExploreFlags,
   file: ScenarioFile,
@@ -90,13 +90,13 @@ async function exploreVariant(
   const progress = createProgressLine(lang, maxSchedules);
   onInterrupt(() => progress.end());
   const startedAt = nodeHost.milliseconds();
-  const shouldStop = async ({ played, ...rest }: Progress) => {
-    progress.show({ played, ...rest }, nodeHost.milliseconds() - startedAt);
+  const shouldStop = async (current: Progress) => {
+    progress.show(current, nodeHost.milliseconds() - startedAt);
     await yieldIfDue();
     if (signal.aborted) return true;
     return maxSchedules === null
       ? 'milliseconds' in budget && nodeHost.milliseconds() - startedAt >= budget.milliseconds
-      : played >= maxSchedules;
+      : current.played >= maxSchedules;
   };
   const bound = {
     faults,
@@ -104,14 +104,12 @@ async function exploreVariant(
     crashes: Math.min(crashes ?? maxFaults, maxFaults),
   };
   const chooser = sample === undefined ? undefined : createSeededChooser(seed);
-  const exploration = await explore(world, server, { bound, shouldStop, chooser, signal }).finally(() =>
-    progress.end(),
-  );
+  const exploration = await explore(base, server, { bound, shouldStop, chooser, signal }).finally(() => progress.end());
   const { counterexample } = exploration;
-  const token = counterexample && encodeReplayToken(world, counterexample);
-  const replay = token && `inbox-sim run ${shellWord(file.wanted)} --replay ${token}`;
-  const declaredVariants = [...new Set(world.scenario.processes.map(({ variant }) => variant))].join(', ');
-  return { name: world.variant ?? (declaredVariants || world.scenario.id), exploration, token, replay };
+  const token = counterexample && encodeReplayToken(base, counterexample);
+  const replay = token && `inbox-sim run ${shellWord(file.target)} --replay ${token}`;
+  const declaredVariants = [...new Set(base.scenario.processes.map(({ variant }) => variant))].join(', ');
+  return { name: base.variant ?? (declaredVariants || base.scenario.id), exploration, token, replay };
 }
 
 /** The minimum interval between updates of the progress line. */
@@ -122,15 +120,16 @@ function createProgressLine(lang: Language, maxSchedules: number | null) {
   const { stderr } = process;
   let shownAt = Number.NEGATIVE_INFINITY;
   return {
-    show: ({ played, states, breaks }: Progress, milliseconds: number) => {
+    show: ({ played, states, foundViolation }: Progress, milliseconds: number) => {
       if (!stderr.isTTY || milliseconds - shownAt < progressMilliseconds) return;
       shownAt = milliseconds;
       const rate = Math.round((states / Math.max(1, milliseconds)) * 1000);
-      const [playedText = '', ...others] = [played, states, rate].map((number) => formatCount(number, lang));
-      const [statesText = '', rateText = ''] = others;
+      const playedText = formatCount(played, lang);
       const text = wordings[lang].exploration.progress(
         maxSchedules === null ? playedText : `${playedText}/${formatCount(maxSchedules, lang)}`,
-        ...([statesText, rateText, breaks] as const),
+        formatCount(states, lang),
+        formatCount(rate, lang),
+        foundViolation,
       );
       stderr.write(`\r${text.slice(0, (stderr.columns || 80) - 1)}\u001b[K`);
     },

@@ -29,13 +29,19 @@ export async function play(target: string | undefined, flags: PlayFlags): Promis
   const { server } = await startEngine(withoutScenarioTimeout(flags));
   const output = standardOutput(process.stdout);
   const guest = scenario.databases.find(({ replica }) => replica === null)?.name;
-  const world = {
-    ...{ source: file.text, scenario, branch: scenario.branches[0]?.name ?? null, variant: flags.variant ?? null },
-    ...{ processes: 1, asWritten: true, guest, guestGroup: scenario.branches[0]?.groups[0]?.name },
+  const base = {
+    source: file.text,
+    scenario,
+    branch: scenario.branches[0]?.name ?? null,
+    variant: flags.variant ?? null,
+    processes: 1,
+    asWritten: true,
+    guest,
+    guestGroup: scenario.branches[0]?.groups[0]?.name,
   };
-  const options = { target: file.wanted, variant: world.variant, lang, server: null };
+  const options = { target: file.target, variant: base.variant, lang, server: null };
   const textOptions = { ...displayOf(process.stdout, process.env, false), tables: 'changed' as const };
-  const sandbox = new Sandbox(world, server, options, textOptions, output);
+  const sandbox = new Sandbox(base, server, options, textOptions, output);
   output.write(`${words().sandbox.welcome}\n`);
   const lines = openInput(sandbox.vocabulary, flags.plain === true);
   for (let line = await lines.next(); line !== null; line = await lines.next()) {
@@ -48,7 +54,7 @@ export async function play(target: string | undefined, flags: PlayFlags): Promis
 
 /** A consumer with an inbox, and one unpublished event. */
 function defaultScenario(lang: Language): ScenarioFile {
-  return { wanted: 'sandbox', path: 'sandbox.yaml', name: 'sandbox', text: programTemplate('sandbox', lang) };
+  return { target: 'sandbox', path: 'sandbox.yaml', name: 'sandbox', text: programTemplate('sandbox', lang) };
 }
 
 /** On a terminal, the input has history and completion unless `plain` is set. */

@@ -38,7 +38,7 @@ export class Sandbox {
   #played: ManualRun | null = null;
 
   constructor(
-    readonly world: BaseScenario,
+    readonly base: BaseScenario,
     readonly server: DatabaseServer,
     readonly options: ReportOptions,
     readonly textOptions: TextOptions,
@@ -53,7 +53,7 @@ export class Sandbox {
 
   /** The words for tab completion. */
   get vocabulary(): string[] {
-    const { processes, actors, events } = this.world.scenario;
+    const { processes, actors, events } = this.base.scenario;
     const names = [...processes, ...actors, ...events].map(({ name }) => name);
     return [
       ...Object.keys(words().sandbox.commands),
@@ -78,15 +78,15 @@ export class Sandbox {
     else if (word === 'undo') await this.#undo();
     else if (word === 'look') await this.#look();
     else if (word === 'judge') await this.#judge();
-    else if (word === 'save') await this.#save(rest.join(' ') || `${this.world.scenario.id}-by-hand.yaml`);
+    else if (word === 'save') await this.#save(rest.join(' ') || `${this.base.scenario.id}-by-hand.yaml`);
     else await this.#addStep(line.trim());
     return true;
   }
 
   help(): void {
     const { commands, steps, guest, availableNames } = words().sandbox;
-    const { processes, actors, events, databases } = this.world.scenario;
-    const examples = examplesOf(this.world.scenario);
+    const { processes, actors, events, databases } = this.base.scenario;
+    const examples = examplesOf(this.base.scenario);
     const typical = ['produce', 'run', 'fault', 'until', 'crash', 'restart', 'commit-offset', 'advance'] as const;
     const names = (kind: 'processes' | 'actors' | 'events' | 'databases', all: readonly { readonly name: string }[]) =>
       all.length === 0 ? [] : [availableNames(kind, all.map(({ name }) => name).join(', '))];
@@ -96,7 +96,7 @@ export class Sandbox {
       steps,
       ...typical.flatMap((key) => (examples[key] ? `  ${examples[key]}` : [])),
       ...this.#wrap(
-        [guest(this.world.guest, this.world.guestGroup), availableNames('faults', FAULT_KINDS.join(', '))],
+        [guest(this.base.guest, this.base.guestGroup), availableNames('faults', FAULT_KINDS.join(', '))],
         0,
       ),
       ...names('processes', processes),
@@ -109,13 +109,13 @@ export class Sandbox {
   async #addStep(line: string): Promise<void> {
     // An offset without a partition needs the current state.
     if (/offset|seek/i.test(line)) await this.#currentRun();
-    const { yaml, verb } = readStep(line, this.world.scenario, (consumer) => this.#defaultPartition(consumer));
+    const { yaml, verb } = readStep(line, this.base.scenario, (consumer) => this.#defaultPartition(consumer));
     const { diagnostics } = parseStep(yaml);
     const played =
       diagnostics.length > 0 ? { problems: diagnostics, refused: null } : await this.#play([...this.#yamlSteps, yaml]);
     const isStopped = 'run' in played && played.run.trace.some(({ kind }) => kind === 'run-stopped');
     if ('problems' in played) {
-      this.#print(this.#wrap(explainRefusal(line, verb, played, this.world.scenario, this.lang), 0));
+      this.#print(this.#wrap(explainRefusal(line, verb, played, this.base.scenario, this.lang), 0));
       return;
     }
     const number = this.#yamlSteps.length + 1;
@@ -132,10 +132,10 @@ export class Sandbox {
 
   /** The consumer's only partition with records or a committed offset. */
   #defaultPartition(consumer: string): number | null {
-    const { processes, actors } = this.world.scenario;
+    const { processes, actors } = this.base.scenario;
     const subscription = [...processes, ...actors].find(({ name }) => name === consumer)?.consumer;
     const state = this.#played?.run.world;
-    const group = state?.groups.get(subscription?.group ?? this.world.guestGroup ?? '');
+    const group = state?.groups.get(subscription?.group ?? this.base.guestGroup ?? '');
     if (!state || !group) return null;
     const [only, ...others] = (state.partitions.get(group.topic) ?? [])
       .filter(({ partition }) => subscription?.partitions?.includes(partition) ?? true)
@@ -143,16 +143,19 @@ export class Sandbox {
     return only && others.length === 0 ? only.partition : null;
   }
 
-  /** Defines the guest only as far as the steps use it: an idle consumer would show up in reports and saved files. */
-  #worldFor(lines: readonly string[]): BaseScenario {
+  /**
+   * The actor `guest` runs typed SQL and consumer steps that name no actor. It is defined only if a step uses it, and
+   * gets a group only if it consumes: an idle consumer would show up in reports and saved files.
+   */
+  #baseFor(lines: readonly string[]): BaseScenario {
     const guestLines = lines.filter((line) => line.includes(guestName));
     const consumes = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek)\b/.test(line));
-    const { guest, guestGroup, ...world } = this.world;
-    return guestLines.length === 0 ? world : { ...world, guest, guestGroup: consumes ? guestGroup : undefined };
+    const { guest, guestGroup, ...base } = this.base;
+    return guestLines.length === 0 ? base : { ...base, guest, guestGroup: consumes ? guestGroup : undefined };
   }
 
   #play(lines: readonly string[]) {
-    return playByHand(this.#worldFor(lines), stepsOf(lines), this.server);
+    return playByHand(this.#baseFor(lines), stepsOf(lines), this.server);
   }
 
   async #undo(): Promise<void> {
@@ -193,7 +196,7 @@ export class Sandbox {
       this.#print([words().sandbox.nothingToSave]);
       return;
     }
-    const scenario = await scenarioToSave(this.#worldFor(this.#yamlSteps), stepsOf(this.#yamlSteps), this.server);
+    const scenario = await scenarioToSave(this.#baseFor(this.#yamlSteps), stepsOf(this.#yamlSteps), this.server);
     this.#print([await this.#saver.save(name, scenario)]);
   }
 

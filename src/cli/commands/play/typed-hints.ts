@@ -44,18 +44,18 @@ export function examplesOf({ processes, actors, events, topics, branches, databa
 export function explainRefusal(
   line: string,
   verb: Verb | null,
-  refusal: PlayFailure,
+  failure: PlayFailure,
   scenario: Scenario,
   lang: Language,
 ): string[] {
   const { notUnderstood, didYouMean, forExample, seeHelp } = words().sandbox;
   const isUnknown = verb === null && (/^fault\b/.test(line) || !/^(?:- )?(?:\{|[\w.-]+:)/.test(line));
-  const reasons = isUnknown ? [notUnderstood(line)] : whyNotPlayed(refusal, lang).split('\n');
+  const reasons = isUnknown ? [notUnderstood(line)] : whyNotPlayed(failure, lang).split('\n');
   const mentionsFault = /\b(?:fault|lost-|crash-|late-)/.test(line);
-  const corrected = isUnknown ? correctVerb(line, scenario) : correctName(line, refusal.problems);
+  const corrected = isUnknown ? correctVerb(line, scenario) : correctName(line, failure.problems);
   if (corrected !== null) return [...reasons, didYouMean(corrected)];
   // These messages already say what to do instead.
-  if (refusal.refused || refusal.problems.some(({ code }) => code === 'refused-statement')) return reasons;
+  if (failure.refused || failure.problems.some(({ code }) => code === 'refused-statement')) return reasons;
   const examples = examplesOf(scenario, line);
   const kind = /\b(?:error|delay|late-reply)\b/.exec(line)?.[0];
   const code = examples.fault?.includes('commit lost') ? '40001' : 'TOPIC_AUTHORIZATION_FAILED';

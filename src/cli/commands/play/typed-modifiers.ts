@@ -5,7 +5,7 @@ import { allOperations } from '../../../programs/operations.js';
 const withColon = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
 const faultKind = FAULT_KINDS.map((kind) => kind.replace('-', '[- ]')).join('|');
 const modifierStart = new RegExp(`(?:,\\s*|\\s+)(?=${withColon}|(?:fault|with|as|label)\\s)`, 'g');
-/** `fault` and `label` may be columns, so SQL ends only at something that cannot be SQL. */
+/** Stricter than `modifierStart`: in SQL, a bare `fault`, `label`, `with` or `as` may belong to the statement. */
 const modifierStartInSql = new RegExp(
   `(?:,\\s*|\\s+)(?=${withColon}|(?:(?:with )?fault|with) (?:\\{|(?:lost|crash|late)-|error \\d|delay \\d))`,
   'g',

@@ -64,6 +64,7 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   const step = (yaml: string) => ({ yaml: [yaml, ...modifiers].join('\n'), verb });
   if (verb === null) return step(`${actor}:${action}`);
   if (verb === 'sql') return step(`${actor ?? guestName}: ${JSON.stringify(action.trim())}`);
+  // Drop a trailing semicolon, and the `-9` of `kill -9 history`.
   const object = action
     .trim()
     .replace(/;$/, '')
@@ -105,8 +106,8 @@ function worldStepYaml(verb: Verb, object: string, { processes, branches }: Scen
   const [, name, until, occurrence] = /^(?:([\w.-]+),?\s+)?until:?\s+([a-z -]+?)(?:\s+(\d+))?$/i.exec(object) ?? [];
   if (verb === 'run' && until) {
     const operation = findOperation(until) ?? until;
-    const place = occurrence ? `{ operation: ${operation}, occurrence: ${occurrence} }` : operation;
-    return `run: { process: ${name ?? onlyName(processes)}, until: ${place} }`;
+    const untilYaml = occurrence ? `{ operation: ${operation}, occurrence: ${occurrence} }` : operation;
+    return `run: { process: ${name ?? onlyName(processes)}, until: ${untilYaml} }`;
   }
   const candidates = processVerbs.includes(verb) ? processes : verb === 'rebalance' ? (branches[0]?.groups ?? []) : [];
   return `${verb}: ${withBraces(object) || onlyName(candidates)}`;

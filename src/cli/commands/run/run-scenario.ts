@@ -50,7 +50,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   return withReportOutput(command, async (output) => {
     const engine = await command.engine;
     const { server, about } = engine;
-    const options = { target: file.wanted, variant: flags.variant ?? null, lang, server: about };
+    const options = { target: file.target, variant: flags.variant ?? null, lang, server: about };
     const context = { loaded, server, flags, options, textOptions, output };
     if (flags.step) return stepThrough(context);
     if (flags.predict) return runQuiz(context);
@@ -114,7 +114,7 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
   try {
     const named = typeof textOptions.branch === 'number' ? scenario.branches[textOptions.branch - 1] : undefined;
     const branch = named ?? (await chooseBranch(scenario, lang, prompter));
-    const world = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
+    const base = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
     const runOriginal = () => runBranch(scenario, branch, server, { variant: flags.variant });
     const screen = new StepScreen(
       scenario,
@@ -123,14 +123,14 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
       output,
       runOriginal,
     );
-    stepper = await Stepper.begin(world, server, screen, prompter);
+    stepper = await Stepper.begin(base, server, screen, prompter);
     await stepper.run();
     if (!stepper.isAtEnd) return exitCodes.inconclusive;
     return stepper.isChanged ? exitCodes.success : exitCodeOf([await runOriginal()]);
   } catch (error) {
     // An unfinished run gives no verdict on the scenario.
     if (error instanceof PromptCancelled)
-      return error.exitCode || (stepper?.isAtEnd ? error.exitCode : exitCodes.inconclusive);
+      return error.exitCode || (stepper?.isAtEnd ? exitCodes.success : exitCodes.inconclusive);
     throw error;
   }
 }

@@ -14,12 +14,12 @@ import { eventsOf, stepsOf } from '../../../trace/steps.js';
 export function armedFaults({ faults }: Step, { done }: Stop): string[] {
   return faults
     .filter(({ operation, occurrence }) => occurrence > done.filter((name) => name === operation).length)
-    .map((each) => words().stepping.armed(faultText(each.fault).replace(': ', ' '), placeText(each)));
+    .map((each) => words().stepping.armed(faultText(each.fault).replace(': ', ' '), occurrenceText(each)));
 }
 
 export function unfiredFaults(events: readonly TraceEvent[]): string[] {
   return eventsOf(events, 'fault-unfired').map((event) =>
-    words().stepping.unfired(event.fault, placeText(event), event.step),
+    words().stepping.unfired(event.fault, occurrenceText(event), event.step),
   );
 }
 
@@ -32,6 +32,6 @@ export function stepNotes({ run, messages }: ManualRun, number: number, lang: La
   return [...new Set(errors.map(wordings[lang].failure.postgresSays)), ...unfiredFaults(events)];
 }
 
-function placeText({ operation, occurrence }: OperationOccurrence): string {
+function occurrenceText({ operation, occurrence }: OperationOccurrence): string {
   return occurrence === 1 ? operation : `${operation} ${occurrence}`;
 }

@@ -24,7 +24,7 @@ export class StepScreen {
   #story: Story;
   #world = new WorldState();
   #shownEvents = 0;
-  #previousHoldings: StoreCounts = new Map();
+  #previousCounts: StoreCounts = new Map();
   /** The run whose verdict has already been printed. */
   #endedRun: Run | null = null;
 
@@ -52,13 +52,13 @@ export class StepScreen {
   /** Prints a short summary of the stored data, and marks the changes since the previous summary. */
   showSummary(): void {
     const now = storeCountsOf(this.#world);
-    const { paint, columns } = this.#look;
-    this.#print(['', ...paragraph(storeCountsText(now, this.#previousHoldings), 3, columns).map(paint.quiet)]);
-    this.#previousHoldings = now;
+    const { paint, columns } = this.#format;
+    this.#print(['', ...paragraph(storeCountsText(now, this.#previousCounts), 3, columns).map(paint.quiet)]);
+    this.#previousCounts = now;
   }
 
   showQuestion({ ask }: Step): void {
-    const { wording, columns } = this.#look;
+    const { wording, columns } = this.#format;
     if (ask) this.#print(['', ...paragraph(wording.question(ask[this.lang]), 3, columns)]);
   }
 
@@ -69,7 +69,7 @@ export class StepScreen {
       this.output.write(this.#applyEvent(event));
       if (event.kind === 'world-began') this.output.write(this.#story.header(this.#world));
       // The text of a finished step already includes its operations.
-      if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#look));
+      if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#format));
     }
     this.#printNotes(unfiredFaults(trace.slice(this.#shownEvents, at)));
     this.#shownEvents = at;
@@ -94,7 +94,7 @@ export class StepScreen {
   /** Moves to an earlier position and prints the state there. */
   goBack(trace: readonly TraceEvent[], at: number): void {
     this.seek(trace, at);
-    this.#print(['', this.#look.paint.heading(words().stepping.restoredState)]);
+    this.#print(['', this.#format.paint.heading(words().stepping.restoredState)]);
     this.showState(trace);
   }
 
@@ -133,18 +133,20 @@ export class StepScreen {
   async showVerdict(run: Run, isChanged: boolean): Promise<void> {
     if (this.#endedRun === run) return;
     this.#endedRun = run;
-    const judged = isChanged ? run : await this.runOriginal();
-    this.output.write(
-      isChanged ? this.#story.verdicts(judged) : this.#story.branchEnd(judged) + this.#story.closing([judged]),
-    );
+    if (isChanged) {
+      this.output.write(this.#story.verdicts(run));
+      return;
+    }
+    const original = await this.runOriginal();
+    this.output.write(this.#story.branchEnd(original) + this.#story.closing([original]));
   }
 
-  get #look() {
+  get #format() {
     return this.#story.format;
   }
 
   #printNotes(notes: readonly string[]): void {
-    for (const note of notes) this.#print(paragraph(note, 3, this.columns).map(this.#look.paint.warning));
+    for (const note of notes) this.#print(paragraph(note, 3, this.columns).map(this.#format.paint.warning));
   }
 
   #print(lines: readonly string[]): void {

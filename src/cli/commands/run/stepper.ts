@@ -65,7 +65,7 @@ export class Stepper {
   #stopIndex = 0;
 
   private constructor(
-    readonly world: BaseScenario,
+    readonly base: BaseScenario,
     readonly server: DatabaseServer,
     readonly screen: StepScreen,
     readonly prompter: Prompter,
@@ -78,16 +78,16 @@ export class Stepper {
   }
 
   static async begin(
-    world: BaseScenario,
+    base: BaseScenario,
     server: DatabaseServer,
     screen: StepScreen,
     prompter: Prompter,
   ): Promise<Stepper> {
-    const steps = stepsAsWritten(branchOf(world));
-    const played = await playByHand(world, steps, server);
+    const steps = stepsAsWritten(branchOf(base));
+    const played = await playByHand(base, steps, server);
     if ('problems' in played && played.refused) throw played.refused;
     assert('run' in played, 'a valid scenario failed to reload');
-    return new Stepper(world, server, screen, prompter, played, steps);
+    return new Stepper(base, server, screen, prompter, played, steps);
   }
 
   get isChanged(): boolean {
@@ -130,8 +130,8 @@ export class Stepper {
 
   #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {
     const { choices, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } = words().stepping;
-    const others = this.world.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
-    const isUnsplittable = stop && insertBefore(this.#steps, branchOf(this.world), stop, { crash: '' }) === null;
+    const others = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
+    const isUnsplittable = stop && stepsUpTo(this.#steps, branchOf(this.base), stop) === null;
     const forwardChoices: Choice<MenuAction>[] = stop
       ? [
           { value: () => this.#moveTo(this.#stopIndex + 1), name: choices.on },
@@ -172,7 +172,7 @@ export class Stepper {
   /** Inspecting does not affect later steps: a query runs in a separate replay. */
   async #inspect(stop: Stop | undefined): Promise<undefined> {
     const { lookAt, views, runsUntilIdle } = words().stepping;
-    const upTo = stepsUpTo(this.#steps, branchOf(this.world), stop);
+    const upTo = stepsUpTo(this.#steps, branchOf(this.base), stop);
     const disabled = upTo === null && runsUntilIdle;
     const view = await this.prompter.choose(lookAt, [
       { value: 'state', name: views.state },
@@ -187,19 +187,19 @@ export class Stepper {
   }
 
   async #showMemory(upTo: readonly ScheduledStep[]): Promise<void> {
-    await playByHand(this.world, upTo, this.server, ({ processes }) => {
+    await playByHand(this.base, upTo, this.server, ({ processes }) => {
       this.screen.showMemory([...processes.values()].map(({ name, volatileState }) => [name, volatileState?.memory]));
     });
   }
 
   async #runQuery(upTo: readonly ScheduledStep[]): Promise<void> {
     const { whichDatabase, query } = words().stepping;
-    const [only, ...others] = this.world.scenario.databases.map(({ name }) => ({ value: name, name }));
+    const [only, ...others] = this.base.scenario.databases.map(({ name }) => ({ value: name, name }));
     if (!only) return;
     const guest = others.length === 0 ? only.value : await this.prompter.choose(whichDatabase, [only, ...others]);
     const text = await this.prompter.input(query);
     const step = { yaml: JSON.stringify({ [guestName]: text }) };
-    const result = await playByHand({ ...this.world, guest }, [...upTo, step], this.server);
+    const result = await playByHand({ ...this.base, guest }, [...upTo, step], this.server);
     if ('problems' in result) writeStderr(`${whyNotPlayed(result, this.screen.lang)}\n`);
     else this.screen.showStep(result, upTo.length + 1);
   }
@@ -215,12 +215,12 @@ export class Stepper {
       ),
     );
     if (kind !== null)
-      await this.#applyChange(stop, withFault(this.#steps, branchOf(this.world), stop, faultOf(kind, operation)));
+      await this.#applyChange(stop, withFault(this.#steps, branchOf(this.base), stop, faultOf(kind, operation)));
   }
 
   async #insertStep(stop: Stop): Promise<undefined> {
     const { whichAction, actions, isDead } = words().stepping;
-    const choices = this.world.scenario.processes.flatMap(({ name }): Choice<ScheduledStep>[] => {
+    const choices = this.base.scenario.processes.flatMap(({ name }): Choice<ScheduledStep>[] => {
       if (!this.#canGoFirst(name, stop)) return [];
       const disabled = !this.screen.isAlive(name) && isDead;
       return [
@@ -233,16 +233,13 @@ export class Stepper {
     const others = choices.filter(({ disabled }) => disabled);
     const other = await this.prompter.choose(whichAction, [...this.#withCancel(possible), ...others]);
     if (other)
-      await this.#applyChange(
-        stop,
-        present(insertBefore(this.#steps, branchOf(this.world), stop, other), 'split step'),
-      );
+      await this.#applyChange(stop, present(insertBefore(this.#steps, branchOf(this.base), stop, other), 'split step'));
   }
 
   /** Replays the branch with `steps`. The trace up to `stop` stays the same. */
   async #applyChange(stop: Stop, steps: readonly ScheduledStep[]): Promise<void> {
-    const unnarrated = withoutNarration(steps, branchOf(this.world), stop.step);
-    const played = await playByHand(this.world, unnarrated, this.server);
+    const unnarrated = withoutNarration(steps, branchOf(this.base), stop.step);
+    const played = await playByHand(this.base, unnarrated, this.server);
     if ('problems' in played) {
       writeStderr(`${words().stepping.impossible}\n${whyNotPlayed(played, this.screen.lang)}\n`);
       return;
@@ -250,7 +247,7 @@ export class Stepper {
     this.#changes.push({ at: stop.at, before: this.#steps });
     this.#setRun(unnarrated, played);
     this.screen.seek(played.run.trace, stop.at);
-    // Splitting a step shifts the stops, so continue at the first one from the change on.
+    // Splitting a step shifts the stops, so continue at the first stop at or after the change.
     this.#stopIndex = Math.max(
       0,
       this.#stops.findIndex(({ at }) => at >= stop.at),
@@ -276,7 +273,7 @@ export class Stepper {
     const undone = this.#changes.find(({ at }) => at >= stop.at);
     if (undone) {
       this.#changes = this.#changes.slice(0, this.#changes.indexOf(undone));
-      const played = await playByHand(this.world, undone.before, this.server);
+      const played = await playByHand(this.base, undone.before, this.server);
       assert('run' in played, 'previously played steps failed to replay');
       this.#setRun(undone.before, played);
     }
@@ -286,8 +283,8 @@ export class Stepper {
 
   async #save(): Promise<undefined> {
     const { fileName } = words().stepping;
-    const name = await this.prompter.input(fileName, `${this.world.scenario.id}-by-hand.yaml`);
-    const scenario = await scenarioToSave(this.world, this.#steps, this.server);
+    const name = await this.prompter.input(fileName, `${this.base.scenario.id}-by-hand.yaml`);
+    const scenario = await scenarioToSave(this.base, this.#steps, this.server);
     writeStderr(`${await this.#saver.save(name, scenario)}\n`);
   }
 

@@ -19,7 +19,7 @@ export interface SuiteFile {
   /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */
   readonly file: string;
   readonly path: string;
-  readonly places: LineIndex;
+  readonly lineIndex: LineIndex;
 }
 
 /** A case to play, or an invalid file with its ready-made result. */
@@ -68,7 +68,7 @@ function loadFileEntries(
     ];
   }
   const { path, name, text } = scenarioFile;
-  const places = new LineIndex(normalizeSource(text));
+  const lineIndex = new LineIndex(normalizeSource(text));
   const file = path === target ? displayPathOf(path) : name;
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'diagnostics') {
@@ -77,9 +77,9 @@ function loadFileEntries(
       .map(
         (diagnostic): Finding => ({
           code: 'diagnostic',
-          line: places.at(diagnostic.span.start).line,
+          line: lineIndex.at(diagnostic.span.start).line,
           text: `${diagnostic.code}: ${diagnosticSentence(diagnostic, lang)}`,
-          frame: spanFrame(places, diagnostic.span, limits.frameColumns),
+          frame: spanFrame(lineIndex, diagnostic.span, limits.frameColumns),
         }),
       );
     return [invalidEntry(file, path, ...findings)];
@@ -87,14 +87,14 @@ function loadFileEntries(
   const { scenario } = loaded;
   const other = fileById.get(scenario.id);
   if (other !== undefined) {
-    const line = places.text.split('\n').findIndex((each) => /^["']?id\b/.test(each)) + 1 || 1;
+    const line = lineIndex.text.split('\n').findIndex((each) => /^["']?id\b/.test(each)) + 1 || 1;
     const text = wordings[lang].suite.sameId(scenario.id, other);
-    return [invalidEntry(file, path, { code: 'same-id', line, text, frame: frameOf(places, line) })];
+    return [invalidEntry(file, path, { code: 'same-id', line, text, frame: frameOf(lineIndex, line) })];
   }
   fileById.set(scenario.id, file);
   const variantCase = variant === undefined ? null : caseOfVariant(scenario, variant);
   const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
-  const source = { file, path, places };
+  const source = { file, path, lineIndex };
   const inputs = [path, ...sqlFilesOf(scenario).map((name) => join(dirname(path), name))];
   return cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, inputs, source, suiteCase }));
 }
@@ -114,8 +114,8 @@ function invalidEntry(file: string, path: string, ...findings: Finding[]): Suite
 }
 
 /** A code frame of one numbered line. */
-export function frameOf(places: LineIndex, line: number): string[] {
-  return [` ${line} | ${blankUnsafe(places.line(line)).trimEnd()}`];
+export function frameOf(lineIndex: LineIndex, line: number): string[] {
+  return [` ${line} | ${blankUnsafe(lineIndex.line(line)).trimEnd()}`];
 }
 
 /** Makes a path inside the current folder relative. Other paths stay as the user wrote them. */

@@ -24,6 +24,7 @@ export function openSuiteOutputs(
   inputs: readonly string[],
   lang: Language,
 ): SuiteOutputs {
+  // CI commands are escaped per reporter instead, in `withEscapedCommands`.
   const standard = standardOutput(process.stdout, (text) => text);
   const opened: Output[] = [standard];
   const pairs = targets.map((target): [SuiteReporter, Output] => {

@@ -39,7 +39,7 @@ export function parseReporter(text: string, previous: readonly ReporterTarget[] 
   }
   const targets = [...previous, { reporter, file }];
   const onStdout = targets.filter((target) => target.file === null).map((target) => target.reporter);
-  // These two print independent lines and can share stdout. Each of the others prints one document.
+  // `default` and `github` print independent lines and can share stdout. Each of the others prints one document.
   const document = onStdout.find((each) => each !== 'default' && each !== 'github');
   if (document && onStdout.length > 1) {
     throw new InvalidArgumentError(words().usage.reportersShareStdout(onStdout, document));

@@ -97,8 +97,8 @@ async function runEntry(
   if (entry.kind === 'invalid') return entry.result;
   const { name, file, source, suiteCase } = entry;
   const snapshotFile = snapshotFileOf(source, name);
-  const frame = (line: number) => frameOf(source.places, line);
-  const options = { render: renderSnapshotAsync, place: snapshotFile, policy: policyOf(flags), repeat: flags.repeat };
+  const frame = (line: number) => frameOf(source.lineIndex, line);
+  const options = { render: renderSnapshotAsync, snapshotFile, policy: policyOf(flags), repeat: flags.repeat };
   try {
     const played = await playCase(suiteCase, server, options);
     return toCaseResult({ suiteCase, file, snapshot: snapshotFile.name, frame }, played, wordings[lang]);

@@ -141,9 +141,9 @@ class TriggerQueue {
       });
       this.#wake = null;
     }
-    const key = this.#pendingCommand;
+    const command = this.#pendingCommand;
     this.#pendingCommand = null;
-    if (key !== null) return key;
+    if (command !== null) return command;
     const changed = new Set(this.#changed);
     this.#changed.clear();
     return { changed };
