@@ -1,5 +1,4 @@
-import type { LocalText } from '../model/text.js';
-import { toOneLine } from '../model/text.js';
+import { type LocalText, toOneLine } from '../model/text.js';
 import type { QueryAnswered } from '../trace/store-event.js';
 import { addEvidence, type EvidenceTexts, type Invariant, newFindings, verdictOf } from './invariant.js';
 
@@ -13,7 +12,7 @@ export const customEvidence = {
 type Code = keyof typeof customEvidence;
 
 /** An invariant that a scenario defines as a query. The engine runs the query, and each returned row is a violation. */
-export interface CustomInvariantSpec {
+export interface CustomInvariantInfo {
   readonly name: string;
   readonly message: LocalText;
 }
@@ -23,7 +22,7 @@ interface State {
   last: QueryAnswered | null;
 }
 
-export function createCustomInvariant({ name, message }: CustomInvariantSpec): Invariant<State, Code> {
+export function createCustomInvariant({ name, message }: CustomInvariantInfo): Invariant<State, Code> {
   return {
     name,
     initial: () => ({ last: null }),

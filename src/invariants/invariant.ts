@@ -23,8 +23,11 @@ export interface Verdict<Code extends string = string> {
 }
 
 /**
- * The data that an invariant's fingerprint depends on when it handles an event: none, only the event, the event and the
- * current table rows, the event and the current Kafka logs, or all of them.
+ * The inputs that an invariant reads to update its fingerprint for an event:
+ * - `nothing`: the event cannot change the fingerprint.
+ * - `event`: only the event.
+ * - `rows`, `logs`: the event plus the current table rows, or plus the current Kafka logs.
+ * - `everything`: all of these.
  */
 export type Interest = 'nothing' | 'event' | 'rows' | 'logs' | 'everything';
 
@@ -56,11 +59,11 @@ export interface BuiltInInvariant<State, Code extends string> extends Invariant<
   readonly texts: InvariantTexts<Code>;
 }
 
-/** The texts for people. Snapshots and JSON traces use the frozen ones in `src/report/stored-words`. */
+/** The texts of reports and `explain`. Snapshots and JSON traces use the frozen ones in `src/report/stored-words`. */
 export interface InvariantTexts<Code extends string = string> {
   /** For `inbox-sim explain`. */
   readonly explanation: LocalText;
-  /** The id of a lesson that expects this invariant to be violated, in one of its variants at least. */
+  /** The id of a lesson that expects this invariant to be violated, in at least one variant. */
   readonly lesson: string;
   /** Why a run gave the invariant nothing to judge. */
   readonly notExercised: LocalText;

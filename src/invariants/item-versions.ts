@@ -55,7 +55,10 @@ export function interestInItems(event: TraceEvent): Interest {
   return event.kind === 'process' || event.kind === 'rows-committed' ? 'event' : 'nothing';
 }
 
-/** The values of all rows that contain `item`. At its first write, replicas and projections still have the old ones. */
+/**
+ * The values of all rows that contain `item`. Called at the item's first write, when replicas and projections still
+ * hold its initial value.
+ */
 function collectRowValues(item: string, { databases }: WorldState): SqlValue[] {
   const values = new Set<SqlValue>();
   for (const tables of databases.values()) {

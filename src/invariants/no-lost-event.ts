@@ -18,7 +18,7 @@ import { texts } from './no-lost-event-texts.js';
 type Code = keyof typeof texts.evidence;
 
 /** How an offset changed during the run. Each entry has its value at the end of a step. */
-type OffsetHistory = { readonly step: number; readonly from: number }[];
+type OffsetHistory = { readonly step: number; readonly offset: number }[];
 
 export interface State {
   /** The first offset that the group would still read, by group and partition. */
@@ -42,7 +42,7 @@ interface SourceRow {
   /** The step that last wrote or deleted the row. */
   readonly step: number;
   readonly exists: boolean;
-  /** The row is deleted or its table has `pendingColumns`. Unless it is pending, it then counts as published. */
+  /** Whether "not pending" means "published". True if the row is deleted or its table has `pendingColumns`. */
   readonly canCountAsPublished: boolean;
 }
 
@@ -75,16 +75,16 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
       case 'log-start-moved':
         appendOffset(state.logStarts, partitionKey('', event.topic, event.partition), {
           step: world.step,
-          from: event.offset,
+          offset: event.offset,
         });
-        trackReadOffsets(state, world, event.topic, event.partition);
+        trackAllGroups(state, world, event.topic, event.partition);
         break;
       case 'log-truncated':
         for (const [id, { topic, partition, offset }] of Object.entries(state.lastRecords)) {
           if (topic === event.topic && partition === event.partition && offset >= event.offset)
             state.truncatedAt[id] = world.step;
         }
-        trackReadOffsets(state, world, event.topic, event.partition);
+        trackAllGroups(state, world, event.topic, event.partition);
         break;
       case 'clock-advanced':
         for (const { name, topic, reset } of world.groups.values()) {
@@ -100,7 +100,7 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
       case 'record-appended': {
         const { topic, partition, offset } = event.record;
         if (event.event !== null) state.lastRecords[event.event] = { topic, partition, offset };
-        trackReadOffsets(state, world, topic, partition);
+        trackAllGroups(state, world, topic, partition);
         break;
       }
       case 'process': {
@@ -146,12 +146,12 @@ function nextReadOffsetOf(world: WorldState, group: GroupInfo, partition: number
 function trackReadOffset(state: State, world: WorldState, name: string | undefined, partition: number): void {
   const group = world.groups.get(name ?? '');
   if (!group) return;
-  const entry = { step: world.step, from: nextReadOffsetOf(world, group, partition) };
+  const entry = { step: world.step, offset: nextReadOffsetOf(world, group, partition) };
   appendOffset(state.readOffsets, partitionKey(group.name, group.topic, partition), entry);
 }
 
 /** A change to a partition can move the read offset of every group on its topic. */
-function trackReadOffsets(state: State, world: WorldState, topic: string, partition: number): void {
+function trackAllGroups(state: State, world: WorldState, topic: string, partition: number): void {
   for (const group of world.groups.values()) {
     if (group.topic === topic) trackReadOffset(state, world, group.name, partition);
   }
@@ -258,10 +258,11 @@ function explainLoss(
   const key = partitionKey(group.name, topic, partition);
   const history = state.readOffsets[key] ?? [];
   // The event was lost when the group last moved past the record or when the record was removed, whichever came first.
-  const before = history.findLastIndex(({ from }) => from <= offset);
-  const passedAt = history[before + 1]?.step;
-  const start = state.logStarts[partitionKey('', topic, partition)]?.find(({ from }) => from > offset)?.step;
-  const removedAt = world.recordsOf(event).length === 0 ? state.truncatedAt[event] : start;
+  const lastReachable = history.findLastIndex((entry) => entry.offset <= offset);
+  const passedAt = history[lastReachable + 1]?.step;
+  const logStarts = state.logStarts[partitionKey('', topic, partition)];
+  const deletedAt = logStarts?.find((entry) => entry.offset > offset)?.step;
+  const removedAt = world.recordsOf(event).length === 0 ? state.truncatedAt[event] : deletedAt;
   const args = {
     event,
     record: recordName({ topic, partition, offset }),

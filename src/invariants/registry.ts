@@ -1,10 +1,9 @@
-import type { InvariantName } from '../model/names.js';
-import { INVARIANTS } from '../model/names.js';
+import { INVARIANTS, type InvariantName } from '../model/names.js';
 import type { Language } from '../model/text.js';
 import type { TraceEvent } from '../trace/event.js';
 import { WorldState } from '../trace/world-state.js';
 import { contiguousCheckpoint } from './contiguous-checkpoint.js';
-import { type CustomInvariantSpec, createCustomInvariant, customEvidence } from './custom-invariant.js';
+import { type CustomInvariantInfo, createCustomInvariant, customEvidence } from './custom-invariant.js';
 import { drained } from './drained.js';
 import { effectOnce } from './effect-once.js';
 import { honestOutcome } from './honest-outcome.js';
@@ -72,7 +71,7 @@ export class InvariantMonitor {
   readonly world = new WorldState();
   readonly #folds: readonly { readonly invariant: Invariant<unknown, EvidenceCode>; readonly state: unknown }[];
 
-  constructor(invariants: readonly InvariantName[], custom: readonly CustomInvariantSpec[] = []) {
+  constructor(invariants: readonly InvariantName[], custom: readonly CustomInvariantInfo[] = []) {
     // The casts are safe: each state is passed only to the invariant that created it.
     const listed = Object.entries(builtIn).flatMap(([name, invariant]) =>
       (invariants as readonly string[]).includes(name) ? [invariant as Invariant<unknown, EvidenceCode>] : [],

@@ -65,8 +65,7 @@ export type ImpossibleFault =
   | 'noticed';
 
 /** Why a file that a scenario refers to cannot be used. */
-export const FILE_PROBLEMS = ['outside', 'missing', 'unreadable', 'too-large', 'not-text', 'not-available'] as const;
-export type FileProblem = (typeof FILE_PROBLEMS)[number];
+export type FileProblem = 'outside' | 'missing' | 'unreadable' | 'too-large' | 'not-text' | 'not-available';
 
 /** A prerequisite of a step that the actor does not have. */
 export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record';

@@ -1,30 +1,28 @@
 /** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/report/wording`. */
-export const NOT_SIMULATED = [
-  'batch-of-one',
-  'classic-protocol',
-  'compaction',
-  'default-only',
-  'fetching',
-  'network',
-  'no-client-code',
-  'no-deletion',
-  'no-files',
-  'no-influence',
-  'no-size-limit',
-  'of-topic',
-  'one-cluster',
-  'one-follower',
-  'one-topic',
-  'range-only',
-  'repeatable',
-  'round-robin',
-  'said-by-group',
-  'said-by-scenario',
-  'share-groups',
-  'transactions',
-  'uncompressed',
-] as const;
-export type NotSimulated = (typeof NOT_SIMULATED)[number];
+export type NotSimulated =
+  | 'batch-of-one'
+  | 'classic-protocol'
+  | 'compaction'
+  | 'default-only'
+  | 'fetching'
+  | 'network'
+  | 'no-client-code'
+  | 'no-deletion'
+  | 'no-files'
+  | 'no-influence'
+  | 'no-size-limit'
+  | 'of-topic'
+  | 'one-cluster'
+  | 'one-follower'
+  | 'one-topic'
+  | 'range-only'
+  | 'repeatable'
+  | 'round-robin'
+  | 'said-by-group'
+  | 'said-by-scenario'
+  | 'share-groups'
+  | 'transactions'
+  | 'uncompressed';
 
 /** Settings that contradict each other, by Kafka's rules. */
 export type SettingConflict =

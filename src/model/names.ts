@@ -1,5 +1,5 @@
 /** Requests to PostgreSQL. `sql` is any unnamed statement. */
-export const SQL_OPERATIONS = ['begin', 'commit', 'rollback', 'sql'] as const;
+const SQL_OPERATIONS = ['begin', 'commit', 'rollback', 'sql'] as const;
 
 /** A key of `Program.statements`. `& {}` keeps editor completion for the literal names in a union with this type. */
 export type StatementName = string & {};

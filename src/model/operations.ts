@@ -7,7 +7,7 @@ export interface OperationDescription {
   readonly done: LocalText;
   /** Completes "the server has: ...". Snapshots store the English text, so it never changes. */
   readonly serverHas: LocalText;
-  /** No unit of work begins with it: a step that sends it first continues a paused unit. */
+  /** Never the first operation of a unit of work. A step that starts with this operation resumes a paused unit. */
   readonly isFollowUp?: true;
 }
 

@@ -41,14 +41,14 @@ export function eventIdOf(value: string | null): string | null {
     const parsed: unknown = JSON.parse(value);
     if (typeof parsed !== 'object' || parsed === null) return null;
     const id = (parsed as Record<string, unknown>).event_id;
-    return typeof id === 'string' && isText(id) ? id : null;
+    return typeof id === 'string' && isWellFormedText(id) ? id : null;
   } catch {
     return null;
   }
 }
 
 /** Whether UTF-8 can encode the string. JSON allows lone surrogates, which a database cannot store. */
-export function isText(value: string): boolean {
+export function isWellFormedText(value: string): boolean {
   return !/\p{Surrogate}/u.test(value);
 }
 

@@ -40,7 +40,10 @@ export type RefusalCode = (typeof REFUSAL_CODES)[number];
  * sessions share one backend.
  */
 export const SERVER_ONLY: readonly RefusalCode[] = [
-  ...(['prepared-statement', 'cursor-with-hold', 'session-lock', 'sequence-memory'] as const),
+  'prepared-statement',
+  'cursor-with-hold',
+  'session-lock',
+  'sequence-memory',
 ];
 
 /** Why a statement cannot wait for a lock in the embedded PostgreSQL. */

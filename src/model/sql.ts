@@ -50,7 +50,7 @@ export interface RoleBinding {
   readonly table: string;
   readonly role: TableRole;
   readonly eventColumn: string;
-  /** A row waits for a relay while all these columns are NULL: one for "published", perhaps another for "parked". */
+  /** A row waits for a relay while all these columns, such as `published_at`, are NULL. */
   readonly pendingColumns?: readonly string[];
   /** The consumer group that writes the table, if several groups share the database. */
   readonly group?: string;

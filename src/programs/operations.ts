@@ -16,7 +16,7 @@ const descriptions = new Map<Operation, OperationDescription>([
   ...[...statements].map(([name, { kind, ...rest }]) => [name, { ...statementKinds[kind], ...rest }] as const),
 ]);
 
-/** The built-in operations with `names` after `begin`, where a transaction sends them. */
+/** Inserts the statement `names` into the list of built-in operations, between `begin` and `commit`. */
 function withStatements(names: readonly Operation[]): Operation[] {
   return BUILT_IN_OPERATIONS.flatMap((operation) => (operation === 'begin' ? [operation, ...names] : [operation]));
 }

@@ -7,10 +7,9 @@ import type { SchemaAddition, SchemaDefinition } from './schemas.js';
 
 /**
  * The ports that a program can declare. They decide which keys its processes have in a scenario: `database`, `group`
- * with the consumer settings, `topic` with the producer settings. The clock, effects and ids need no keys.
+ * with the consumer settings, `topic` with the producer settings. The other ports add no keys.
  */
-export const PORTS = ['database', 'consumer', 'producer', 'requests', 'changes', 'effects'] as const;
-export type PortName = (typeof PORTS)[number];
+export type PortName = 'database' | 'consumer' | 'producer' | 'requests' | 'changes' | 'effects';
 
 /** How a unit of work ended: it handled something, it found no work, or the program has stopped taking work. */
 export type UnitEnd = 'handled' | 'idle' | 'stopped';

@@ -77,9 +77,10 @@ export interface StepExpectation {
   readonly state: StateExpectation;
 }
 
-/** The invariants that a run is expected to violate. `own` applies to each variant that `byVariant` does not list. */
+/** The invariants that a run is expected to violate. */
 export interface ExpectedViolations {
   readonly line: number;
+  /** For each variant that `byVariant` does not list. */
   readonly own: readonly string[];
   readonly byVariant: Readonly<Record<string, readonly string[]>>;
 }
@@ -89,8 +90,10 @@ export function expectedViolationsFor(
   variant: string | undefined,
 ): readonly string[] {
   if (!violations) return [];
-  const { own, byVariant } = violations;
-  return (variant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined) ?? own;
+  const { byVariant } = violations;
+  return (
+    (variant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined) ?? violations.own
+  );
 }
 
 export const emptyStateExpectation: StateExpectation = {

@@ -12,6 +12,7 @@ export function maxSendsInUnit(spec: ProcessSpec, operation: Operation): number 
   const isSubscriber = consumer !== null && consumer.partitions === null;
   if (operation === 'join') return isSubscriber ? null : 0;
   if (isSubscriber && (operation === 'fetch' || operation === 'commit-offset')) return null;
+  // The settings may turn on auto-commit.
   if (operation === 'commit-offset' && consumer && Object.keys(consumer.config).length > 0) return null;
   const program = programOf(spec);
   const { variant } = resolveVariant(program, spec.variant, spec.knobs);

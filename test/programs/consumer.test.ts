@@ -3,7 +3,7 @@ import { present } from '../../src/base/assert.js';
 import type { Outcome } from '../../src/model/names.js';
 import {
   type ConsumerDesign,
-  consumeOnce,
+  consumeHistoryOnce,
   newConsumerMemory,
   type OnUnknown,
 } from '../../src/programs/history/consumer.js';
@@ -24,7 +24,7 @@ async function consume(
   const { ports, calls, conclusions } = fakePorts(script);
   const memory = newConsumerMemory();
   const ends: string[] = [];
-  for (let unit = 0; unit < units; unit++) ends.push(await consumeOnce(ports, memory, design, onUnknown));
+  for (let unit = 0; unit < units; unit++) ends.push(await consumeHistoryOnce(ports, memory, design, onUnknown));
   return { calls, conclusions, ends };
 }
 
@@ -301,9 +301,9 @@ describe('after unknown', () => {
   test('a new life reads again', async () => {
     const design = concluding(['unknown', 'applied']);
     const first = fakePorts({ fetches: [consumed(0)] });
-    await consumeOnce(first.ports, newConsumerMemory(), design, 'stop');
+    await consumeHistoryOnce(first.ports, newConsumerMemory(), design, 'stop');
     const second = fakePorts({ fetches: [consumed(0)] });
-    expect(await consumeOnce(second.ports, newConsumerMemory(), design, 'stop')).toBe('handled');
+    expect(await consumeHistoryOnce(second.ports, newConsumerMemory(), design, 'stop')).toBe('handled');
     expect(second.calls).toEqual(['fetch', 'conclude 0 applied', `commit-offset ${at(1)}`]);
   });
 });

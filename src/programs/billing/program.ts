@@ -19,7 +19,7 @@ const remembers = enumKnob(
   } satisfies Record<Deduplication, unknown>,
 );
 
-const offsets: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
+const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
 
 type BillingVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'exemptFrom' | 'knobs' | 'sends'>;
 
@@ -63,7 +63,7 @@ export const billing: Program = {
       claims: [],
       newMemory: newConsumerMemory,
       unit: (ports, memory, knobs) =>
-        consume(ports, memory, offsets, knobs['on-unknown'] as OnUnknown, (record) =>
+        consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, (record) =>
           chargeOnce(ports, record, knobs.remembers as Deduplication),
         ),
     }),

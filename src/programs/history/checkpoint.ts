@@ -7,7 +7,10 @@ export interface Checkpoint {
   from: number;
   /** The first unresolved offset, which is the highest offset that is safe to commit. */
   next: number;
-  /** The offset in the latest commit request, even a failed one. Initially equal to `from`. */
+  /**
+   * The consumer commits only when `next` exceeds this. It starts at `from`, and follows each commit request, even a
+   * failed one, and each forward jump that leaves no unresolved record behind.
+   */
   sent: number;
   /** Offsets above `next` that are resolved and wait for earlier ones. */
   readonly resolved: Record<number, true>;

@@ -34,13 +34,13 @@ export function newConsumerMemory(): ConsumerMemory {
 }
 
 /** One unit of work of the History consumer. */
-export function consumeOnce(
+export function consumeHistoryOnce(
   ports: ConsumerPorts,
   memory: ConsumerMemory,
   design: ConsumerDesign,
   onUnknown: OnUnknown,
 ): Promise<UnitEnd> {
-  return consume(ports, memory, design, onUnknown, (record) => handle(ports, record, design));
+  return consume(ports, memory, design, onUnknown, (record) => decodeAndHandle(ports, record, design));
 }
 
 /**
@@ -89,7 +89,11 @@ async function fetchNext(ports: Pick<Ports, 'consumer'>): Promise<ConsumedRecord
   }
 }
 
-async function handle(ports: ConsumerPorts, record: ConsumedRecord, design: ConsumerDesign): Promise<HandlerResult> {
+async function decodeAndHandle(
+  ports: ConsumerPorts,
+  record: ConsumedRecord,
+  design: ConsumerDesign,
+): Promise<HandlerResult> {
   let event: HistoryEvent;
   try {
     event = decodeHistoryEvent(record.value);

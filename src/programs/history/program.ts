@@ -1,6 +1,6 @@
 import { enumKnob } from '../knob.js';
 import { asVariant, type Program } from '../program.js';
-import { type ConsumerMemory, consumeOnce, newConsumerMemory, type OnUnknown } from './consumer.js';
+import { type ConsumerMemory, consumeHistoryOnce, newConsumerMemory, type OnUnknown } from './consumer.js';
 import { historyVariants } from './variants.js';
 
 export const onUnknown = enumKnob(
@@ -36,7 +36,7 @@ export const history: Program = {
     asVariant<ConsumerMemory>({
       ...variant,
       newMemory: newConsumerMemory,
-      unit: (ports, memory, knobs) => consumeOnce(ports, memory, design, knobs['on-unknown'] as OnUnknown),
+      unit: (ports, memory, knobs) => consumeHistoryOnce(ports, memory, design, knobs['on-unknown'] as OnUnknown),
     }),
   ),
 };

@@ -1,4 +1,4 @@
-import { isText } from '../../model/record.js';
+import { isWellFormedText } from '../../model/record.js';
 import type { SqlClient } from '../ports.js';
 
 /** A change of a ticket's status. */
@@ -49,7 +49,7 @@ export function decodeHistoryEvent(value: string | null): HistoryEvent {
   }
   const field = (name: string): string => {
     const found = (payload as Record<string, unknown>)[name];
-    if (typeof found !== 'string' || !isText(found)) throw new Error(`the value has no text "${name}"`);
+    if (typeof found !== 'string' || !isWellFormedText(found)) throw new Error(`the value has no text "${name}"`);
     return found;
   };
   return {

@@ -20,7 +20,7 @@ import {
 } from './handlers.js';
 import { decodeOrderPlaced, sqlInventoryRepository } from './repository.js';
 
-const offsets: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
+const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
 
 interface InventoryVariant extends Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'schema' | 'sends'> {
   readonly handle: Handler;
@@ -90,7 +90,7 @@ const variants: readonly InventoryVariant[] = [
   },
 ];
 
-async function handle(sql: SqlClient, record: ConsumedRecord, handler: Handler): Promise<HandlerResult> {
+async function decodeAndHandle(sql: SqlClient, record: ConsumedRecord, handler: Handler): Promise<HandlerResult> {
   try {
     return await handler(sqlInventoryRepository(sql), decodeOrderPlaced(record.value));
   } catch (error) {
@@ -119,8 +119,8 @@ export const inventory: Program = {
       claims: [],
       newMemory: newConsumerMemory,
       unit: (ports, memory, knobs) =>
-        consume(ports, memory, offsets, knobs['on-unknown'] as OnUnknown, (record) =>
-          handle(ports.sql, record, handler),
+        consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, (record) =>
+          decodeAndHandle(ports.sql, record, handler),
         ),
     }),
   ),

@@ -1,4 +1,4 @@
-import { eventIdOf, isText } from '../../model/record.js';
+import { eventIdOf, isWellFormedText } from '../../model/record.js';
 import { rowCountOf } from '../../model/sql.js';
 import type { SqlClient } from '../ports.js';
 
@@ -56,7 +56,8 @@ export function decodeOrderPlaced(value: string | null): OrderPlaced {
   const eventId = eventIdOf(value);
   if (eventId === null) throw new Error('the value has no text "event_id"');
   const { product_id: productId, quantity } = JSON.parse(value ?? '') as Record<string, unknown>;
-  if (typeof productId !== 'string' || !isText(productId)) throw new Error('the value has no text "product_id"');
+  if (typeof productId !== 'string' || !isWellFormedText(productId))
+    throw new Error('the value has no text "product_id"');
   if (typeof quantity !== 'number' || !Number.isSafeInteger(quantity) || quantity < 1) {
     throw new Error('the value has no whole number "quantity" above 0');
   }

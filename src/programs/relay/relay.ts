@@ -10,7 +10,7 @@ export type MarkTiming = 'after-ack' | 'before-send' | 'on-enqueue';
 export interface RelayDesign {
   /** Null if the relay streams from a replication slot instead. */
   readonly polling: PollingStrategy | null;
-  /** The maximum number of rows per poll. */
+  /** The maximum number of rows per poll, or per read from the slot. */
   readonly batch: number;
   /** The pause between polls, in milliseconds. */
   readonly interval: number;

@@ -22,7 +22,7 @@ export interface BaseScenario {
   /** Replaces each incorrect variant with its program's default. */
   readonly useCorrectVariants?: boolean;
   /**
-   * Keeps group subscriptions, intervals, and the faults and texts of steps. Otherwise they are removed, so that
+   * Keeps group subscriptions, intervals, and the faults and texts of steps. If false, they are removed, so that
    * participants can act in any order while no time passes.
    */
   readonly asWritten?: boolean;
@@ -50,41 +50,41 @@ export const guestName = 'guest';
 
 const noComments = { comment: null, commentBefore: null };
 
-const worldKeys = ['databases', 'topics', 'broker', 'events', 'groups', 'processes', 'actors', 'invariants'] as const;
+const setupKeys = ['databases', 'topics', 'broker', 'events', 'groups', 'processes', 'actors', 'invariants'] as const;
 
 /**
  * Generates the YAML of a scenario from an existing setup and new steps. Edits the author's YAML nodes instead of
  * serializing the `Scenario`, so that the setup keeps its style and comments.
  */
-export function generateScenarioYaml(world: BaseScenario, script: ScenarioScript): string {
-  const { contents } = present(parseYaml(normalizeSource(world.source)).document, 'document');
+export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript): string {
+  const { contents } = present(parseYaml(normalizeSource(base.source)).document, 'document');
   const root = mapOf(contents);
-  const branch = mapOf(mapOf(root.get('branches')).get(world.branch ?? ''));
+  const branch = mapOf(mapOf(root.get('branches')).get(base.branch ?? ''));
   const document = new Document<Node>({});
   const result = new YAMLMap();
   const put = (key: string, value: unknown) => result.set(document.createNode(key), value);
   put('id', script.id);
   put('title', document.createNode(script.title));
   if (script.teaches) put('teaches', document.createNode(script.teaches));
-  if (world.guest !== undefined || world.guestGroup !== undefined) {
+  if (base.guest !== undefined || base.guestGroup !== undefined) {
     const actors = mapOf(root.get('actors'));
-    actors.set(guestName, document.createNode({ database: world.guest, group: world.guestGroup }));
+    actors.set(guestName, document.createNode({ database: base.guest, group: base.guestGroup }));
     root.set('actors', actors);
   }
-  for (const key of worldKeys) {
+  for (const key of setupKeys) {
     const node =
       key === 'invariants'
-        ? mergeInvariants(root, branch, script.without[key] ?? [], document, world.asWritten)
+        ? mergeInvariants(root, branch, script.without[key] ?? [], document, base.asWritten)
         : root.get(key, true);
     if (isMap(node)) for (const name of script.without[key] ?? []) node.delete(name);
-    if (key === 'databases') inlineFiles(mapOf(node), world.scenario);
+    if (key === 'databases') inlineFiles(mapOf(node), base.scenario);
     if (key === 'groups') overrideGroups(mapOf(node), mapOf(branch.get('groups')));
-    if (key === 'processes') setProcesses(mapOf(node), world, script.without.processes ?? [], document);
+    if (key === 'processes') setProcesses(mapOf(node), base, script.without.processes ?? [], document);
     if (isSeq(node) || (isMap(node) && node.items.length > 0)) put(key, node);
   }
   const originalSteps = [...itemsOf(root.get('steps')), ...itemsOf(branch.get('steps'))];
   const steps = new YAMLSeq();
-  steps.items = script.steps.map((step) => stepNode(step, originalSteps, document, world.asWritten));
+  steps.items = script.steps.map((step) => stepNode(step, originalSteps, document, base.asWritten));
   put('steps', steps);
   const end = document.createNode({}) as YAMLMap;
   for (const [key, value] of Object.entries(script.end)) end.set(key, endNode(value, document));

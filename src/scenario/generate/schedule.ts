@@ -2,7 +2,7 @@ import type { Fault } from '../../model/fault.js';
 import type { Operation, Outcome } from '../../model/names.js';
 import type { Request } from '../../programs/ports.js';
 
-/** The nth operation of a name within a step, counting from 1. */
+/** The nth time that a step sends `operation`, counting from 1. */
 export interface OperationOccurrence {
   readonly operation: Operation;
   readonly occurrence: number;

@@ -79,13 +79,14 @@ function faultsNode(faults: readonly ScheduledFault[]): object {
 }
 
 function faultForm({ fault, occurrence }: ScheduledFault): string | object {
-  const place = occurrence === 1 ? {} : { occurrence };
-  if (fault.kind === 'error') return { error: fault.code, ...place };
+  const occurrenceField = occurrence === 1 ? {} : { occurrence };
+  if (fault.kind === 'error') return { error: fault.code, ...occurrenceField };
   if (fault.kind === 'delay' || fault.kind === 'late-reply')
-    return { [fault.kind]: arrivalText(fault.until), ...place };
-  if ('connection' in fault) return { ...fault, ...place };
-  if ('noticed' in fault && fault.noticed) return { kind: fault.kind, noticed: arrivalText(fault.noticed), ...place };
-  return occurrence === 1 ? fault.kind : { kind: fault.kind, ...place };
+    return { [fault.kind]: arrivalText(fault.until), ...occurrenceField };
+  if ('connection' in fault) return { ...fault, ...occurrenceField };
+  if ('noticed' in fault && fault.noticed)
+    return { kind: fault.kind, noticed: arrivalText(fault.noticed), ...occurrenceField };
+  return occurrence === 1 ? fault.kind : { kind: fault.kind, ...occurrenceField };
 }
 
 function arrivalText(arrival: Arrival): string {

@@ -1,7 +1,6 @@
 import { isScalar } from 'yaml';
 import { entries } from '../yaml/collections.js';
-import type { Located } from '../yaml/reader.js';
-import { sourceOf, spanOf } from '../yaml/reader.js';
+import { type Located, sourceOf, spanOf } from '../yaml/reader.js';
 import { matching, type Rule } from '../yaml/rules.js';
 
 /** A setting's value as text. `linkConfig` parses it, because its type depends on the setting. */

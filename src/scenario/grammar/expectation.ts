@@ -4,7 +4,7 @@ import type { Span } from '../../model/diagnostic.js';
 import { OUTCOMES } from '../../model/names.js';
 import { entries, list, listOr, located, mapping, oneOrMore, optional, scalarOr } from '../yaml/collections.js';
 import { spanOf } from '../yaml/reader.js';
-import { integer, matching, oneOf, type Rule, sqlValue, text } from '../yaml/rules.js';
+import { integer, matching, oneOf, type Read, type Rule, sqlValue, text } from '../yaml/rules.js';
 import { databaseName, name, numberOrNone, partition, partitionKey, topicName } from './names.js';
 
 const seedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
@@ -66,20 +66,20 @@ const violatedByVariant = entries(name, violated);
 
 /** A list of invariants, or one list per variant. */
 export const violates: Rule<{
-  readonly span: { readonly start: number; readonly end: number };
-  readonly own: NonNullable<ReturnType<typeof violated.read>> | undefined;
-  readonly byVariant: NonNullable<ReturnType<typeof violatedByVariant.read>>;
+  readonly span: Span;
+  readonly forAllVariants: Read<typeof violated> | undefined;
+  readonly byVariant: Read<typeof violatedByVariant>;
 }> = {
   expects: 'violates',
   schema: { oneOf: [violated.schema, violatedByVariant.schema] },
   read: (node, reader) => {
     const span = spanOf(node);
     if (isSeq(node)) {
-      const own = violated.read(node, reader);
-      return own && { span, own, byVariant: [] };
+      const forAllVariants = violated.read(node, reader);
+      return forAllVariants && { span, forAllVariants, byVariant: [] };
     }
     const byVariant = violatedByVariant.read(node, reader);
-    return byVariant && { span, own: undefined, byVariant };
+    return byVariant && { span, forAllVariants: undefined, byVariant };
   },
 };
 

@@ -2,7 +2,7 @@ import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import { limits } from '../../base/limits.js';
 import { parseDuration } from '../../base/time.js';
 import { injectableErrors } from '../../kafka/errors.js';
-import type { ImpossibleFault } from '../../model/diagnostic.js';
+import type { ImpossibleFault, Span } from '../../model/diagnostic.js';
 import { type Arrival, FAULT_KINDS, type Fault, type FaultKind } from '../../model/fault.js';
 import { KAFKA_OPERATIONS, type KafkaOperation, type Operation, SLOT_OPERATIONS } from '../../model/names.js';
 import { closesSession } from '../../model/sql.js';
@@ -10,7 +10,7 @@ import { allOperations } from '../../programs/operations.js';
 import type { PlannedFault } from '../scenario.js';
 import { mapping, optional } from '../yaml/collections.js';
 import { type Located, pairsOf, type Reader, spanOf, valueNode } from '../yaml/reader.js';
-import { integer, type JsonSchema, oneOf, text } from '../yaml/rules.js';
+import { integer, type JsonSchema, oneOf, type Read, text } from '../yaml/rules.js';
 
 /** These kinds are keys of the long form, such as `{delay: 5s}`. Every other kind is a plain word. */
 const takesValue = (kind: FaultKind) => kind === 'error' || kind === 'delay' || kind === 'late-reply';
@@ -63,9 +63,12 @@ export interface FaultContext {
  */
 export function readFaults(node: Node, context: FaultContext, reader: Reader): PlannedFault[] {
   const [first] = pairsOf(node);
-  const short = isScalar(node) || (isScalar(first?.key) && Object.hasOwn(longForm.fields, String(first.key.value)));
-  if (short && context.defaultOperation !== null)
-    return readFault(node, context.defaultOperation, context, reader) ?? [];
+  const omitsOperation =
+    isScalar(node) || (isScalar(first?.key) && Object.hasOwn(longForm.fields, String(first.key.value)));
+  if (omitsOperation && context.defaultOperation !== null) {
+    const fault = readFault(node, context.defaultOperation, context, reader);
+    return fault ? [fault] : [];
+  }
   if (!isMap(node)) {
     reader.wrongType(node, 'faults-by-operation');
     return [];
@@ -98,12 +101,7 @@ function readOccurrences(value: Node, operation: Operation, context: FaultContex
   return faults;
 }
 
-function readFault(
-  node: Node,
-  operation: Operation,
-  context: FaultContext,
-  reader: Reader,
-): PlannedFault[] | undefined {
+function readFault(node: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault | undefined {
   const line = reader.lineAt(spanOf(node).start);
   if (isScalar(node)) {
     const kind = oneOf('fault', FAULT_KINDS).read(node, reader);
@@ -126,7 +124,7 @@ function readFault(
   return fault && checkPossible({ line, operation, fault, occurrence: form.occurrence?.value ?? 1 }, form.span, reader);
 }
 
-type LongForm = NonNullable<ReturnType<typeof longForm.read>>;
+type LongForm = Read<typeof longForm>;
 
 function readLongForm(form: LongForm, context: FaultContext, reader: Reader): Fault | undefined {
   const given = [form.kind, form.error, form.delay, form['late-reply']].filter((part) => part !== undefined);
@@ -160,13 +158,9 @@ function readArrival(name: Located<string>, context: FaultContext, reader: Reade
 }
 
 /** Reports a fault that cannot hit its operation. */
-function checkPossible(
-  planned: PlannedFault,
-  span: Located<unknown>['span'],
-  reader: Reader,
-): PlannedFault[] | undefined {
+function checkPossible(planned: PlannedFault, span: Span, reader: Reader): PlannedFault | undefined {
   const reason = whyImpossible(planned.operation, planned.fault);
-  if (reason === null) return [planned];
+  if (reason === null) return planned;
   return reader.report('impossible-fault', span, {
     operation: planned.operation,
     fault: planned.fault.kind,

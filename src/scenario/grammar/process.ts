@@ -5,8 +5,7 @@ import type { PortName, Program } from '../../programs/program.js';
 import { programs } from '../../programs/registry.js';
 import { type Entry, type Field, list, mapping, optional, required } from '../yaml/collections.js';
 import { type Located, pairsOf, sourceOf } from '../yaml/reader.js';
-import type { Read } from '../yaml/rules.js';
-import { described, duration, integer, oneOf, type Rule, trueOrFalse } from '../yaml/rules.js';
+import { described, duration, integer, oneOf, type Read, type Rule, trueOrFalse } from '../yaml/rules.js';
 import { config } from './config.js';
 import { databaseName, name, partition, topicName } from './names.js';
 

@@ -7,7 +7,7 @@ import type { ReadScenario } from '../grammar/scenario.js';
 import type { DatabaseSpec, SchemaSource } from '../setup.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import { linkRows } from './rows.js';
-import { schemaTables } from './statement.js';
+import { linkSchemaTables } from './statement.js';
 import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
 /** Reads a file by its path relative to the scenario. */
@@ -43,7 +43,10 @@ export function linkDatabases(
     const { name, replica } = spec;
     const hasReplica = replicas.some((each) => each.spec.replica?.of === name);
     return {
-      ...{ name, tables, isReplica: replica !== null, hasWalPosition: replica !== null || hasReplica },
+      name,
+      tables,
+      isReplica: replica !== null,
+      hasWalPosition: replica !== null || hasReplica,
       usesPublicSchema: spec.schema.kind === 'own' && mentionsPublic(spec.schema.sql),
     };
   });
@@ -113,7 +116,10 @@ function linkReplica(
     tables: primary.tables,
     spec: {
       ...primary.spec,
-      ...{ name: name.value, line: reader.lineOf(name), bindings: [], rows: [] },
+      name: name.value,
+      line: reader.lineOf(name),
+      bindings: [],
+      rows: [],
       replica: { of: of.value, lagMilliseconds },
     },
   };
@@ -138,7 +144,7 @@ function linkSchema(schema: Located<string>, readFile: ReadFile, reader: Reader)
 function linkTables(schema: SchemaSource | undefined, at: Located<string>, reader: Reader): readonly string[] | null {
   if (!schema) return null;
   if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];
-  return schemaTables({ value: adaptDefinition(schema.sql), span: at.span }, schema.from, reader);
+  return linkSchemaTables({ value: adaptDefinition(schema.sql), span: at.span }, schema.from, reader);
 }
 
 function linkRoles(

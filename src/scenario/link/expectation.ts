@@ -157,8 +157,8 @@ function linkViolations(read: NonNullable<ReadState['violates']>, symbols: Symbo
   const scenarioVariant = symbols.processes[0]?.variant;
   return {
     line: symbols.reader.lineAt(read.span.start),
-    own: read.own
-      ? linkNames(read.own)
+    own: read.forAllVariants
+      ? linkNames(read.forAllVariants)
       : ((scenarioVariant === undefined ? undefined : byVariant.get(scenarioVariant)) ?? []),
     byVariant: Object.fromEntries(byVariant),
   };

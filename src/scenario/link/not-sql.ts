@@ -26,9 +26,8 @@ export function reportOperationAsSql(actor: string, text: Located<string>, reade
 }
 
 function findCorrection(text: string): Correction | null {
-  const [, first = '', rest = ''] = /^([a-z]+(?:-[a-z]+)?)(?![\w-])[\s:]*([\s\S]*?)[\s;]*$/i.exec(text) ?? [];
-  const word = first.toLowerCase();
-  const found = first;
+  const [, found = '', rest = ''] = /^([a-z]+(?:-[a-z]+)?)(?![\w-])[\s:]*([\s\S]*?)[\s;]*$/i.exec(text) ?? [];
+  const word = found.toLowerCase();
   const committed = /^offsets?\s*(\S*)$/i.exec(rest);
   if (word === 'commit' && committed) return { found: text, right: `{commit-offset: ${committed[1] || '...'}}` };
   const next = /^[a-z_]\w*/i.exec(rest)?.[0];

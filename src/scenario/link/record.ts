@@ -36,18 +36,14 @@ export function linkRecord(written: Read<typeof sentRecord>, context: ActorConte
   ]) {
     if (part) context.checkReferences(part.template, part.span);
   }
-  const to = written.partition;
-  if (to?.template && !checkPartition(to.template, topic, to.span, symbols)) return undefined;
+  const { partition } = written;
+  if (partition?.template && !checkPartition(partition.template, topic, partition.span, symbols)) return undefined;
   if (written.value) checkPayload(written.value.payload, written.value.span, context);
   const literal = (value: string | null): ValueTemplate => (value === null ? null : [value]);
   return {
     event: event?.name ?? null,
     topic,
-    partition: written.partition
-      ? written.partition.template
-      : event?.partition == null
-        ? null
-        : [String(event.partition)],
+    partition: partition ? partition.template : literal(event?.partition?.toString() ?? null),
     key: written.key ? written.key.template : literal(event?.key ?? null),
     value: written.value ? written.value.payload : literal(event?.value ?? null),
     headers: written.headers
@@ -63,7 +59,7 @@ function checkPayload(payload: Payload, span: Span, context: ActorContext): void
   for (const part of parts) if (typeof part !== 'string') context.checkReferences(part.template, span);
 }
 
-/** False for a literal that is not a number of this form. An expression is checked at run time. */
+/** A literal must match `form`. A template with expressions always passes, and is checked at run time. */
 export function canBeNumber(template: Template, form = unsignedInteger): boolean {
   const [only, ...others] = template;
   return others.length > 0 || typeof only !== 'string' || form.test(only);

@@ -1,3 +1,4 @@
+import type { Span } from '../../model/diagnostic.js';
 import { tablesOf } from '../../postgres/sql/defined-tables.js';
 import type { Token } from '../../postgres/sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
@@ -43,7 +44,7 @@ export function linkRows(
 }
 
 /** PostgreSQL rejects extra values, but silently fills missing ones with NULL. */
-function checkMissing(omitted: readonly Column[], span: Located<string>['span'], reader: Reader): void {
+function checkMissing(omitted: readonly Column[], span: Span, reader: Reader): void {
   const missing = omitted.filter(({ hasDefault }) => !hasDefault).map(({ name }) => name);
   if (missing.length > 0) reader.wrongValue(span, { is: 'value-for-columns', columns: missing });
 }

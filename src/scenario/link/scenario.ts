@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js';
+import type { Span } from '../../model/diagnostic.js';
 import { INVARIANTS, type InvariantName, RESERVED_WORDS, type ResetPolicy } from '../../model/names.js';
 import type { Headers } from '../../model/record.js';
 import { withoutPublic } from '../../postgres/sql/adapted-sql.js';
@@ -6,7 +7,7 @@ import { isQuery } from '../../postgres/sql/statement.js';
 import { emptyStateExpectation } from '../expectation.js';
 import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
-import { constantPayload } from '../grammar/values.js';
+import { constantPayload, type Payload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import type { ActorSpec, CustomInvariantSpec, EventSpec, GroupSpec } from '../setup.js';
 import { type Entry, toLocalText } from '../yaml/collections.js';
@@ -84,10 +85,7 @@ export class Linker {
     const { read, symbols } = this;
     const end = branch.end ?? read.end;
     const groups = this.#overrideGroups(branch.groups ?? []);
-    const { invariants, ownInvariants } = this.#linkInvariants([
-      ...(read.invariants ?? []),
-      ...(branch.invariants ?? []),
-    ]);
+    const invariants = this.#linkInvariants([...(read.invariants ?? []), ...(branch.invariants ?? [])]);
     // Partitions added in one branch must not carry over to the next.
     symbols.forgetAddedPartitions();
     const steps = new StepLinker(symbols).link([...(read.steps ?? []), ...(branch.steps ?? [])]);
@@ -95,8 +93,7 @@ export class Linker {
       name,
       title: branch.title ? toLocalText(branch.title) : null,
       groups,
-      invariants,
-      ownInvariants,
+      ...invariants,
       steps,
       end: end ? linkState(end, symbols) : emptyStateExpectation,
     };
@@ -120,31 +117,28 @@ export class Linker {
     const { symbols, reader } = this;
     const topic = symbols.topic(value.topic);
     if (!topic) return reader.markBroken(name.value);
-    const constant = (template: ReturnType<typeof constantPayload>, at: Located<unknown>['span']) => {
-      if (template === undefined) reader.report('wrong-expression', at, { found: '${...}', why: 'event' });
-      return template ?? null;
+    const requireConstant = (payload: Payload, span: Span) => {
+      const constant = constantPayload(payload);
+      if (constant === undefined) reader.report('wrong-expression', span, { found: '${...}', why: 'event' });
+      return constant ?? null;
     };
-    const partition = value.partition
-      ? constant(constantPayload(value.partition.template), value.partition.span)
-      : null;
+    const partition = value.partition ? requireConstant(value.partition.template, value.partition.span) : null;
     const number = partition === null ? null : Number(partition);
     if (number !== null && value.partition) {
       if (!unsignedInteger.test(partition ?? ''))
         reader.wrongValue(value.partition.span, 'partition-number', partition ?? '');
       else symbols.checkPartition({ value: number, span: value.partition.span }, topic.name);
     }
-    const text = constant(constantPayload(value.value.payload), value.value.span);
+    const text = requireConstant(value.value.payload, value.value.span);
     return {
       name: name.value,
       topic: topic.name,
       partition: number,
-      key: value.key ? constant(constantPayload(value.key.template), value.key.span) : null,
+      key: value.key ? requireConstant(value.key.template, value.key.span) : null,
       value: text,
       headers: (value.headers ?? []).flatMap(
         (header): Headers =>
-          header.map(
-            (entry) => [entry.name.value, constant(constantPayload(entry.value.template), entry.value.span)] as const,
-          ),
+          header.map((entry) => [entry.name.value, requireConstant(entry.value.template, entry.value.span)] as const),
       ),
       timestamp: value.timestamp ? Date.parse(value.timestamp.value) : null,
     };
@@ -187,25 +181,25 @@ export class Linker {
     const { symbols, reader } = this;
     const before = reader.diagnostics.length;
     const invariants: InvariantName[] = [];
-    const ownInvariants: CustomInvariantSpec[] = [];
+    const customInvariants: CustomInvariantSpec[] = [];
     for (const item of read) {
       const name = 'sql' in item ? item.name : item;
-      if ([...invariants, ...ownInvariants.map((custom) => custom.name)].includes(name.value)) {
+      if ([...invariants, ...customInvariants.map((custom) => custom.name)].includes(name.value)) {
         reader.report('duplicate-name', name.span, { what: 'invariant', name: name.value });
         continue;
       }
       if ('sql' in item) {
         const custom = this.#linkCustomInvariant(item);
-        if (custom) ownInvariants.push(custom);
+        if (custom) customInvariants.push(custom);
         continue;
       }
       const builtIn = INVARIANTS.find((name) => name === item.value);
       if (builtIn) invariants.push(builtIn);
       else reader.unknownName('invariant', item, INVARIANTS);
     }
-    symbols.invariants = [...invariants, ...ownInvariants.map(({ name }) => name)];
+    symbols.invariants = [...invariants, ...customInvariants.map(({ name }) => name)];
     symbols.invariantsAreValid = reader.diagnostics.length === before;
-    return { invariants, ownInvariants };
+    return { invariants, ownInvariants: customInvariants };
   }
 
   #linkCustomInvariant(item: Exclude<ReadInvariant, Located<string>>): CustomInvariantSpec | undefined {

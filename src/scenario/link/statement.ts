@@ -1,3 +1,4 @@
+import type { Span } from '../../model/diagnostic.js';
 import type { SqlOperation } from '../../model/names.js';
 import { SERVER_ONLY } from '../../model/refusal.js';
 import { withoutPublic } from '../../postgres/sql/adapted-sql.js';
@@ -22,7 +23,7 @@ export interface Statement {
  * Reports unsupported SQL in a schema and returns its table names, or null if only running it would reveal them. `file`
  * is the schema's file name; null for inline SQL.
  */
-export function schemaTables(
+export function linkSchemaTables(
   definition: Located<string>,
   file: string | null,
   reader: Reader,
@@ -77,7 +78,7 @@ export function adaptStatement(statement: Statement, usesPublicSchema = false): 
   return usesPublicSchema ? { ...statement, text: withoutPublic(statement.text) } : statement;
 }
 
-/** Reports each `$n` without a value. Expressions are numbered after `params`, so it could silently refer to one. */
+/** Reports each `$n` that is not in `params`. It could otherwise silently get the value of a `${...}` expression. */
 function checkParameters(
   source: Located<string>,
   { length }: readonly ValueTemplate[],
@@ -108,25 +109,26 @@ function bindExpressions(
     if (kind === 'expression') {
       const parsed = parseTemplate(piece);
       if (parsed.kind === 'template') parameters.push(parsed.template);
-      else
-        isValid =
-          reader.report('wrong-expression', reader.spanWithin(source, { start, end }), {
-            found: piece,
-            why: 'syntax',
-          }) ?? false;
+      else {
+        reader.report('wrong-expression', reader.spanWithin(source, { start, end }), {
+          found: piece,
+          why: 'syntax',
+        });
+        isValid = false;
+      }
       text += `${source.value.slice(copied, start)}$${parameters.length}`;
       copied = end;
     } else if (kind === 'other' && source.value.startsWith('${', start)) {
       // An unclosed `${` would reach PostgreSQL as it is.
       const found = source.value.slice(start).split(/\s/, 1)[0] ?? '';
-      isValid =
-        reader.report('wrong-expression', reader.spanWithin(source, { start, end: start + found.length }), {
-          found,
-          why: 'syntax',
-        }) ?? false;
+      reader.report('wrong-expression', reader.spanWithin(source, { start, end: start + found.length }), {
+        found,
+        why: 'syntax',
+      });
+      isValid = false;
     } else if ((kind === 'string' || kind === 'dollar-string' || kind === 'identifier') && /\$\{[^}]*\}/.test(piece)) {
-      isValid =
-        reader.report('quoted-expression', reader.spanWithin(source, { start, end }), { found: piece }) ?? false;
+      reader.report('quoted-expression', reader.spanWithin(source, { start, end }), { found: piece });
+      isValid = false;
     }
   }
   text += source.value.slice(copied);
@@ -145,7 +147,7 @@ function reportRefusal(
   return reader.report('refused-statement', span, { why: code, words, place, ...(file === null ? {} : { file }) });
 }
 
-function reportUnrepeatable(source: Located<string>, span: Located<string>['span'], reader: Reader): void {
+function reportUnrepeatable(source: Located<string>, span: Span, reader: Reader): void {
   if (reader.isAtLimit('wall-clock')) return;
   reader.report('wall-clock', reader.spanWithin(source, span), { word: source.value.slice(span.start, span.end) });
 }

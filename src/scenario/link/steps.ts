@@ -11,8 +11,7 @@ import {
 } from '../../model/names.js';
 import { parseSessionName } from '../../model/session-name.js';
 import { type FaultContext, readFaults } from '../grammar/fault.js';
-import type { ReadStep } from '../grammar/step.js';
-import { operationWords, type ReadAction } from '../grammar/step.js';
+import { operationWords, type ReadAction, type ReadStep } from '../grammar/step.js';
 import type { Conclusion, Step } from '../scenario.js';
 import { actorWord, type StepAction, stepWord, worldWord } from '../steps/registry.js';
 import { type LinkContext, RESTRICTED_MODIFIERS, RESULT_KEYS, type RestrictedModifier } from '../steps/word.js';

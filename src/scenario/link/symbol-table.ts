@@ -32,7 +32,7 @@ export class SymbolTable {
   invariants: readonly string[] = [];
   /** False if the list of invariants has an error. Any invariant name is then accepted, to avoid follow-up errors. */
   invariantsAreValid = true;
-  readonly #partitionsAdded = new Map<string, number>();
+  readonly #raisedPartitionCounts = new Map<string, number>();
 
   constructor(readonly reader: Reader) {}
 
@@ -107,15 +107,15 @@ export class SymbolTable {
 
   /** Raises the topic's partition count to `partitions` for the rest of the branch. */
   addPartitions(topic: string, partitions: number): void {
-    this.#partitionsAdded.set(topic, Math.max(partitions, this.partitionCount(topic)));
+    this.#raisedPartitionCounts.set(topic, Math.max(partitions, this.partitionCount(topic)));
   }
 
   forgetAddedPartitions(): void {
-    this.#partitionsAdded.clear();
+    this.#raisedPartitionCounts.clear();
   }
 
   partitionCount(topic: string): number {
-    return this.#partitionsAdded.get(topic) ?? findByName(this.topics, topic)?.partitions ?? 0;
+    return this.#raisedPartitionCounts.get(topic) ?? findByName(this.topics, topic)?.partitions ?? 0;
   }
 
   checkPartition({ value, span }: Located<number>, topic: string): boolean {
@@ -139,7 +139,7 @@ export class SymbolTable {
     const found = findByName(this.databases, database);
     if (found && (found.tables === null || found.tables.includes(table))) return;
     const databases = this.reader.isAtLimit('unknown-name') ? [] : this.databases;
-    const known = databases.flatMap(({ name: each, tables }) => (tables ?? []).map((one) => `${each}.${one}`));
+    const known = databases.flatMap(({ name, tables }) => (tables ?? []).map((table) => `${name}.${table}`));
     this.reader.unknownName('table', name, known);
   }
 

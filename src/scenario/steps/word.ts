@@ -38,7 +38,7 @@ export const RESULT_KEYS = [
 ] as const;
 export type ResultKey = (typeof RESULT_KEYS)[number];
 
-/** The result keys that the steps of participants have in common. */
+/** The result keys of every actor word, and of world words that can interrupt a request, such as `crash`. */
 export const REQUEST_KEYS: readonly ResultKey[] = ['outcome', 'error', 'client', 'server', 'resumed'];
 
 /**

@@ -102,8 +102,8 @@ const longFormKeys: readonly string[] = [...FAULT_KINDS, 'kind', 'noticed', 'con
 function faultNodes(node: Node): Node[] {
   const pairs = pairsOf(node);
   const [first] = pairs;
-  const short = !isMap(node) || (first && isScalar(first.key) && longFormKeys.includes(sourceOf(first.key)));
-  if (short) return [node];
+  const omitsOperation = !isMap(node) || (first && isScalar(first.key) && longFormKeys.includes(sourceOf(first.key)));
+  if (omitsOperation) return [node];
   return pairs.flatMap((pair) => {
     const value = valueNode(pair);
     return isSeq(value) ? (value.items as Node[]) : [value];

@@ -1,5 +1,8 @@
 import type { Diagnostic } from '../../model/diagnostic.js';
 
+/** The lexer emits this before each unquoted scalar. */
+const scalarMarker = '\u001f';
+
 /**
  * Finds words that YAML silently drops from unquoted text: ` #3` starts a comment, and a leading `&Co.` is an anchor.
  * `lexemes` cover the whole document, which may be invalid.
@@ -25,7 +28,7 @@ export function findLostWords(text: string, lexemes: readonly string[]): Diagnos
     }
     at += lexeme.length;
     if (lexeme.includes('\n')) previous = '';
-    else if (lexeme.trim() !== '') previous = lexemes[index - 1] === '\u001f' ? 'text' : lexeme;
+    else if (lexeme.trim() !== '') previous = lexemes[index - 1] === scalarMarker ? 'text' : lexeme;
   }
   return found;
 }
@@ -37,12 +40,12 @@ function isWordLikeAnchor(lexeme: string): boolean {
 
 /** Whether unquoted text follows on the same line. */
 function isBeforeText(lexemes: readonly string[], index: number): boolean {
-  return lexemes[index + 1]?.trim() === '' && lexemes[index + 2] === '\u001f';
+  return lexemes[index + 1]?.trim() === '' && lexemes[index + 2] === scalarMarker;
 }
 
 /** The lexer emits these control characters as markers. They do not count towards offsets. */
 export function isLexerMarker(lexeme: string): boolean {
-  return ['\u0002', '\u0018', '\u001f', '\ufeff'].includes(lexeme);
+  return ['\u0002', '\u0018', scalarMarker, '\ufeff'].includes(lexeme);
 }
 
 /** Whether the key before `at` has its value on the following lines. */

@@ -76,7 +76,7 @@ export class Reader {
     });
   }
 
-  /** Set `step` for the key of a step, which may also be the name of an actor. */
+  /** `step` is true for a key inside a step. Such a key may also be the name of an actor. */
   unknownKey(key: Located<string>, known: readonly string[], step = false): undefined {
     if (step && this.#broken.has(ownerOf(key.value))) return undefined;
     if (this.#reportLookAlike(key, step ? ownerOf(key.value) : key.value, known)) return undefined;

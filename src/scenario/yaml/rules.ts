@@ -134,7 +134,7 @@ export function described<T>(description: string, rule: Rule<T>): Rule<T> {
   return { ...rule, schema: { ...rule.schema, description } };
 }
 
-/** The type of value that a rule reads. */
+/** The type of value that a rule reads. Types named `ReadX`, such as `ReadStep`, are such values, not yet linked. */
 export type Read<R> = R extends Rule<infer T> ? T : never;
 
 /** Also accepts an empty value or null, for an operation whose arguments are optional. */

@@ -14,7 +14,7 @@ import {
 import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import type { Diagnostic, Span, YamlProblem } from '../../model/diagnostic.js';
-import { isText } from '../../model/record.js';
+import { isWellFormedText } from '../../model/record.js';
 import { findLostWords, isLexerMarker } from './lost-words.js';
 import { type NodePair, pairsOf, sourceOf, spanOf } from './reader.js';
 
@@ -60,8 +60,8 @@ export function parseYaml(text: string): ParsedYaml {
 }
 
 /**
- * Parses a single typed step. Rejects aliases, which could not be written back without their anchors. Lost words are
- * errors here, because a typed line is not expected to have a comment.
+ * Parses one step that the user entered at a prompt. Rejects aliases, which could not be written back without their
+ * anchors. Words that YAML drops as a comment or an anchor are errors here, not warnings.
  */
 export function parseStep(text: string): ParsedYaml {
   const parsed = parseYaml(text);
@@ -131,7 +131,7 @@ function findUnsupported(document: Document.Parsed): Diagnostic[] {
       if ('tag' in node && node.tag !== undefined) report('tag', node);
       const text = isScalar(node) ? sourceOf(node) : '';
       if (text.includes('\0')) report('nul', node);
-      if (!isText(text)) report('surrogate', node);
+      if (!isWellFormedText(text)) report('surrogate', node);
     },
   });
   return found;

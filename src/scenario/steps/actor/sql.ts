@@ -66,7 +66,7 @@ export const sql = defineActorWord({
   storedHeading: ({ text }) => oneLine(text),
 });
 
-/** Reports text that was not meant as SQL: an operation without its braces, or a YAML comment. */
+/** Reports an operation written without its braces, or a statement that a YAML comment cut short. */
 function reportNonSql(source: Located<string>, actor: string, reader: Reader): boolean {
   if (ACTOR_STEPS.some((word) => word === source.value.trim())) {
     reader.wrongValue(source.span, { is: 'actor-action', actor }, source.value);
