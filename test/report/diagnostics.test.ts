@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { DIAGNOSTIC_CODES, type Diagnostic, isWarning } from '../../src/model/diagnostic.js';
-import type { Expected } from '../../src/model/expected.js';
-import { NAME_KINDS, PLAIN_EXPECTATIONS } from '../../src/model/expected.js';
+import { type Expected, NAME_KINDS, PLAIN_EXPECTATIONS } from '../../src/model/expected.js';
 import { REFUSAL_CODES } from '../../src/model/refusal.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { diagnosticWordings, renderDiagnostics } from '../../src/report/errors/diagnostics.js';

@@ -40,7 +40,7 @@ describe('what users may have stored of longer runs and other limits', () => {
     });
   });
 
-  const { step, news, note } = storedWords;
+  const { step, background, note } = storedWords;
   test.each([
     [storedWords.rowsAbove(3), '... 3 more above'],
     [storedWords.furtherPartitions(3), '... 3 more partitions'],
@@ -52,7 +52,7 @@ describe('what users may have stored of longer runs and other limits', () => {
       step.skipped['no-column']('id', { what: 'rows', count: 1, columns: [] }),
       'not judged: the answer has no column id; it has none',
     ],
-    [news.removed('A', 'g', 'sync-timeout'), 'A is out of group g: it did not fetch its assignment in time'],
+    [background.removed('A', 'g', 'sync-timeout'), 'A is out of group g: it did not fetch its assignment in time'],
     [note.serverHas('rollback', true), 'rolled back'],
     [note.serverHas('fetch', true), 'answered'],
     [note.serverHas('poll', true), 'answered'],

@@ -9,7 +9,7 @@ export interface Pair<T> {
 /** `alike`: the same subject with different content. `other`: unrelated. */
 export type Similarity = 'same' | 'alike' | 'other';
 
-/** Two unpaired items cost two gaps, so `alike` items are paired. Unrelated items never are. */
+/** Pairing two `alike` items is cheaper than leaving two gaps. Unrelated items are never paired. */
 const costs: Readonly<Record<Similarity, number>> = { same: 0, alike: 1, other: Infinity };
 const gapCost = 1;
 
@@ -24,23 +24,20 @@ export function align<T>(
 ): readonly Pair<T>[] {
   const isSame = (i: number, j: number) => similarity(left[i] as T, right[j] as T) === 'same';
   const shorter = Math.min(left.length, right.length);
-  let start = 0;
-  while (start < shorter && isSame(start, start)) start++;
-  let end = 0;
-  while (end < shorter - start && isSame(left.length - 1 - end, right.length - 1 - end)) end++;
-  const pairs = (from: number, to: number) =>
-    left
-      .slice(from, to)
-      .map((one, index): Pair<T> => ({ left: one, right: right[right.length - left.length + from + index] as T }));
-  const middle: readonly [readonly T[], readonly T[]] = [
-    left.slice(start, left.length - end),
-    right.slice(start, right.length - end),
-  ];
+  let prefix = 0;
+  while (prefix < shorter && isSame(prefix, prefix)) prefix++;
+  let suffix = 0;
+  while (suffix < shorter - prefix && isSame(left.length - 1 - suffix, right.length - 1 - suffix)) suffix++;
+  const [leftEnd, rightEnd] = [left.length - suffix, right.length - suffix];
   return [
-    ...left.slice(0, start).map((one, index): Pair<T> => ({ left: one, right: right[index] as T })),
-    ...alignMiddle(...middle, similarity),
-    ...pairs(left.length - end, left.length),
+    ...zip(left.slice(0, prefix), right.slice(0, prefix)),
+    ...alignMiddle(left.slice(prefix, leftEnd), right.slice(prefix, rightEnd), similarity),
+    ...zip(left.slice(leftEnd), right.slice(rightEnd)),
   ];
+}
+
+function zip<T>(left: readonly T[], right: readonly T[]): Pair<T>[] {
+  return left.map((item, index) => ({ left: item, right: right[index] as T }));
 }
 
 function alignMiddle<T>(

@@ -52,8 +52,8 @@ function factsOf(event: TraceEvent, actor: string | null, wording: Wording, maxR
     case 'run-stopped':
       return [{ label: '', text: stopText(event, wording) }];
     default: {
-      const news = backgroundEventText(event, wording);
-      return news === null ? [] : [{ label: '', text: news }];
+      const text = backgroundEventText(event, wording);
+      return text === null ? [] : [{ label: '', text }];
     }
   }
 }

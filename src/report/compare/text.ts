@@ -6,8 +6,7 @@ import { padEnd, paragraph, widthOf, wrap } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
-import type { Wording } from '../wording/wordings.js';
-import { wordings } from '../wording/wordings.js';
+import { type Wording, wordings } from '../wording/wordings.js';
 import type { Pair } from './alignment.js';
 import { type ComparedBranch, type ComparedStep, type Comparison, isDifferent } from './comparison.js';
 import type { Fact } from './facts.js';
@@ -210,8 +209,8 @@ function verdictLines(run: Run, name: string, { wording, paint, columns }: Conte
 }
 
 /**
- * Also reads the trace, because the verdict `not-as-announced`, common for another variant, hides `inconclusive`. A
- * branch without invariants is reported separately.
+ * The verdict alone is not enough: a compared variant often fails the scenario's expectations, and that verdict takes
+ * precedence over `inconclusive`. A branch without invariants gets a separate message.
  */
 function isInconclusive({ verdict, invariants, trace }: Run): boolean {
   const isIncomplete = trace.some(

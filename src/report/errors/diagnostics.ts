@@ -3,8 +3,7 @@ import { type Diagnostic, isWarning, type Span } from '../../model/diagnostic.js
 import type { Language } from '../../model/text.js';
 import { hanging } from '../text/layout.js';
 import { blankUnsafe, visible } from '../text/visible.js';
-import type { DiagnosticWording } from '../wording/en/diagnostics.js';
-import { en } from '../wording/en/diagnostics.js';
+import { type DiagnosticWording, en } from '../wording/en/diagnostics.js';
 import { ru } from '../wording/ru/diagnostics.js';
 import { LineIndex } from './line-index.js';
 

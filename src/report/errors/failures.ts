@@ -75,7 +75,7 @@ function formatLimit(why: StopReason, limit: number): string {
 export function refusalText(refused: StepRefused, file: string, wording: Wording): string {
   const { step, line } = refused;
   const place =
-    line === null ? `${file}: ${wording.failure.afterTheSteps}` : `${file}:${line}: ${wording.failure.note(step)}`;
+    line === null ? `${file}: ${wording.failure.afterTheSteps}` : `${file}:${line}: ${wording.failure.stepLabel(step)}`;
   return `${place}: ${refusalSentence(refused, wording)}`;
 }
 
@@ -87,7 +87,7 @@ export function refusalSentence({ refusal }: StepRefused, { failure }: Wording):
   return failure.engine[reason](session, other, why);
 }
 
-/** Says why a report ends early. Leaves out PostgreSQL's own message, which reports never contain. */
+/** Says why a report ends early. For an ordinary SQL error, refers to stderr instead of quoting PostgreSQL. */
 export function abortText(error: StepRefused | ScenarioFailed, file: string, wording: Wording): string {
   if (error instanceof StepRefused) return refusalSentence(error, wording);
   const { subject, line, problem } = error;
@@ -99,7 +99,7 @@ export function abortText(error: StepRefused | ScenarioFailed, file: string, wor
 export function notesText(notes: readonly ErrorNote[], file: string, { failure }: Wording): string {
   return notes
     .flatMap(({ step, line, message, statement, position }) => [
-      `${file}:${line}: ${failure.note(step)}: ${visible(failure.postgresSays(message))}`,
+      `${file}:${line}: ${failure.stepLabel(step)}: ${visible(failure.postgresSays(message))}`,
       ...(position === null ? [] : frameLines(statement === null ? null : { text: statement, position })),
     ])
     .map((line) => `${line}\n`)

@@ -1,3 +1,4 @@
+/** Snapshots use this file too, so a change here can change stored output. */
 import { textOffset } from '../../model/sql.js';
 import { blankUnsafe } from '../text/visible.js';
 

@@ -1,7 +1,6 @@
 import type { Language } from '../../model/text.js';
 import { padEnd, paragraph, widthOf } from '../text/layout.js';
-import type { Term } from './term.js';
-import { TERM_KINDS } from './term.js';
+import { TERM_KINDS, type Term } from './term.js';
 import { explainWordings, termsIn } from './terms.js';
 
 /** The output of `explain <term>`: explanations with examples. */

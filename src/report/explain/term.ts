@@ -8,7 +8,9 @@ export interface Term {
   /** Extra search names, in both languages. */
   readonly otherNames: readonly string[];
   readonly paragraphs: readonly string[];
+  /** An example of the mistake. */
   readonly wrong: string | null;
+  /** A correct example in YAML. */
   readonly right: string | null;
   /** The id of the lesson that demonstrates the term. */
   readonly shownBy: string | null;

@@ -11,7 +11,7 @@ import { numberedOperation } from './matrix.js';
 /** One step of a counterexample. */
 export interface StepSummary {
   readonly heading: string;
-  /** The names of its operations, comma-separated. */
+  /** The operations of a `run` step, comma-separated. Empty for other steps. */
   readonly operations: string;
   /** One sentence per injected fault. */
   readonly faults: readonly string[];

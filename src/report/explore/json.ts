@@ -65,7 +65,9 @@ export function renderExplorationJson([first, second]: readonly [ExplorationWith
   const { world, bound } = first.exploration;
   const { id, hash } = world.scenario;
   const document: ExplorationDocument = {
-    ...{ format: 'inbox-sim/exploration', version: 1, scenario: { id, hash, branch: world.branch } },
+    format: 'inbox-sim/exploration',
+    version: 1,
+    scenario: { id, hash, branch: world.branch },
     ...variantDocument(first),
     bound: { ...bound, processes: world.processes },
     against: second ? variantDocument(second) : null,
@@ -76,19 +78,26 @@ export function renderExplorationJson([first, second]: readonly [ExplorationWith
 function variantDocument({ exploration, token }: ExplorationWithToken): VariantDocument {
   const { world, complete, schedules, states, played, queries, ends, cells, counterexample } = exploration;
   return {
-    ...{ variant: world.variant, complete, schedules, states, played, misses: queries, ends, matrix: cells },
+    variant: world.variant,
+    complete,
+    schedules,
+    states,
+    played,
+    misses: queries,
+    ends,
+    matrix: cells,
     callSites: exploration.callSites,
     counterexample: counterexample && {
       violated: counterexample.violated,
       faults: counterexample.faults,
-      steps: stepsOf(counterexample),
+      steps: stepTexts(counterexample),
       token: token ?? '',
       scenario: counterexample.text,
     },
   };
 }
 
-function stepsOf({ scenario }: NonNullable<Exploration['counterexample']>): string[] {
+function stepTexts({ scenario }: NonNullable<Exploration['counterexample']>): string[] {
   return scenario.branches.flatMap(({ steps }) => steps.map((step) => stepText(step, scenario.events)));
 }
 

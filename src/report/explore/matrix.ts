@@ -14,7 +14,7 @@ export interface Matrix {
   readonly notes: readonly string[];
 }
 
-/** Rows are operations, and columns are faults. With several explorations, an operation has a named row for each. */
+/** Rows are operations, and columns are faults. Each operation has one row per exploration. */
 export function matrixOf(
   explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
   { exploration: wording }: Wording,

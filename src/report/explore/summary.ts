@@ -14,7 +14,7 @@ export function verdictOf(exploration: Exploration): ExplorationVerdict {
   return expected === null || breaks === (expected === 'breaks') ? 'as-expected' : 'not-as-expected';
 }
 
-/** The invariants that any schedule violates. For correct variants, ignores those that they do not guarantee. */
+/** The invariants violated in at least one schedule. For a correct variant, only the guaranteed ones count. */
 function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): string[] {
   const all = [...new Set(ends.flatMap(({ violated }) => violated))];
   return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((each) => each === name)) : all;

@@ -1,3 +1,4 @@
+/** Snapshots use this file too, so a change here can change stored output. */
 import { limits } from '../../base/limits.js';
 import type { Expectation } from '../../trace/event.js';
 import type { ShownCounts } from '../report.js';

@@ -1,3 +1,4 @@
+/** Snapshots use this file too, so a change here can change stored output. */
 import type { ShownCounts } from '../report.js';
 import type { TraceWords } from '../stored-words/words.js';
 
@@ -8,12 +9,12 @@ import type { TraceWords } from '../stored-words/words.js';
 export function lineDifference(
   expected: readonly string[],
   found: readonly string[],
-  wording: Pick<TraceWords, 'furtherRows'>,
+  wording: Pick<TraceWords, 'furtherItems'>,
   shown: ShownCounts,
 ): string[] {
   const lines = collapseUnchanged(compare(expected, found, shown.comparedPairs), shown.alike);
   const omitted = lines.length - shown.differences;
-  return [...lines.slice(0, shown.differences), ...(omitted > 0 ? [wording.furtherRows(omitted)] : [])];
+  return [...lines.slice(0, shown.differences), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
 }
 
 /** Replaces unchanged lines with `...`, except for `contextLines` lines around each change. */

@@ -1,3 +1,4 @@
+/** Snapshots use this file too, so a change here can change stored output. */
 import { hasChecks, type Run } from '../../engine/run.js';
 import type { ProblemDocument } from '../../trace/document.js';
 import type { Expectation, StepBegan } from '../../trace/event.js';

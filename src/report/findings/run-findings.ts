@@ -42,19 +42,21 @@ function invariantFindings(run: Run, wording: ReportWords, shown: ShownCounts): 
   const isStopped = run.trace.some(({ kind }) => kind === 'run-stopped');
   return run.invariants.flatMap((invariant): RunFinding[] => {
     const { name, verdict, announced, needed } = invariant;
-    const finding = (text: string) => [{ code: 'invariant', line: null, text: `${name}: ${text}` }] as const;
+    const finding = (text: string): RunFinding => ({ code: 'invariant', line: null, text: `${name}: ${text}` });
     if (verdict === 'not-exercised')
       return needed && !isStopped
-        ? [...finding(`${wording.verdict[verdict]}. ${notExercisedReason(invariant, wording)}`)]
+        ? [finding(`${wording.verdict[verdict]}. ${notExercisedReason(invariant, wording)}`)]
         : [];
     if ((verdict === 'violated') === announced) return [];
-    return verdict === 'holds' ? [...finding(wording.announcedButHolds)] : [violation(invariant, run, wording, shown)];
+    return verdict === 'holds'
+      ? [finding(wording.expectedViolationMissing)]
+      : [violation(invariant, run, wording, shown)];
   });
 }
 
 export function notExercisedReason({ name }: CheckedInvariant, { atEnd }: ReportWords): string {
   const builtIn = INVARIANTS.find((each) => each === name);
-  return builtIn ? atEnd.notExercised[builtIn] : atEnd.notAsked;
+  return builtIn ? atEnd.notExercised[builtIn] : atEnd.queryNeverRan;
 }
 
 function violation(
@@ -69,6 +71,6 @@ function violation(
   const further = omitted > 0 ? wording.atEnd.furtherEvidence(omitted) : null;
   const began = eventsOf(trace, 'step-began').find(({ step }) => step === evidence[0]?.step);
   const line = began?.line ?? null;
-  const text = `${name}: ${wording.verdict.violated}, ${wording.notAnnounced}. ${[...sentences, ...(further === null ? [] : [further])].join(' ')}`;
+  const text = `${name}: ${wording.verdict.violated}, ${wording.notExpected}. ${[...sentences, ...(further === null ? [] : [further])].join(' ')}`;
   return { code: 'invariant', line, text: line === null ? text : wording.line(line, text) };
 }

@@ -35,7 +35,7 @@ export interface Question {
   readonly options: readonly string[];
   readonly right: string;
   /** Whether this question rephrases the step's `ask`. */
-  readonly matchesAuthor: boolean;
+  readonly matchesAsk: boolean;
 }
 
 /** Row counts, the record count and the committed offset before a step. */
@@ -59,7 +59,7 @@ export function questionsOf(runs: readonly Run[]): Question[][] {
       const [rarest] = possible.toSorted(
         (one, other) => (timesAsked.get(one.kind) ?? 0) - (timesAsked.get(other.kind) ?? 0),
       );
-      const question = possible.find(({ matchesAuthor }) => matchesAuthor) ?? rarest;
+      const question = possible.find(({ matchesAsk }) => matchesAsk) ?? rarest;
       if (question) timesAsked.set(question.kind, (timesAsked.get(question.kind) ?? 0) + 1);
       return question ?? [];
     }),
@@ -97,7 +97,6 @@ function candidatesFor(step: StepEvents, before: StateBefore, world: WorldState)
   const operations = eventsOf(events, 'operation').filter(
     (operation) => operation.actor === actor && !operation.arrived,
   );
-  const about = { step: began.step, actor };
   const all = [
     ...inboxQuestion(step, operations),
     ...sqlQuestions(began, operations, before),
@@ -107,16 +106,19 @@ function candidatesFor(step: StepEvents, before: StateBefore, world: WorldState)
     ...recordsQuestion(operations, before, world),
     ...offsetQuestion(step, before, world),
   ];
-  const matchesAuthor = ({ kind }: QuestionBody) => authorPatterns[kind]?.test(began.ask?.en ?? '') === true;
+  const matchesAsk = ({ kind }: QuestionBody) => askPatterns[kind]?.test(began.ask?.en ?? '') === true;
   return QUESTION_KINDS.flatMap((kind) => all.filter((question) => question.kind === kind)).map((question) => ({
-    ...{ ...about, ...question, matchesAuthor: matchesAuthor(question) },
+    step: began.step,
+    actor,
+    ...question,
+    matchesAsk: matchesAsk(question),
   }));
 }
 
-type QuestionBody = Omit<Question, 'step' | 'actor' | 'matchesAuthor'>;
+type QuestionBody = Omit<Question, 'step' | 'actor' | 'matchesAsk'>;
 
 /** Recognizes the kind of an author's question from its English text. */
-const authorPatterns: Readonly<Partial<Record<QuestionKind, RegExp>>> = {
+const askPatterns: Readonly<Partial<Record<QuestionKind, RegExp>>> = {
   'try-inbox': /tryInbox/,
   client: /client know/i,
   rows: /how many rows/i,
@@ -182,7 +184,7 @@ function outcomeQuestion({ began, events }: StepEvents): QuestionBody[] {
   ];
 }
 
-/** Asks for the row count of the effect table that the step changed, or else the one of the consumer's group. */
+/** Asks for the row count of an effect table: one that the step changed, or else one that its group writes to. */
 function rowsQuestion({ began, events }: StepEvents, { rows }: StateBefore, world: WorldState): QuestionBody[] {
   const changed = eventsOf(events, 'rows-committed').flatMap(({ database, changes }) =>
     changes.map(({ table }) => `${database}.${table}`),
@@ -193,8 +195,8 @@ function rowsQuestion({ began, events }: StepEvents, { rows }: StateBefore, worl
   const [subject, size] =
     effects.find(([name]) => changed.includes(name)) ?? effects.find(([name]) => groupTables.includes(name)) ?? [];
   if (subject === undefined || size === undefined) return [];
-  const now = rows.get(subject) ?? 0;
-  return [{ kind: 'rows', subject, options: numberOptions(now, now + 1, now + 2, size), right: String(size) }];
+  const before = rows.get(subject) ?? 0;
+  return [{ kind: 'rows', subject, options: numberOptions(before, before + 1, before + 2, size), right: String(size) }];
 }
 
 function nameOf({ database, table }: ReturnType<WorldState['tablesOf']>[number]): string {

@@ -46,8 +46,8 @@ export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
   );
 }
 
-function writtenQuestions({ trace }: Run, look: Formatter): QuizQuestion[] {
-  const { language } = look;
+function writtenQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
+  const { language } = format;
   return stepsOf(trace).flatMap((stepEvents) => {
     const { step, ask, quiz } = stepEvents.began;
     if (!ask || !quiz) return [];
@@ -55,7 +55,7 @@ function writtenQuestions({ trace }: Run, look: Formatter): QuizQuestion[] {
     return [
       {
         step,
-        lead: statementLines(stepEvents, look),
+        lead: statementLines(stepEvents, format),
         text: ask[language],
         options,
         right: String(quiz.right),
@@ -87,14 +87,16 @@ function generatedQuestions({ scenario, format }: Story, runs: readonly Run[]): 
 export function feedbackLines(
   { options, right, because }: QuizQuestion,
   given: string | null,
-  look: Formatter,
+  format: Formatter,
 ): string[] {
   const {
     wording: { prediction },
     paint,
-  } = look;
-  if (given === right) return look.prose(`✓ ${prediction.right} ${toSentence(because)}`).map(paint.good);
+  } = format;
+  if (given === right) return format.prose(`✓ ${prediction.right} ${toSentence(because)}`).map(paint.good);
   const answer = toSentence(options.find(({ code }) => code === right)?.words ?? right);
-  const lines = look.prose(`${given === null ? '○' : '✗'} ${prediction.correctAnswer(answer)} ${toSentence(because)}`);
+  const lines = format.prose(
+    `${given === null ? '○' : '✗'} ${prediction.correctAnswer(answer)} ${toSentence(because)}`,
+  );
   return lines.map(given === null ? paint.warning : paint.bad);
 }

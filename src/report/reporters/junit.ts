@@ -15,9 +15,11 @@ export function junitReporter({ suite }: Wording): SuiteReporter {
       const files = new Set([...summary.results, ...summary.notRun].map(({ file }) => file));
       return [
         '<?xml version="1.0" encoding="UTF-8"?>',
-        element('testsuites', { name: 'inbox-sim', ...countsOf(summary) }, [
-          ...[...files].flatMap((file) => suiteOf(file, summary, suite.status)),
-        ]),
+        element(
+          'testsuites',
+          { name: 'inbox-sim', ...countsOf(summary) },
+          [...files].map((file) => suiteOf(file, summary, suite.status)),
+        ),
         '',
       ].join('\n');
     },
@@ -26,15 +28,13 @@ export function junitReporter({ suite }: Wording): SuiteReporter {
 
 type StatusWords = Wording['suite']['status'];
 
-function suiteOf(file: string, summary: SuiteSummary, words: StatusWords): string[] {
+function suiteOf(file: string, summary: SuiteSummary, words: StatusWords): string {
   const results = summary.results.filter((result) => result.file === file);
   const notRun = summary.notRun.filter((each) => each.file === file);
-  return [
-    element('testsuite', { name: file, ...countsOf({ results, notRun }) }, [
-      ...results.map((result) => caseOf(result, words)),
-      ...notRun.map(({ name }) => element('testcase', { name, classname: file, file }, [element('skipped', {}, [])])),
-    ]),
-  ];
+  return element('testsuite', { name: file, ...countsOf({ results, notRun }) }, [
+    ...results.map((result) => caseOf(result, words)),
+    ...notRun.map(({ name }) => element('testcase', { name, classname: file, file }, [element('skipped', {}, [])])),
+  ]);
 }
 
 function countsOf({ results, notRun }: Pick<SuiteSummary, 'results' | 'notRun'>): Record<string, string> {

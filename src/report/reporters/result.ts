@@ -88,7 +88,7 @@ function notesOf(runs: readonly Run[], { failure }: Wording): Omit<Finding, 'fra
     notes.map(({ step, line, message }) => ({
       code: 'postgres',
       line,
-      text: `${failure.note(step)}: ${toOneLine(failure.postgresSays(message))}`,
+      text: `${failure.stepLabel(step)}: ${toOneLine(failure.postgresSays(message))}`,
     })),
   );
 }

@@ -1,3 +1,4 @@
+/** Snapshots use this file too, so a change here can change stored output. */
 import type { TraceEvent } from '../../trace/event.js';
 import type { GroupChanged } from '../../trace/group-event.js';
 import { eventsOf } from '../../trace/steps.js';
@@ -17,36 +18,39 @@ export function memberNames({ state, members }: GroupChanged): string {
 }
 
 /** Describes a background event, such as a rebalance, retention or an auto-commit. Returns null for other events. */
-export function backgroundEventText(event: TraceEvent, { news }: ReportWords): string | null {
+export function backgroundEventText(event: TraceEvent, { background }: ReportWords): string | null {
   switch (event.kind) {
     case 'record-queued':
-      return news.queued(`${event.topic}-${event.partition}`);
+      return background.queued(`${event.topic}-${event.partition}`);
     case 'effect-done':
-      return news.effect(event.effect, event.event);
+      return background.effect(event.effect, event.event);
     case 'group-changed': {
-      return news.group(event.group, event.state, event.generation, memberNames(event) || news.noMembers);
+      return background.group(event.group, event.state, event.generation, memberNames(event) || background.noMembers);
     }
     case 'member-removed':
-      return news.removed(event.process ?? event.memberId, event.group, event.why);
+      return background.removed(event.process ?? event.memberId, event.group, event.why);
     case 'membership-lost':
-      return news.membershipLost(event.process, event.group, event.cause);
+      return background.membershipLost(event.process, event.group, event.cause);
     case 'assignment-changed': {
-      if (event.cause !== 'assigned') return news.partitionsReleased(event.process, event.cause);
-      return news.assigned(event.process, event.partitions.map((each) => `${event.topic}-${each}`).join(', '));
+      if (event.cause !== 'assigned') return background.partitionsReleased(event.process, event.cause);
+      return background.assigned(event.process, event.partitions.map((each) => `${event.topic}-${each}`).join(', '));
     }
     case 'log-start-moved':
-      return news.logStart(`${event.topic}-${event.partition}`, event.from, event.offset, event.cause);
+      return background.logStart(`${event.topic}-${event.partition}`, event.from, event.offset, event.cause);
     case 'log-truncated':
-      return news.truncated(`${event.topic}-${event.partition}`, event.offset);
+      return background.truncated(`${event.topic}-${event.partition}`, event.offset);
     case 'offset-expired':
-      return news.expired(event.group, `${event.topic}-${event.partition}`, event.offset);
+      return background.expired(event.group, `${event.topic}-${event.partition}`, event.offset);
     case 'offset-committed':
       if (!event.unasked || event.process === null) return null;
-      return news.committed(event.process, `${event.topic}-${event.partition}`, event.offset);
+      return background.committed(event.process, `${event.topic}-${event.partition}`, event.offset);
     case 'commit-refused':
-      return news.commitRefused(event.process, event.code, event.exception);
+      return background.commitRefused(event.process, event.code, event.exception);
     case 'session-ended':
-      return news.sessionEnded(event.session === '' ? event.actor : `${event.actor}.${event.session}`, event.timeout);
+      return background.sessionEnded(
+        event.session === '' ? event.actor : `${event.actor}.${event.session}`,
+        event.timeout,
+      );
     default:
       return null;
   }

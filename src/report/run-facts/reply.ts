@@ -1,3 +1,4 @@
+/** Snapshots use this file too, so a change here can change stored output. */
 import { isSqlOperation } from '../../model/names.js';
 import { recordName } from '../../model/record.js';
 import { statementKindOf } from '../../programs/operations.js';
@@ -17,7 +18,8 @@ export function replyOf(event: OperationDone, wording: ReportWords, maxRecords: 
     event.result?.kind === 'offset'
       ? reply.offset(event.result.offset)
       : note.serverHas(event.name, event.server === 'done');
-  const constraint =
+  // The violated constraint, or else the Kafka client's exception unless it repeats the error code.
+  const errorDetail =
     event.error?.constraint ?? (event.error?.exception === event.error?.code ? '' : (event.error?.exception ?? ''));
   switch (event.client) {
     case 'ok': {
@@ -26,17 +28,17 @@ export function replyOf(event: OperationDone, wording: ReportWords, maxRecords: 
     }
     case 'error':
       if (event.server === 'done') return { reply: reply.error(event.error?.code ?? ''), note: note.rolledBackInstead };
-      return { reply: reply.error(event.error?.code ?? ''), note: constraint };
+      return { reply: reply.error(event.error?.code ?? ''), note: errorDetail };
     case 'no-reply':
       // No fault was injected, so the broker must be down.
       if (event.fault === null && event.server === 'nothing')
-        return { reply: reply.noReply, note: wording.news.brokerDown };
+        return { reply: reply.noReply, note: wording.background.brokerDown };
       return { reply: reply.noReply, note: note.clientAndServer(server) };
     case 'crashed':
       return { reply: reply.crashed, note: note.died(server) };
     case 'not-sent':
       if (isSqlOperation(event.name)) return { reply: reply.notSent, note: note.sessionGone };
-      return { reply: reply.notSent, note: [event.error?.code ?? '', constraint].filter(Boolean).join('; ') };
+      return { reply: reply.notSent, note: [event.error?.code ?? '', errorDetail].filter(Boolean).join('; ') };
     case 'waiting':
       if (event.blockedBy) return { reply: reply.blocked(event.blockedBy.map(visible).join(', ')), note: '' };
       return { reply: reply.inFlight, note: event.server === 'pending' ? note.pending : note.clientAndServer(server) };
@@ -70,7 +72,7 @@ function successReply({ name, result, subject }: OperationDone, { reply, note }:
   if (statementKindOf(name) === 'poll' && result?.kind === 'sql') {
     return { reply: result.rows.length === 0 ? reply.nothingNew : result.tag, note: '' };
   }
-  // Only an actor's statement has a subject. It shows PostgreSQL's command tag.
+  // Show PostgreSQL's command tag for an actor's statement. A program's statement has no subject.
   if (result?.kind === 'sql' && subject !== null) {
     const aborted = name === 'commit' && result.tag === 'ROLLBACK';
     return { reply: result.tag, note: aborted ? note.rolledBackInstead : '' };

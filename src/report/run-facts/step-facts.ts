@@ -13,7 +13,7 @@ import type { ReportWords } from '../stored-words/words.js';
 /**
  * Picks the first `limit` units of work, plus up to `limit` later ones with a fault, a failure or an unknown outcome.
  */
-export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitOf, limit: number): ReadonlySet<string> {
+export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitLookup, limit: number): ReadonlySet<string> {
   const all = new Set<string>();
   const notable = new Set<string>();
   for (const event of events) {
@@ -45,13 +45,13 @@ function isChangeOf(group: string, event: TraceEvent): boolean {
   return event.kind === 'group-changed' && event.group === group;
 }
 
-type UnitOf = (event: TraceEvent) => string | null;
+type UnitLookup = (event: TraceEvent) => string | null;
 
 /**
  * Returns a lookup from an event to its unit of work. Actors have no units, so each of their operations counts as one,
  * and an actor's outcome belongs to its latest operation.
  */
-export function unitsOf(events: readonly TraceEvent[]): UnitOf {
+export function createUnitLookup(events: readonly TraceEvent[]): UnitLookup {
   const units = new Map<TraceEvent, string>();
   const last = new Map<string, string>();
   for (const event of events) {

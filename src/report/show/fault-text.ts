@@ -1,3 +1,4 @@
+/** Snapshots use this file too, so a change here can change stored output. */
 import { formatDuration } from '../../base/time.js';
 import type { Arrival, Fault } from '../../model/fault.js';
 

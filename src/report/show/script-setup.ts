@@ -25,10 +25,12 @@ interface Entry {
 export function setupLines(scenario: Scenario, wording: Wording, language: Language, columns: number): string[] {
   const { script } = wording;
   const { databases, topics, broker, events, processes } = scenario;
-  const ownInvariants = new Map(
-    scenario.branches.flatMap((branch) => branch.ownInvariants.map((own) => [own.name, own] as const)),
+  const customInvariants = new Map(
+    scenario.branches.flatMap((branch) =>
+      branch.ownInvariants.map((invariant) => [invariant.name, invariant] as const),
+    ),
   );
-  const actors = scenario.actors.filter(isDefined);
+  const actors = scenario.actors.filter(hasSettings);
   const sections: readonly [string, readonly Entry[]][] = [
     [script.databases, databases.map((database) => databaseEntry(database, processes, wording))],
     [
@@ -51,8 +53,8 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
     [script.processes, processes.map((process) => entry(processText(process, wording)))],
     [script.actors, actors.map((actor) => entry(actorText(actor, wording)))],
     [
-      script.ownInvariants,
-      [...ownInvariants.values()].map(({ name, database, sql, message }) => ({
+      script.customInvariants,
+      [...customInvariants.values()].map(({ name, database, sql, message }) => ({
         text: `${name} (${database}): ${message[language]}`,
         details: [oneLine(sql)],
       })),
@@ -83,7 +85,7 @@ function sqlLines(line: string, indent: number, columns: number): string[] {
 }
 
 /** An actor that only produces needs no definition, so there is nothing to show. */
-function isDefined({ sessions, consumer, producer, memory }: ActorSpec): boolean {
+function hasSettings({ sessions, consumer, producer, memory }: ActorSpec): boolean {
   return consumer !== null || [sessions, producer, memory].some((part) => Object.keys(part).length > 0);
 }
 
@@ -94,7 +96,7 @@ function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[]
     return entry(`${name}: ${script.replicaOf(replica.of)}, lag ${lag}`);
   }
   const source =
-    schema.kind === 'built-in' ? script.builtIn(schema.name) : schema.from === null ? script.ownSql : schema.from;
+    schema.kind === 'built-in' ? script.builtIn(schema.name) : schema.from === null ? script.inlineSql : schema.from;
   const { sql, changedBy } = shownSchema(database, processes);
   return {
     text: joinParts([`${name}: ${source}`, ...changedBy.map((variant) => `variant ${variant}`)]),
@@ -168,8 +170,8 @@ function consumerParts({ group, partitions, config }: ConsumerSpec, { script }: 
   return [`group ${group}`, assignment, ...settings('consumer ', config)];
 }
 
-function settings(owner: string, config: ConfigValues): string[] {
-  return Object.entries(config).map(([name, value]) => `${owner}${name}=${value}`);
+function settings(prefix: string, config: ConfigValues): string[] {
+  return Object.entries(config).map(([name, value]) => `${prefix}${name}=${value}`);
 }
 
 function joinParts(parts: readonly string[]): string {

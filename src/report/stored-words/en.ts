@@ -30,7 +30,7 @@ export const storedWords: StoredWords = {
       `${partition}: reads on at offset ${offset} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
     clock: (iso) => `the clock says ${iso}`,
   },
-  news: {
+  background: {
     queued: (place) => `queued for ${place}; the broker knows nothing of it yet`,
     effect: (effect, event) => `${effect}${event === null ? '' : ` for ${event}`} is done, outside the databases`,
     group: (group, state, generation, members) => `group ${group}: ${state}, generation ${generation}, ${members}`,
@@ -106,16 +106,16 @@ export const storedWords: StoredWords = {
   furtherOperations: (count) => `... ${count} more operations`,
   verdict: { holds: 'holds', violated: 'violated', 'not-exercised': 'not exercised' },
   notClaimed: 'not claimed by this variant',
-  announced: 'as announced',
-  notAnnounced: 'not announced',
-  announcedButHolds: 'announced as violated, and is not',
+  asExpected: 'as announced',
+  notExpected: 'not announced',
+  expectedViolationMissing: 'announced as violated, and is not',
   atStep: (step) => (step === 0 ? '' : ` (step ${step})`),
   run: {
     'as-announced': 'As announced: what the scenario promises is what happened.',
     'not-as-announced': 'Not as announced: something else happened than the scenario promises.',
     inconclusive: 'Inconclusive: something that was meant to be shown never happened.',
   },
-  notNamed: (variant) =>
+  noExpectationsFor: (variant) =>
     `The scenario announces nothing of its own for ${variant}; it was held to what it says of its own variant.`,
   again: 'Again:',
   atEnd: {
@@ -126,8 +126,8 @@ export const storedWords: StoredWords = {
     furtherUnmet: (count) => `... ${count} more`,
     notExercised,
     stillBlocked: (names) => `still blocked: ${names}`,
-    notAsked: 'Its query was never asked.',
-    exerciseThem: 'What was not exercised: let it happen in the steps, or leave it out of the list "invariants".',
+    queryNeverRan: 'Its query was never asked.',
+    howToExercise: 'What was not exercised: let it happen in the steps, or leave it out of the list "invariants".',
     inBranches: (verdict, names) =>
       `${{ 'not-as-announced': 'Branches that are not as announced', inconclusive: 'Branches that are inconclusive' }[verdict]}: ${names}.`,
     inBranch: (branch, what) => `branch ${branch}: ${what}`,

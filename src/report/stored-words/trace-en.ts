@@ -8,7 +8,7 @@ export const traceEn: TraceWords = {
   line: (line, what) => `line ${line}: ${what}`,
   unexpectedError: (found) => `no error expected, found ${found}`,
   unmet: (subject, expected, found) => `${subject}: expected ${expected}, found ${found}`,
-  furtherRows: (count) => `... ${count} more`,
+  furtherItems: (count) => `... ${count} more`,
   unfired: (line, step, operation, kind, occurrence) =>
     `line ${line}: the fault ${kind} of step ${step} never fired: no ${operation} number ${occurrence} was sent`,
   skippedStep: (line, step, why) =>

@@ -8,7 +8,7 @@ export const traceRu: TraceWords = {
   line: (line, what) => `строка ${line}: ${what}`,
   unexpectedError: (found) => `ошибки не ожидалось, получено ${found}`,
   unmet: (subject, expected, found) => `${subject}: ожидалось ${expected}, получено ${found}`,
-  furtherRows: (count) => `... ещё ${count}`,
+  furtherItems: (count) => `... ещё ${count}`,
   unfired: (line, step, operation, kind, occurrence) =>
     `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
   skippedStep: (line, step, why) =>

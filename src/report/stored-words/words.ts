@@ -3,11 +3,12 @@
  * of later releases, so never reword a sentence in this folder. You may add sentences, for example for new evidence or
  * variants.
  *
- * Two more kinds of stored text live elsewhere and must not change either:
+ * More stored texts live elsewhere and must not change either:
  * - the `storedHeading` of each step word, in `src/scenario/steps`
  * - the `serverHas.en` of each operation, in `src/model/operations.ts`
+ * - the warnings and error notes of `runScenario`, which comments in `src/report/wording/en` mark
  *
- * Better wording belongs in `src/report/wording`, which stored output does not use.
+ * Improve the other texts in `src/report/wording` instead.
  */
 import type { EndWording, SubjectWording } from '../wording/en/end.js';
 import type { Wording } from '../wording/wordings.js';
@@ -16,7 +17,7 @@ import type { Wording } from '../wording/wordings.js';
 export type TraceWords = Pick<
   Wording,
   | 'evidence'
-  | 'furtherRows'
+  | 'furtherItems'
   | 'line'
   | 'nothingJudged'
   | 'skippedStep'
@@ -30,11 +31,11 @@ export type TraceWords = Pick<
   readonly failure: Pick<Wording['failure'], 'raise' | 'stopped'>;
 };
 
-/** The keys that stored output shares with the report of `run`. Each has separate texts for them. */
+/** The keys that both `storedWords` and `Wording` have, so that one function can render with either set of texts. */
 export type ReportWords = TraceWords &
   Pick<
     Wording,
-    | 'announcedButHolds'
+    | 'expectedViolationMissing'
     | 'atStep'
     | 'branch'
     | 'checkpointPasses'
@@ -44,12 +45,12 @@ export type ReportWords = TraceWords &
     | 'furtherPartitions'
     | 'furtherUnits'
     | 'ledger'
-    | 'news'
+    | 'background'
     | 'noRows'
-    | 'notAnnounced'
+    | 'notExpected'
     | 'notClaimed'
     | 'note'
-    | 'notNamed'
+    | 'noExpectationsFor'
     | 'nothingCommitted'
     | 'outcome'
     | 'question'
@@ -64,14 +65,20 @@ export type ReportWords = TraceWords &
   > & {
     readonly atEnd: Pick<
       EndWording,
-      'exerciseThem' | 'furtherEvidence' | 'inBranch' | 'notAsked' | 'notExercised' | 'stillBlocked' | 'unmetInStep'
+      | 'howToExercise'
+      | 'furtherEvidence'
+      | 'inBranch'
+      | 'queryNeverRan'
+      | 'notExercised'
+      | 'stillBlocked'
+      | 'unmetInStep'
     >;
   };
 
 /** All texts that `src/report/stored` uses. */
 export type StoredWords = ReportWords & {
   readonly again: string;
-  readonly announced: string;
+  readonly asExpected: string;
   readonly ofProcesses: (names: string) => string;
   readonly checkpointWaits: (partition: string) => string;
   readonly note: { readonly resumed: (rows: number | null) => string };

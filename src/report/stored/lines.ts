@@ -27,7 +27,7 @@ export interface MarkedRow {
 }
 
 /** Renders a table with two spaces between columns. */
-export function columns(indent: number, header: readonly string[], body: readonly MarkedRow[]): string[] {
+export function renderTable(indent: number, header: readonly string[], body: readonly MarkedRow[]): string[] {
   const rows: MarkedRow[] = [{ cells: header.map(visible) }, ...body];
   const count = Math.max(...rows.map(({ cells }) => cells.length));
   if (count === 0) return [];

@@ -9,7 +9,7 @@ import { faultText } from '../show/fault-text.js';
 import { storedWords as wording } from '../stored-words/en.js';
 import { padEnd } from '../text/layout.js';
 import { visible } from '../text/visible.js';
-import { cell, collapseSpaces, columns } from './lines.js';
+import { cell, collapseSpaces, renderTable } from './lines.js';
 
 const nameColumn = 5;
 const replyColumn = 21;
@@ -31,17 +31,17 @@ function headingNamesEvent({ action, subject }: StepBegan, event: string): boole
 export function operationLines(event: OperationDone, step: StepBegan): string[] {
   const { reply, note } = replyOf(event, wording, limits.stored.records);
   const values = headingOmitsValues(step) && !event.arrived ? (event.values ?? []).map(cell).join(', ') : '';
-  // Print the event next to its record, as for a fetch.
-  const isAcked = event.name === 'produce' && event.client === 'ok' && values !== '';
+  // If the heading does not say what was produced, print that after the record's position, as for a fetch.
+  const appendsValues = event.name === 'produce' && event.client === 'ok' && values !== '';
   const eventId = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record?.event : null;
-  const isUnnamed = values === '' && event.client === 'ok' && eventId != null && !headingNamesEvent(step, eventId);
+  const appendsEventId = values === '' && event.client === 'ok' && eventId != null && !headingNamesEvent(step, eventId);
   const parts = [
-    isAcked ? '' : values,
+    appendsValues ? '' : values,
     event.resumed === undefined ? (event.arrived ? wording.reply.late : '') : resumedNote(event),
     note,
     event.fault && !event.arrived ? wording.note.fault(faultText(event.fault).replace(': ', ' ')) : '',
   ].filter((part) => part !== '');
-  const shown = isAcked ? `${reply} ${values}` : isUnnamed ? `${reply} ${eventId}` : reply;
+  const shown = appendsValues ? `${reply} ${values}` : appendsEventId ? `${reply} ${eventId}` : reply;
   return [...alignColumns(event.name, shown, parts.join('; ')), ...resultLines(event), ...errorFrameLines(event)];
 }
 
@@ -57,7 +57,7 @@ function resultLines({ name, result, subject, client }: OperationDone): string[]
   const rows = result.rows.slice(0, limits.stored.rows).map((row) => ({ cells: row.map(cell) }));
   const omitted = result.rows.length - rows.length;
   return [
-    ...columns(nameColumn, result.columns, rows),
+    ...renderTable(nameColumn, result.columns, rows),
     ...(omitted > 0 ? [`${' '.repeat(nameColumn + 2)}... ${omitted}`] : []),
   ];
 }

@@ -80,7 +80,7 @@ function endLines(run: Run): string[] {
       ...invariantLines(invariant, nameColumns),
       ...(isUnexercised(invariant) ? [line(5, notExercisedReason(invariant, wording))] : []),
     ]),
-    ...(run.invariants.some(isUnexercised) ? [line(3, wording.atEnd.exerciseThem)] : []),
+    ...(run.invariants.some(isUnexercised) ? [line(3, wording.atEnd.howToExercise)] : []),
     ...problemLines(run),
   ];
   return lines.length === 0 ? [] : [wording.end, ...lines];
@@ -92,8 +92,8 @@ function invariantLines(
 ): string[] {
   const sign = { holds: '✓', violated: '✗', 'not-exercised': '○' }[verdict];
   const words = [applies ? wording.verdict[verdict] : wording.notClaimed];
-  if (verdict === 'violated') words.push(announced ? wording.announced : wording.notAnnounced);
-  else if (announced) words.push(wording.announcedButHolds);
+  if (verdict === 'violated') words.push(announced ? wording.asExpected : wording.notExpected);
+  else if (announced) words.push(wording.expectedViolationMissing);
   return [
     `   ${sign} ${padEnd(name, nameColumns)}${words.join(', ')}`,
     ...evidence
@@ -133,7 +133,7 @@ function closingLines({ scenario, variant }: SuiteCase, runs: readonly Run[]): s
   });
   return [
     wording.run[overall],
-    ...(variant === null || hasExpectationsFor(scenario, variant) ? [] : [wording.notNamed(variant)]),
+    ...(variant === null || hasExpectationsFor(scenario, variant) ? [] : [wording.noExpectationsFor(variant)]),
     ...branches.map((text) => line(0, text)),
     `${wording.again} inbox-sim run ${shellWord(scenario.id)}${variant === null ? '' : ` --variant ${variant}`}`,
   ];

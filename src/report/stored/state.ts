@@ -19,7 +19,7 @@ import {
   tableRows,
 } from '../run-facts/store-rows.js';
 import { storedWords as wording } from '../stored-words/en.js';
-import { cell, columns, line } from './lines.js';
+import { cell, line, renderTable } from './lines.js';
 
 const shownCounts = limits.stored;
 
@@ -75,7 +75,7 @@ function titleLines(title: string, omitted: number): string[] {
 function grid(header: readonly string[], rows: readonly StoreRow[]): string[] {
   // Keep a row without columns visible.
   const signed = rows.map(({ sign, values }) => ({ sign, cells: values.length === 0 ? ['()'] : values.map(cell) }));
-  return columns(3, header, signed);
+  return renderTable(3, header, signed);
 }
 
 function tableLines(name: string, table: TableRows, removed: readonly Row[], step: number): string[] {

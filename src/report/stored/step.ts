@@ -8,11 +8,11 @@ import { differenceLines } from '../findings/difference.js';
 import { backgroundEventText } from '../run-facts/background-events.js';
 import {
   checkpointStatus,
+  createUnitLookup,
   hiddenUnitsText,
   isEmptyPoll,
   isTransientState,
   positionText,
-  unitsOf,
   unitsToShow,
 } from '../run-facts/step-facts.js';
 import { storedWords as wording } from '../stored-words/en.js';
@@ -37,7 +37,7 @@ export function stepLines({ began, events }: StepEvents, world: WorldState): str
 function stepEventLines({ began, events }: StepEvents, world: WorldState): string[] {
   const shownCounts = limits.stored;
   const units = new Set<string>();
-  const unitOf = unitsOf(events);
+  const unitOf = createUnitLookup(events);
   const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
   const hidden: TraceEvent[] = [];
   const participants = new Set(events.flatMap((event) => participantOf(event) ?? []));

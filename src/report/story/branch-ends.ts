@@ -69,7 +69,7 @@ function kafkaFacts({ world }: Run, { words }: Formatter): Facts {
     (world.partitions.get(topic) ?? []).flatMap(({ partition }) => world.committed(name, topic, partition) ?? []),
   );
   const facts = new Map([['records', words.inKafka(records)]]);
-  // Several offsets would need the names of their groups and partitions.
+  // Omit the offsets if there are several: the cell has no room for their groups and partitions.
   return offsets.length > 1 ? facts : facts.set('offset', words.committed(offsets[0] ?? null));
 }
 

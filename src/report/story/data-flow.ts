@@ -33,7 +33,7 @@ export function dataFlowLines(
     nodes.slice(0, maxNames).map(label).sort().join(', ') + (nodes.length > maxNames ? ', …' : '');
   return [
     ...chains.slice(0, maxChains).flatMap((chain) => packItems(chain.map(names), ' ──▶', 0, format.columns)),
-    ...(chains.length > maxChains ? [format.wording.furtherRows(chains.length - maxChains)] : []),
+    ...(chains.length > maxChains ? [format.wording.furtherItems(chains.length - maxChains)] : []),
   ];
 }
 
@@ -42,8 +42,8 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   const add = (from: string, to: string) => flows.set(from, (flows.get(from) ?? new Set()).add(to));
   const steps = branches.flatMap((branch) => branch.steps);
   const topicOf = new Map(branches.flatMap(({ groups }) => groups.map(({ name, topic }) => [name, topic])));
-  const byName = new Map(actors.map((actor) => [actor.name, actor]));
-  const programs = new Map(processes.map((process) => [process.name, process]));
+  const actorByName = new Map(actors.map((actor) => [actor.name, actor]));
+  const processByName = new Map(processes.map((process) => [process.name, process]));
   /** The first access sets the direction. If it is a read, data flows from the database, as for a relay. */
   const connect = (actor: string, database: string, reads: boolean) => {
     const [one, other] = [`actor ${actor}`, `database ${database}`];
@@ -53,7 +53,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   };
   for (const step of steps) {
     if (!('actor' in step)) continue;
-    const [node, actor, process] = [`actor ${step.actor}`, byName.get(step.actor), programs.get(step.actor)];
+    const [node, actor, process] = [`actor ${step.actor}`, actorByName.get(step.actor), processByName.get(step.actor)];
     const consumer = (process ?? actor)?.consumer;
     if (consumer) add(`topic ${topicOf.get(consumer.group)}`, node);
     if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
@@ -71,34 +71,38 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   return flows;
 }
 
-/** Greedily covers all edges with chains. Participants with the same sources and targets share one link. */
-function chainsOf(flows: Flows): string[][][] {
+/** Nodes that are printed together between two arrows: participants with the same sources and targets, or one node. */
+type Stage = string[];
+
+/** Greedily splits the graph into chains of stages, so that each edge appears once. */
+function chainsOf(flows: Flows): Stage[][] {
   const sources: Flows = new Map();
   for (const [from, targets] of flows)
     for (const to of targets) sources.set(to, (sources.get(to) ?? new Set()).add(from));
-  const links = new Map<string, string[]>();
-  const linkOf = new Map<string, string[]>();
+  const stages = new Map<string, Stage>();
+  const stageOf = new Map<string, Stage>();
   for (const node of new Set([...flows.keys(), ...sources.keys()])) {
     const key = node.startsWith('actor')
       ? JSON.stringify([sources, flows].map((each) => [...(each.get(node) ?? [])].sort()))
       : node;
-    const link = links.get(key) ?? [];
-    link.push(node);
-    links.set(key, link);
-    linkOf.set(node, link);
+    const stage = stages.get(key) ?? [];
+    stage.push(node);
+    stages.set(key, stage);
+    stageOf.set(node, stage);
   }
-  const next = new Map(
-    [...links.values()].map((link) => [
-      link,
-      [...new Set([...(flows.get(link[0] ?? '') ?? [])].map((to) => linkOf.get(to) ?? []))],
+  const unusedTargets = new Map(
+    [...stages.values()].map((stage) => [
+      stage,
+      [...new Set([...(flows.get(stage[0] ?? '') ?? [])].map((to) => stageOf.get(to) ?? []))],
     ]),
   );
   const hasSource = ([node = '']: readonly string[]) => Number(sources.has(node));
-  const chains: string[][][] = [];
-  for (const start of [...links.values()].sort((one, other) => hasSource(one) - hasSource(other))) {
-    while (next.get(start)?.length) {
+  const chains: Stage[][] = [];
+  for (const start of [...stages.values()].sort((one, other) => hasSource(one) - hasSource(other))) {
+    while (unusedTargets.get(start)?.length) {
       const chain = [start];
-      for (let link = next.get(start)?.shift(); link; link = next.get(link)?.shift()) chain.push(link);
+      for (let stage = unusedTargets.get(start)?.shift(); stage; stage = unusedTargets.get(stage)?.shift())
+        chain.push(stage);
       chains.push(chain);
     }
   }

@@ -7,8 +7,7 @@ import { type Paint, paintFor } from '../text/paint.js';
 import { type GridRow, grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
 import type { StoryWording } from '../wording/en/story.js';
-import type { Wording } from '../wording/wordings.js';
-import { wordings } from '../wording/wordings.js';
+import { type Wording, wordings } from '../wording/wordings.js';
 
 /** Which tables the report shows after each step. */
 export type TableChoice = 'all' | 'changed' | 'none';
@@ -35,6 +34,7 @@ const beforeClause = / (?=(?:SELECT|INSERT|FROM|WHERE|VALUES|SET|ON CONFLICT|ORD
 /** Formats text with the width, colours and language of one report. */
 export class Formatter {
   readonly wording: Wording;
+  /** Short for `wording.story`. */
   readonly words: StoryWording;
   readonly paint: Paint;
   readonly columns: number;

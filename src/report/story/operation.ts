@@ -120,7 +120,7 @@ function truncatedList<T>(items: readonly T[], textOf: (item: T) => string, { wo
   const omitted = items.length - limits.report.records;
   return (
     items.slice(0, limits.report.records).map(textOf).join(', ') +
-    (omitted > 0 ? ` ${wording.furtherRows(omitted)}` : '')
+    (omitted > 0 ? ` ${wording.furtherItems(omitted)}` : '')
   );
 }
 
@@ -134,7 +134,7 @@ export function returnedRowLines({ result, subject, client }: OperationDone, for
   const omitted = result.rows.length - rows.length;
   return [
     ...format.table([{ sign: '→', cells: result.columns.map(visible), paint: paint.quiet }, ...rows]),
-    ...(omitted > 0 ? format.item(wording.furtherRows(omitted), indent + 2).map(paint.quiet) : []),
+    ...(omitted > 0 ? format.item(wording.furtherItems(omitted), indent + 2).map(paint.quiet) : []),
   ];
 }
 
@@ -193,7 +193,7 @@ function causeOf(operation: OperationDone, { words, wording, language }: Formatt
   if (server === 'refused' || (client === 'error' && server !== 'done'))
     return wording.reply.error(errorText(operation));
   if (client === 'error' || (client === 'ok' && server === 'done')) return wording.note.rolledBackInstead;
-  if (server === 'nothing') return wording.news.brokerDown;
+  if (server === 'nothing') return wording.background.brokerDown;
   return arrived ? '' : words.notReplicated;
 }
 

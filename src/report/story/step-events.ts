@@ -8,11 +8,11 @@ import { differenceLines } from '../findings/difference.js';
 import { backgroundEventText } from '../run-facts/background-events.js';
 import {
   checkpointStatus,
+  createUnitLookup,
   hiddenUnitsText,
   isEmptyPoll,
   isTransientState,
   positionText,
-  unitsOf,
   unitsToShow,
 } from '../run-facts/step-facts.js';
 import { differenceLine, packItems } from '../text/layout.js';
@@ -43,7 +43,7 @@ export function stepEventLines(
   const { began } = step;
   const untilIdle = began.action === 'drain' || (began.subject.until === 'idle' && ownOperations(step).length > 1);
   const events = step.events.filter((event) => !(untilIdle && isEmptyPoll(event) && 'fault' in event && !event.fault));
-  const unitOf = unitsOf(events);
+  const unitOf = createUnitLookup(events);
   const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
   const writer = new EventWriter(step, inHeading, world, format);
   const hidden: TraceEvent[] = [];
@@ -63,7 +63,8 @@ export function stepEventLines(
 class EventWriter {
   readonly #lines: string[] = [];
   #successes: string[] = [];
-  #unit: string | null = null;
+  /** The unit of work or the actor that the current line belongs to. */
+  #lineKey: string | null = null;
   #showsNames = false;
   /** The trace reports an appended record before the operation that sent it. It is kept here until then. */
   #appended: RecordAppended | null = null;
@@ -79,9 +80,9 @@ class EventWriter {
 
   add(event: TraceEvent, unit: string | null): void {
     // The records that an actor sends in one step share a line too.
-    const line = event.kind === 'operation' && event.unit === 0 && !event.sql ? event.actor : unit;
-    if (line !== null && line !== this.#unit) this.#endLine();
-    this.#unit = line ?? this.#unit;
+    const lineKey = event.kind === 'operation' && event.unit === 0 && !event.sql ? event.actor : unit;
+    if (lineKey !== null && lineKey !== this.#lineKey) this.#endLine();
+    this.#lineKey = lineKey ?? this.#lineKey;
     if (event.kind === 'operation') this.#addOperation(event);
     else if (event.kind === 'concluded') this.#addOutcome(event);
     else if (event.kind === 'record-appended') this.#appended = event;
@@ -95,7 +96,7 @@ class EventWriter {
       (sum, count) => sum + Math.max(0, count - shownCounts.positions),
       0,
     );
-    if (omitted > 0) this.#addLines(format.item(format.wording.furtherRows(omitted)).map(format.paint.quiet));
+    if (omitted > 0) this.#addLines(format.item(format.wording.furtherItems(omitted)).map(format.paint.quiet));
     return this.#lines;
   }
 
@@ -112,6 +113,7 @@ class EventWriter {
       this.#addLines(abnormalOperationLines(operation, this.#prefix(actor) + name, world, format));
     else if (values !== '') this.#addSuccess(actor, `${values}: ${replyText(operation, world, format)}`);
     else if (!this.inHeading.has(operation)) this.#addSuccess(actor, successText(operation, world, format));
+    // `--sql` shows a program's statements, except one-word ones such as COMMIT.
     if (format.options.sql && unit > 0 && sql?.text.includes(' ') && !operation.arrived)
       this.#addLines(format.sql(sqlText(sql), indent + 2));
     this.#addLines(returnedRowLines(operation, format));
@@ -138,7 +140,7 @@ class EventWriter {
   /** The error behind an `unknown` outcome: the one that the program returned, or the actor's last one. */
   #errorOf({ errorFrom, reason, unit }: RecordConcluded): string | null {
     const { words } = this.format;
-    if (errorFrom === 'other') return words.ownError(reason ?? '');
+    if (errorFrom === 'other') return words.programError(reason ?? '');
     const source =
       unit === 0
         ? ownOperations(this.step).findLast(({ error }) => error !== null)

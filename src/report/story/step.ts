@@ -59,10 +59,11 @@ export function statementLines(step: StepEvents, format: Formatter): string[] {
   return /^\w+;?$/.test(text) && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
 }
 
-/** The text to the right of a heading. The step's body need not repeat `events`. */
+/** The text to the right of a heading. */
 interface HeadingResult {
   readonly text: string;
   readonly paint: (text: string) => string;
+  /** The events that the heading already describes, so that the step's body can omit them. */
   readonly events: readonly TraceEvent[];
 }
 

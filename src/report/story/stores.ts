@@ -70,7 +70,7 @@ function mayHaveWritten(event: TraceEvent): boolean {
 
 function labelledList(label: string, all: readonly string[], { wording, columns }: Formatter): string[] {
   const omitted = all.length - shownCounts.rows;
-  const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherRows(omitted)] : [])];
+  const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
   return first === undefined ? [] : packItems([`${label}: ${first}`, ...rest], ',', indent, columns);
 }
 
@@ -147,7 +147,7 @@ function tableLines(
   return [
     ...format.item(title + updateNote(database, table.info, events, format)),
     ...drawTable(table.info.columns, rows, format),
-    ...omittedNote(all.length - rows.length, format.wording.furtherRows, format),
+    ...omittedNote(all.length - rows.length, format.wording.furtherItems, format),
   ];
 }
 

@@ -107,6 +107,7 @@ export class Story {
     if (!step || isIdleDrain(step)) return emptyStep;
     if (!this.#hidesNarration) return this.#stepText(step, world);
     const { quiz, ...began } = step.began;
+    // A `say` step is empty without its narration, so show the state instead, as `check` does.
     const action = began.action === 'say' ? 'check' : began.action;
     return this.#stepText({ ...step, began: { ...began, action, ask: null, say: null } }, world);
   }
@@ -129,7 +130,8 @@ export class Story {
     const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body].join('\n')) : 0;
     if (folded === null) return emptyStep;
     const isHeadingOnly = !ask && lines.length === heading.length;
-    const text = block(lines).slice(ask || (isHeadingOnly && this.#wasHeadingOnly) ? 1 : 0);
+    const omitsEmptyLine = ask || (isHeadingOnly && this.#wasHeadingOnly);
+    const text = block(lines).slice(omitsEmptyLine ? 1 : 0);
     this.#wasHeadingOnly = isHeadingOnly;
     return [block(folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : []), block(question), text];
   }
@@ -190,7 +192,9 @@ export class Story {
       ...format
         .prose(wording.run[verdict], 0)
         .map((line) => paint.heading(verdict === 'inconclusive' ? paint.warning(line) : paint.bad(line))),
-      ...(variant === null || hasExpectationsFor(scenario, variant) ? [] : format.prose(wording.notNamed(variant))),
+      ...(variant === null || hasExpectationsFor(scenario, variant)
+        ? []
+        : format.prose(wording.noExpectationsFor(variant))),
       ...runs.flatMap((run) => reasonLines(run, format)),
     ];
     return text + block(reasons);

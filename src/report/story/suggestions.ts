@@ -20,14 +20,14 @@ export function suggestionsFor(
   shown: readonly Run[],
   format: Formatter,
 ): Suggestion[] {
-  const { tryIt } = format.words;
+  const { suggestions } = format.words;
   const target = shellWord(options.target);
   const rerun = `run ${target}${options.variant === null ? '' : ` --variant ${options.variant}`}`;
   const branch = (run: Run) => ({
     command: `${rerun} --branch ${branchNumber(scenario, run.branch)}`,
     why: branchTitle(run.branch, format),
   });
-  const stepping = { command: `${rerun} --step`, why: tryIt.step };
+  const stepping = { command: `${rerun} --step`, why: suggestions.step };
   const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
   if (failed) return [shown.includes(failed) ? stepping : branch(failed)];
   const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
@@ -66,21 +66,21 @@ function suggestComparison(
     return [
       {
         command: `compare ${target} ${variant.name} ${other.name}`,
-        why: words.tryIt.compare(other.name, other.correct, other.summary[language]),
+        why: words.suggestions.compare(other.name, other.correct, other.summary[language]),
       },
     ];
   }
   return [];
 }
 
-function suggestLessons(id: string, { words: { tryIt } }: Formatter): Suggestion[] {
+function suggestLessons(id: string, { words: { suggestions } }: Formatter): Suggestion[] {
   const lessons = course.flatMap(({ scenarios }) => scenarios);
   if (!lessons.includes(id)) return [];
   const twin = twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
   const next = lessons[lessons.indexOf(id) + 1];
   return [
-    ...(twin ? [{ command: `run ${twin}`, why: tryIt.twin(twin === next) }] : []),
-    ...(next === undefined ? [{ command: 'new my-scenario', why: tryIt.own }] : []),
-    ...(next && next !== twin ? [{ command: `run ${next}`, why: tryIt.next }] : []),
+    ...(twin ? [{ command: `run ${twin}`, why: suggestions.twin(twin === next) }] : []),
+    ...(next === undefined ? [{ command: 'new my-scenario', why: suggestions.newScenario }] : []),
+    ...(next && next !== twin ? [{ command: `run ${next}`, why: suggestions.next }] : []),
   ];
 }

@@ -8,7 +8,7 @@ import { type Formatter, indent } from './formatter.js';
 
 const shownCounts = limits.report;
 
-/** Lists violated invariants with their evidence, and counts those that hold. `--tables all` names these too. */
+/** Lists the verdicts, with evidence for violations. If over two invariants hold, only `--tables all` names them. */
 export function invariantLines({ invariants, trace }: Run, format: Formatter): string[] {
   const { wording, words, paint } = format;
   const blocked = eventsOf(trace, 'run-ended').flatMap((ended) => ended.blocked);
@@ -22,8 +22,8 @@ export function invariantLines({ invariants, trace }: Run, format: Formatter): s
   ];
   const listsNames = format.options.tables === 'all' || holding.length <= 2;
   const holds = listsNames
-    ? words.namedHold(names(holding), holding.length)
-    : words.countHold(holding.length, violated.length + unexercised.length === 0);
+    ? words.holdingNames(names(holding), holding.length)
+    : words.holdingCount(holding.length, violated.length + unexercised.length === 0);
   return [
     ...(blocked.length > 0 ? format.item(wording.atEnd.stillBlocked(blocked.join(', '))).map(paint.warning) : []),
     ...violated.flatMap((invariant) => [
@@ -43,7 +43,7 @@ function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: 
     return step === 0 ? text : wording.step.ofStep(step, text);
   });
   const omitted = evidence.length - texts.length + furtherEvidence;
-  return omitted > 0 ? [...texts, wording.furtherRows(omitted)] : texts;
+  return omitted > 0 ? [...texts, wording.furtherItems(omitted)] : texts;
 }
 
 /** Explains why a run did not end as expected. */
@@ -60,7 +60,7 @@ export function reasonLines(run: Run, format: Formatter): string[] {
     .filter(({ unmetInStep }) => unmetInStep === null)
     .map(({ text }) => inBranch(text).split('\n'));
   return [
-    ...[...inSteps.slice(0, shownCounts.unmet), ...(omitted > 0 ? [wording.furtherRows(omitted)] : [])].flatMap(
+    ...[...inSteps.slice(0, shownCounts.unmet), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])].flatMap(
       (text) => format.item(text),
     ),
     ...others.flatMap(([first = '', ...rows]) => [
@@ -91,6 +91,6 @@ function invariantReasons({ invariants, trace }: Run, format: Formatter): string
     ...unexercised.map(
       (invariant) => `${words.notExercised(invariant.name)} ${notExercisedReason(invariant, wording)}`,
     ),
-    ...(unexercised.length > 0 ? [wording.atEnd.exerciseThem] : []),
+    ...(unexercised.length > 0 ? [wording.atEnd.howToExercise] : []),
   ];
 }

@@ -14,8 +14,20 @@ const signWidth = 2;
 
 /** Tables have no borders, so that five columns fit on an 80-column terminal. */
 const borders = [
-  ...['top', 'top-mid', 'top-left', 'top-right', 'bottom', 'bottom-mid', 'bottom-left', 'bottom-right'],
-  ...['left', 'left-mid', 'mid', 'mid-mid', 'right', 'right-mid'],
+  'top',
+  'top-mid',
+  'top-left',
+  'top-right',
+  'bottom',
+  'bottom-mid',
+  'bottom-left',
+  'bottom-right',
+  'left',
+  'left-mid',
+  'mid',
+  'mid-mid',
+  'right',
+  'right-mid',
 ];
 const chars = { ...Object.fromEntries(borders.map((name) => [name, ''])), middle: ' '.repeat(gap) };
 

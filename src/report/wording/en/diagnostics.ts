@@ -2,6 +2,7 @@ import { limits } from '../../../base/limits.js';
 import type { DiagnosticArgs, DiagnosticCode } from '../../../model/diagnostic.js';
 import { codePoint } from '../../text/code-point.js';
 import { parts } from './diagnostic-parts.js';
+import { pluralize } from './pluralize.js';
 import { refusals } from './refusals.js';
 
 const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => string } = {
@@ -186,10 +187,6 @@ function suggest(nearest: readonly string[], known: readonly string[]): string {
 function formatNames(names: readonly string[]): string {
   const shown = names.slice(0, limits.shownNames).join(', ');
   return names.length > limits.shownNames ? `${shown}, ...` : shown;
-}
-
-function pluralize(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 export type DiagnosticWording = typeof en;

@@ -23,8 +23,8 @@ export const end = {
   /** At the end of a run; `names` are sessions. */
   stillBlocked: (names: string) => `still blocked: ${names}`,
   /** Why the run did not exercise a custom SQL invariant. */
-  notAsked: 'Its query never ran.',
-  exerciseThem: 'Add steps that exercise the invariant, or remove it from "invariants".',
+  queryNeverRan: 'Its query never ran.',
+  howToExercise: 'Add steps that exercise the invariant, or remove it from "invariants".',
   /** The last line of an aborted report; `step` is null if all steps had finished. */
   aborted: (step: number | null) =>
     `The run stopped ${step === null ? 'after the steps' : `at step ${step}`}; nothing was judged.`,

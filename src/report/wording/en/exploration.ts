@@ -1,6 +1,5 @@
 import type { EngineRefusal } from '../../../postgres/ports.js';
-
-const pluralize = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
+import { pluralize } from './pluralize.js';
 
 /** Texts of `explore`. Callers format the numbers that they pass as strings. */
 export const exploration = {

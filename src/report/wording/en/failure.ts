@@ -11,20 +11,20 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   'server-gone': () => 'the connection to the server was lost',
 };
 
-/** Errors that stop a run. Do not reword `postgresSays` and `note`: they reach the `notes` of `runScenario()`. */
+/** Errors that stop a run. Do not reword `postgresSays` and `stepLabel`: they reach the `notes` of `runScenario()`. */
 export const failure = {
   postgresSays: (message: string) => `PostgreSQL says: ${message}`,
   refused: (words: string) => `${words} is not allowed`,
   invariantWrites: (message: string) =>
     `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
   noQuery: 'an invariant must be a query, but this statement has no result set',
-  /** For reports, which never include PostgreSQL's own message. */
+  /** Replaces `postgresSays` at the end of an aborted report. */
   postgresRefuses: 'PostgreSQL rejects this SQL; see stderr for its message.',
   transactionLeftOpen: 'the schema leaves a transaction open',
   noTable: (table: string, known: string) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,
   noColumn: (table: string, column: string, known: string) => `${table} has no column "${column}"; it has ${known}`,
   afterTheSteps: 'after the steps',
-  note: (step: number) => `step ${step}`,
+  stepLabel: (step: number) => `step ${step}`,
   engine: engineRefusals,
   obstacles: waitObstacles,
   stopped,

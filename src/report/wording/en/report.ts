@@ -29,14 +29,14 @@ export const en = {
   furtherCharacters: (count: number) => `… (${count} more ${count === 1 ? 'character' : 'characters'})`,
   furtherPartitions: (count: number) => `... ${count} more partitions`,
   rowsAbove: (count: number) => `... ${count} more above`,
-  furtherRows: (count: number) => `... ${count} more`,
+  furtherItems: (count: number) => `... ${count} more`,
   uncommitted: (session: string) => `not committed, visible only to ${session}:`,
 
   step,
   story,
 
   /** Background activity of servers and client libraries. */
-  news: {
+  background: {
     queued: (place: string) => `queued for ${place}; not sent to the broker yet`,
     effect: (effect: string, event: string | null) =>
       `${effect}${event === null ? '' : ` for ${event}`} is done, outside the databases`,
@@ -125,8 +125,8 @@ export const en = {
     string
   >,
   notClaimed: 'not claimed by this variant',
-  notAnnounced: 'not expected',
-  announcedButHolds: 'expected a violation, found none',
+  notExpected: 'not expected',
+  expectedViolationMissing: 'expected a violation, found none',
   atStep: (step: number) => (step === 0 ? '' : ` (step ${step})`),
   evidence: evidenceSentences('en'),
 
@@ -153,7 +153,8 @@ export const en = {
   /** `line` is `-` after the steps; `why` is a sentence of `failure.stopped`. */
   stoppedStep: (line: string, step: number, why: string) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
-  notNamed: (variant: string) => `The scenario has no expectations for ${variant}, so those of its own variant apply.`,
+  noExpectationsFor: (variant: string) =>
+    `The scenario has no expectations for ${variant}, so those of its own variant apply.`,
   atEnd: end,
   suite,
   comparison,
@@ -164,7 +165,7 @@ export const en = {
   script: {
     databases: 'databases',
     builtIn: (schema: string) => `built-in schema ${schema}`,
-    ownSql: 'SQL of the scenario',
+    inlineSql: 'SQL of the scenario',
     replicaOf: (primary: string) => `replica of ${primary}`,
     row: 'row of',
     topics: 'topics',
@@ -177,7 +178,7 @@ export const en = {
     knobs: 'knobs (a key of the process; * marks the default)',
     actors: 'actors',
     subscribes: 'subscribes',
-    ownInvariants: 'invariants of its own',
+    customInvariants: 'invariants of its own',
     steps: 'steps',
     committed: 'committed',
     expect: 'expect',

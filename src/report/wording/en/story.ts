@@ -1,7 +1,6 @@
 import type { Operation } from '../../../model/names.js';
 import { describeOperation } from '../../../programs/operations.js';
-
-const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+import { pluralize } from './pluralize.js';
 
 /** Texts of the `run` report, which `src/report/story` lays out. */
 export const story = {
@@ -25,7 +24,7 @@ export const story = {
   returnsUnknown: (process: string, error: string | null) =>
     `${process} returns unknown${error === null ? '' : ` with ${error}`}`,
   errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,
-  ownError: (message: string) => `an error of its own: "${message}"`,
+  programError: (message: string) => `an error of its own: "${message}"`,
   offsetStays: (isUnknown: boolean): string =>
     isUnknown
       ? 'no confirmed COMMIT, so the offset stays and the record can come again'
@@ -33,7 +32,9 @@ export const story = {
 
   timedOut: 'the client times out; the connection stays open',
   deliveryTimedOut: 'the delivery timeout runs out',
+  /** The result next to a step's heading, keyed by what the client saw. */
   failed: {
+    /** The client saw no error, for example because its COMMIT returned ROLLBACK. */
     ok: 'failed',
     error: 'failed',
     'no-reply': 'no reply',
@@ -92,21 +93,21 @@ export const story = {
   branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive' },
   whatYouSaw: 'What you saw',
   violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
-  namedHold: (names: string, count: number) =>
+  holdingNames: (names: string, count: number) =>
     count === 1 ? `Invariant ${names} holds.` : `Invariants ${names} hold.`,
-  countHold: (count: number, isAll: boolean) =>
+  holdingCount: (count: number, isAll: boolean) =>
     isAll ? `All ${count} invariants hold.` : `${count} other invariants hold.`,
   notExercised: (names: string) => `Not exercised: ${names}.`,
   expectedToHold: (name: string) => `${name}: expected to hold, found violated.`,
   expectedViolated: (name: string) => `${name}: expected a violation, found none.`,
   tryNext: 'Try next',
-  tryIt: {
+  suggestions: {
     compare: (name: string, isCorrect: boolean, summary: string) =>
       `the ${isCorrect ? 'correct' : 'wrong'} variant ${name} ${summary}`,
     twin: (isNext: boolean) =>
       `${isNext ? 'the next lesson, and the twin of this one' : 'the twin lesson'}: compare the two`,
     next: 'the next lesson',
-    own: 'the course ends here; write a scenario of your own',
+    newScenario: 'the course ends here; write a scenario of your own',
     step: 'go through it operation by operation',
   },
   pager: {

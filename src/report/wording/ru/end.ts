@@ -16,8 +16,8 @@ export const end = {
   notExercised: notExercisedSentences('ru'),
   playedOn: (server) => `на ${server} (--postgres)`,
   stillBlocked: (names) => `всё ещё ждёт блокировку: ${names}`,
-  notAsked: 'Его запрос ни разу не выполнялся.',
-  exerciseThem: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',
+  queryNeverRan: 'Его запрос ни разу не выполнялся.',
+  howToExercise: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',
   aborted: (step) => `Запуск остановлен ${step === null ? 'после шагов' : `на шаге ${step}`}; ничего не проверено.`,
   inBranch: (branch, problem) => `ветка ${branch}: ${problem}`,
 } satisfies typeof en.end;

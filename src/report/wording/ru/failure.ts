@@ -13,7 +13,7 @@ export const failure = {
   noTable: (table, known) => `таблицы "${table}" нет${known === '' ? '' : `; есть ${known}`}`,
   noColumn: (table, column, known) => `в ${table} нет столбца "${column}"; есть ${known}`,
   afterTheSteps: 'после шагов',
-  note: (step) => `шаг ${step}`,
+  stepLabel: (step) => `шаг ${step}`,
   engine: engineRefusals,
   obstacles: waitObstacles,
   stopped: {

@@ -21,13 +21,13 @@ export const ru = {
   furtherCharacters: (count) => `… (ещё символов: ${count})`,
   furtherPartitions: (count) => `... ещё партиций: ${count}`,
   rowsAbove: (count) => `... выше ещё ${count}`,
-  furtherRows: (count) => `... ещё ${count}`,
+  furtherItems: (count) => `... ещё ${count}`,
   uncommitted: (session) => `не закоммичено, видно только сессии ${session}:`,
 
   step,
   story,
 
-  news: {
+  background: {
     queued: (place) => `в очереди для ${place}; брокер о записи ещё не знает`,
     effect: (effect, event) => `${effect}${event === null ? '' : ` для ${event}`}: сделано, вне баз данных`,
     group: (group, state, generation, members) => `группа ${group}: ${state}, generation ${generation}, ${members}`,
@@ -103,8 +103,8 @@ export const ru = {
 
   verdict: { holds: 'соблюдён', violated: 'нарушен', 'not-exercised': 'не проверялся' },
   notClaimed: 'для этого варианта не заявлен',
-  notAnnounced: 'этого не ожидалось',
-  announcedButHolds: 'ожидалось нарушение, но его нет',
+  notExpected: 'этого не ожидалось',
+  expectedViolationMissing: 'ожидалось нарушение, но его нет',
   atStep: (step) => (step === 0 ? '' : ` (шаг ${step})`),
   evidence: evidenceSentences('ru'),
 
@@ -129,7 +129,8 @@ export const ru = {
   nothingJudged: 'ничего не проверено: в сценарии нет ни инвариантов, ни ожиданий',
   stoppedStep: (line, step, why) =>
     line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,
-  notNamed: (variant) => `Для варианта ${variant} в сценарии нет ожиданий, поэтому взяты ожидания основного варианта.`,
+  noExpectationsFor: (variant) =>
+    `Для варианта ${variant} в сценарии нет ожиданий, поэтому взяты ожидания основного варианта.`,
   atEnd: end,
   suite,
   comparison,
@@ -139,7 +140,7 @@ export const ru = {
   script: {
     databases: 'базы данных',
     builtIn: (schema) => `встроенная схема ${schema}`,
-    ownSql: 'SQL сценария',
+    inlineSql: 'SQL сценария',
     replicaOf: (primary) => `реплика базы ${primary}`,
     row: 'строка',
     topics: 'топики',
@@ -152,7 +153,7 @@ export const ru = {
     knobs: 'настройки программ (ключи процесса; * — по умолчанию)',
     actors: 'акторы',
     subscribes: 'subscribe',
-    ownInvariants: 'свои инварианты',
+    customInvariants: 'свои инварианты',
     steps: 'шаги',
     committed: 'закоммичено',
     expect: 'ожидается',

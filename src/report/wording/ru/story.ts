@@ -1,13 +1,6 @@
 import { describeOperation } from '../../../programs/operations.js';
 import type * as en from '../en/story.js';
-
-const plurals = new Intl.PluralRules('ru');
-
-/** A number with its noun; pass the noun's forms for 1, 2 and 5. */
-function pluralize(count: number, one: string, few: string, many: string): string {
-  const form = plurals.select(count);
-  return `${count} ${form === 'one' ? one : form === 'few' ? few : many}`;
-}
+import { pluralize } from './pluralize.js';
 
 const rows = (count: number) => pluralize(count, 'строка', 'строки', 'строк');
 const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');
@@ -32,7 +25,7 @@ export const story = {
   outcome: { applied: 'обработано', 'already-applied': 'уже обработано', unknown: 'unknown' },
   returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
-  ownError: (message) => `свою собственную ошибку: "${message}"`,
+  programError: (message) => `свою собственную ошибку: "${message}"`,
   offsetStays: (isUnknown) =>
     isUnknown
       ? 'COMMIT не подтверждён, поэтому offset на месте и запись может прийти снова'
@@ -97,17 +90,17 @@ export const story = {
   branchVerdict: { 'not-as-announced': 'не по сценарию', inconclusive: 'не проверено' },
   whatYouSaw: 'Итог',
   violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
-  namedHold: (names, count) => (count === 1 ? `Инвариант ${names} соблюдён.` : `Инварианты ${names} соблюдены.`),
-  countHold: (count, isAll) => `${isAll ? 'Все' : 'Остальные'} инварианты соблюдены (${count}).`,
+  holdingNames: (names, count) => (count === 1 ? `Инвариант ${names} соблюдён.` : `Инварианты ${names} соблюдены.`),
+  holdingCount: (count, isAll) => `${isAll ? 'Все' : 'Остальные'} инварианты соблюдены (${count}).`,
   notExercised: (names) => `Не проверялось: ${names}.`,
   expectedToHold: (name) => `${name}: должен соблюдаться, но нарушен.`,
   expectedViolated: (name) => `${name}: ожидалось нарушение, но его нет.`,
   tryNext: 'Что попробовать дальше',
-  tryIt: {
+  suggestions: {
     compare: (name, isCorrect, summary) => `${isCorrect ? 'правильный' : 'ошибочный'} вариант ${name} ${summary}`,
     twin: (isNext) => `${isNext ? 'следующий урок, парный к этому' : 'парный урок'}: сравните их`,
     next: 'следующий урок',
-    own: 'это последний урок; напишите свой сценарий',
+    newScenario: 'это последний урок; напишите свой сценарий',
     step: 'пройти по одной операции',
   },
   pager: {
