@@ -121,9 +121,9 @@ export class Player {
   /** Whether the step's process or session still waits for a reply. */
   #isWaiting(step: Step): boolean {
     if (step.action !== 'run' && step.action !== 'sql') return false;
-    const actor = this.world.participant(step.actor);
-    if (actor instanceof Actor) return step.action === 'sql' && actor.waitsIn(step.session);
-    return actor.waiting;
+    const participant = this.world.participant(step.actor);
+    if (participant instanceof Actor) return step.action === 'sql' && participant.waitsIn(step.session);
+    return participant.waiting;
   }
 
   /** Records the unfired faults of finished steps and checks their expectations. */

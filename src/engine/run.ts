@@ -1,5 +1,4 @@
-import type { NamedVerdict } from '../invariants/registry.js';
-import { isViolationFinal } from '../invariants/registry.js';
+import { isViolationFinal, type NamedVerdict } from '../invariants/registry.js';
 import type { InvariantVerdict } from '../model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
@@ -77,13 +76,13 @@ export async function runBranch(
   }
   const expected = expectedViolationsFor(branch.end.violates, variant);
   const isNamed = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
-  const showsBug = isNamed && variant !== defaultVariant && expected.length > 0;
+  const isWrongVariant = isNamed && variant !== defaultVariant && expected.length > 0;
   const invariants = recorder.watch
     .verdicts()
     .map((invariant) => (complete ? invariant : partialVerdict(invariant)))
     .map((invariant): CheckedInvariant => {
       const isExpected = expected.includes(invariant.name);
-      return { ...invariant, needed: invariant.applies && (isExpected || !showsBug), announced: isExpected };
+      return { ...invariant, needed: invariant.applies && (isExpected || !isWrongVariant), announced: isExpected };
     });
   return {
     branch,

@@ -57,7 +57,7 @@ export interface OperationDocument {
   readonly late: boolean;
   readonly actor: string;
   readonly name: string;
-  /** The statement as written in the scenario, or the effect; null if `name` is enough. */
+  /** The statement as written in the scenario, the event sent, or the effect; null if `name` is enough. */
   readonly subject: string | null;
   /** Such as `lost-reply`, `error: 53300` or `delay: 5s`. */
   readonly fault: string | null;

@@ -33,14 +33,14 @@ export interface RunStopped {
   readonly limit: number | null;
 }
 
-/** Starts the drain, in which every process restarts once and runs until idle. */
+/** Starts the drain, in which every process finishes its work, restarts once and runs until idle. */
 export interface DrainBegan {
   readonly kind: 'drain-began';
 }
 
 export interface RunEnded {
   readonly kind: 'run-ended';
-  /** Participants with an open transaction or a request in flight. */
+  /** Participants that have an open transaction or wait for a reply. */
   readonly unfinished: readonly string[];
   /** Sessions that are still blocked by another session. */
   readonly blocked: readonly string[];

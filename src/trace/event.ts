@@ -91,7 +91,7 @@ export interface ParticipantInfo {
   readonly group: string | null;
   /** The database of the first session; null if the participant has no session. */
   readonly database: string | null;
-  /** The manually assigned partitions; null for a group member. */
+  /** The manually assigned partitions; null for a group member, empty if the participant does not consume. */
   readonly partitions: readonly number[] | null;
   /** Invariants about the process itself that its variant claims to satisfy, such as the repository contract. */
   readonly claims: readonly InvariantName[];
@@ -266,7 +266,7 @@ export interface BrokerChanged {
   readonly replication?: { readonly topic: string; readonly isPaused: boolean };
 }
 
-/** The server has ended a session, or has lost its client. */
+/** A `kill-session` step or a timeout ended a session. A lost connection emits no such event. */
 export interface SessionEnded {
   readonly kind: 'session-ended';
   readonly actor: string;
@@ -284,7 +284,7 @@ export interface ClockAdvanced {
 export interface Expectation {
   readonly kind: 'expectation';
   readonly line: number;
-  /** Such as `outcome`, `history.inbox`, `history tickets.status.v1-1`, `violates`. */
+  /** Such as `outcome`, `history.inbox`, `offset of history in tickets.status.v1-1`, `violates`. */
   readonly subject: string;
   /** One line, or one for each row or record. */
   readonly expected: readonly string[];

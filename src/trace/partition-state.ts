@@ -11,7 +11,7 @@ export class PartitionState {
   start = 0;
   end = 0;
   /** The follower's log end while replication is paused; otherwise null. */
-  replicated: number | null = null;
+  followerEnd: number | null = null;
   readonly records: StoredRecord[] = [];
 
   constructor(
@@ -21,7 +21,7 @@ export class PartitionState {
 
   /** The end of the log as consumers see it. Kafka's tools call it LOG-END-OFFSET. */
   get highWatermark(): number {
-    return this.replicated ?? this.end;
+    return this.followerEnd ?? this.end;
   }
 
   /** Undefined if the record was deleted or is not written yet. */

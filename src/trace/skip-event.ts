@@ -21,7 +21,7 @@ export type SkipReason =
   | 'item-in-transaction'
   /** The result lacks the column from which the step reads an item. */
   | 'no-column'
-  /** An open transaction prevented the queries of the scenario's own invariants. */
+  /** An open transaction prevented the queries of custom invariants. */
   | 'transaction-open';
 
 /** A step could not run, for example because its process has crashed. It makes the run inconclusive. */

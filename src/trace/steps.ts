@@ -6,7 +6,7 @@ export interface StepEvents {
   readonly events: readonly TraceEvent[];
 }
 
-/** The steps of a trace; what comes before the first and after the last belongs to none. */
+/** Groups a trace by step. Omits the events before the first step and after the last. */
 export function stepsOf(trace: readonly TraceEvent[]): StepEvents[] {
   const steps: { began: StepBegan; events: TraceEvent[] }[] = [];
   let current: TraceEvent[] | null = null;
@@ -22,7 +22,6 @@ export function stepsOf(trace: readonly TraceEvent[]): StepEvents[] {
   return steps;
 }
 
-/** The events of one kind. */
 export function eventsOf<K extends TraceEvent['kind']>(
   events: readonly TraceEvent[],
   kind: K,

@@ -83,7 +83,7 @@ export interface EffectDone {
   readonly event: string | null;
 }
 
-/** The result of the query of a scenario's own invariant. Any row is a violation. */
+/** The result of a custom invariant's query. Any row is a violation. */
 export interface QueryAnswered {
   readonly kind: 'query-answered';
   readonly invariant: string;

@@ -82,7 +82,7 @@ export class WorldState {
         break;
       case 'broker-changed':
         for (const log of this.partitions.get(event.replication?.topic ?? '') ?? [])
-          log.replicated = event.replication?.isPaused ? log.highWatermark : null;
+          log.followerEnd = event.replication?.isPaused ? log.highWatermark : null;
         break;
       case 'partitions-added':
         this.#addPartitions(event.topic, event.partitions);

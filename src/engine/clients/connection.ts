@@ -7,7 +7,7 @@ import type { LockWaits } from '../world/lock-waits.js';
 import { SessionTimeouts, type Timeout } from './session-timeouts.js';
 
 /** What a connection needs from a statement that waits for a lock. */
-interface Statement {
+interface BlockedStatement {
   handleAnswer(resumed: ResumedStatement): ServerResult;
   leavesTransactionOpen(): boolean;
 }
@@ -17,7 +17,7 @@ interface Backend {
   inTransaction: boolean;
   /** Delayed requests that have not reached the server yet. */
   requestsInFlight: number;
-  blocked: { readonly statement: Statement; readonly onRelease: ReleaseHandler } | null;
+  blocked: { readonly statement: BlockedStatement; readonly onRelease: ReleaseHandler } | null;
   /** A cache; null if a statement has ended since it was filled. */
   uncommitted: readonly RowChange[] | null;
 }
@@ -130,8 +130,8 @@ export class Connection {
     if (this.#backend) this.#backend.uncommitted = null;
   }
 
-  /** Registers a statement that waits for a lock. If the session has ended meanwhile, so has the statement. */
-  block(statement: Statement, onRelease: ReleaseHandler): void {
+  /** Registers a statement that waits for a lock. Does nothing if the session has already ended. */
+  block(statement: BlockedStatement, onRelease: ReleaseHandler): void {
     if (!this.#backend) return;
     this.#backend.blocked = { statement, onRelease };
     this.lockWaits.addWaiter(this);

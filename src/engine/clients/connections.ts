@@ -5,7 +5,9 @@ import type { Database } from '../../postgres/ports.js';
 import type { SqlWorld } from '../operations/sql-call.js';
 import type { Connection } from './connection.js';
 
-/** The database connections of one life of a participant, by session. The default session is called ''. */
+/**
+ * The database connections of a participant until it crashes or stops, by session. The default session is called ''.
+ */
 export class Connections {
   readonly #bySession = new Map<string, Connection>();
 

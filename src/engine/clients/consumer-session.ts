@@ -9,7 +9,9 @@ import type { KafkaWorld } from '../world/kafka-world.js';
 
 type ConcludedRecord = Pick<LogRecord, 'topic' | 'partition' | 'offset' | 'value'>;
 
-/** The Kafka consumer of one life of a participant. Wraps the client and copies its events into the trace. */
+/**
+ * The Kafka consumer of a participant until it crashes or stops. Wraps the client and copies its events into the trace.
+ */
 export class ConsumerSession {
   /** The partition that a fetch reads first if it has records; null for round robin. */
   firstPartition: number | null = null;
@@ -156,7 +158,9 @@ export class ConsumerSession {
         case 'partitions-revoked':
           // An eager rebalance always revokes all partitions (rule G6).
           recorder.emit({
-            ...{ kind: 'assignment-changed', ...source, partitions: [] },
+            kind: 'assignment-changed',
+            ...source,
+            partitions: [],
             cause: event.lost ? 'lost' : 'revoked',
           });
           break;

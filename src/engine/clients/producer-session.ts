@@ -12,7 +12,7 @@ export interface PreparedRecord {
   readonly timestamp: Instant | null;
 }
 
-/** The Kafka producer of one life of a participant. */
+/** The Kafka producer of a participant until it crashes or stops. */
 export class ProducerSession {
   #client: Producer | null = null;
 
@@ -60,7 +60,7 @@ export class ProducerSession {
   }
 
   /** Fails a buffered record: the delivery report carries `error`, and nothing reaches the broker. */
-  giveUp(actor: string, enqueued: EnqueuedRecord, error: string): void {
+  failQueued(actor: string, enqueued: EnqueuedRecord, error: string): void {
     this.client.handleSendError(enqueued, error);
     const { recorder } = this.world;
     const event = eventIdOf(enqueued.record.value);

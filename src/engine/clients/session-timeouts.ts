@@ -84,7 +84,9 @@ export class SessionTimeouts {
   /** The timeout that expires first if the session stays blocked or idle. */
   next(isBlocked: boolean): Timeout | null {
     if (!this.#inTransaction && !isBlocked) return null;
-    const inactive = isBlocked ? 'idle_in_transaction_session_timeout' : 'statement_timeout, lock_timeout';
+    const inactive: readonly TimeoutSetting[] = isBlocked
+      ? ['idle_in_transaction_session_timeout']
+      : ['statement_timeout', 'lock_timeout'];
     let next: Timeout | null = null;
     for (const setting of settings) {
       const limit = this.#limits[setting];

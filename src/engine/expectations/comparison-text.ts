@@ -15,8 +15,8 @@ export function printRows(
   order: 'any-order' | 'in-order',
 ): ComparisonLines {
   const expectedLines = expected.map((row) => printAs(row, row, columns));
-  const printFound = (number: number, pattern: number | undefined) =>
-    printAs(found[number] ?? [], expected[pattern ?? -1] ?? expected.at(-1) ?? [], columns);
+  const printFound = (foundIndex: number, expectedIndex: number | undefined) =>
+    printAs(found[foundIndex] ?? [], expected[expectedIndex ?? -1] ?? expected.at(-1) ?? [], columns);
   if (order === 'in-order') return [expectedLines, found.map((_, index) => printFound(index, index))];
   const sameColumns = new Set(expected.map((row) => JSON.stringify(namedColumns(row)))).size < 2;
   const matches = sameColumns ? [] : matchRows(expectedLines, found.length, printFound);
@@ -30,22 +30,24 @@ export function printRows(
 function matchRows(
   expectedLines: readonly string[],
   count: number,
-  printFound: (found: number, pattern: number) => string,
+  printFound: (foundIndex: number, expectedIndex: number) => string,
 ): readonly (number | undefined)[] {
   const matches: (number | undefined)[] = new Array(count).fill(undefined);
-  const tryMatch = (pattern: number, visited: Set<number>): boolean => {
-    for (let found = 0; found < count; found++) {
-      if (visited.has(found) || printFound(found, pattern) !== expectedLines[pattern]) continue;
-      visited.add(found);
-      const previous = matches[found];
+  const tryMatch = (expectedIndex: number, visited: Set<number>): boolean => {
+    for (let foundIndex = 0; foundIndex < count; foundIndex++) {
+      if (visited.has(foundIndex) || printFound(foundIndex, expectedIndex) !== expectedLines[expectedIndex]) continue;
+      visited.add(foundIndex);
+      const previous = matches[foundIndex];
       if (previous !== undefined && !tryMatch(previous, visited)) continue;
-      matches[found] = pattern;
+      matches[foundIndex] = expectedIndex;
       return true;
     }
     return false;
   };
-  const unmatched = expectedLines.flatMap((_, pattern) => (tryMatch(pattern, new Set()) ? [] : [pattern]));
-  return matches.map((pattern) => pattern ?? unmatched.shift());
+  const unmatched = expectedLines.flatMap((_, expectedIndex) =>
+    tryMatch(expectedIndex, new Set()) ? [] : [expectedIndex],
+  );
+  return matches.map((expectedIndex) => expectedIndex ?? unmatched.shift());
 }
 
 function printAs(row: ExpectedRow, pattern: ExpectedRow, columns: readonly string[]): string {

@@ -28,10 +28,10 @@ export class ExpectationChecker {
     readonly recorder: Recorder,
     readonly variant: string | undefined,
     defaultVariant: string | undefined,
-    end: ExpectedViolations | null,
+    finalViolations: ExpectedViolations | null,
   ) {
-    this.#checksAll = variant === defaultVariant || !this.#namesVariant(end);
-    this.#finalViolations = end;
+    this.#checksAll = variant === defaultVariant || !this.#namesVariant(finalViolations);
+    this.#finalViolations = finalViolations;
   }
 
   /** Does nothing for a variant that is checked only against `violates`. */

@@ -68,7 +68,7 @@ function checkExpectedErrors(
 ): void {
   const codes = operations.map(({ error }) => error?.code ?? '-');
   const failed = codes.find((code) => code !== '-') ?? '-';
-  const found = 'action' in step && step.action === 'run' ? [failed] : codes.length > 0 ? codes : ['-'];
+  const found = step.action === 'run' ? [failed] : codes.length > 0 ? codes : ['-'];
   const [only = '-'] = value;
   const expected = value.length === 1 ? found.map(() => only) : value;
   checker.compare(line, 'error', expected, found);
@@ -99,8 +99,9 @@ export function operationsOf(step: Step, events: readonly TraceEvent[], sentIds:
     if (event.kind === 'step-ended') withinStep = false;
     if (event.kind !== 'operation' || !('actor' in step) || event.actor !== step.actor) continue;
     // With `each`, an SQL step may send statements while a later step runs.
-    const isOwn = step.action === 'sql' ? sentIds.has(event.id) : (withinStep && !event.arrived) || byId.has(event.id);
-    if (isOwn || step.action === 'run') byId.set(event.id, event);
+    const belongsToStep =
+      step.action === 'sql' ? sentIds.has(event.id) : (withinStep && !event.arrived) || byId.has(event.id);
+    if (belongsToStep || step.action === 'run') byId.set(event.id, event);
   }
   return [...byId.values()];
 }

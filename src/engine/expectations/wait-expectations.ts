@@ -15,6 +15,7 @@ export function checkWaits(checker: ExpectationChecker, step: Step, events: read
     const blockers = operations.find(
       ({ actor, blockedBy }) => 'actor' in step && actor === step.actor && blockedBy,
     )?.blockedBy;
+    // An empty list expects any blocker, and ['false'] expects none.
     const expectedBlockers = blocked.value.join(', ') || 'yes';
     const found = blockers ? (expectedBlockers === 'yes' ? 'yes' : blockers.join(', ')) : 'no';
     checker.compare(blocked.line, 'blocked', [expectedBlockers === 'false' ? 'no' : expectedBlockers], [found]);

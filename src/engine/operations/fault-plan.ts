@@ -4,7 +4,7 @@ import type { PlannedFault } from '../../scenario/scenario.js';
 
 /** The faults of one step, handed out as its operations are sent. Occurrences count from 1 within the step. */
 export class FaultPlan {
-  /** The ids of all operations of the step, also of those that it sends during a later step, after a wait. */
+  /** The ids of the step's operations, including those sent after a wait, while a later step runs. */
   readonly operationIds = new Set<number>();
   readonly #sentCounts = new Map<Operation, number>();
   readonly #unfired: PlannedFault[];

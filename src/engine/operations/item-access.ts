@@ -45,7 +45,7 @@ export function itemAccessResult(
 type SqlSummary = Extract<OperationResult, { kind: 'sql' }>;
 
 /** Null if the result lacks a column that `reads` names. */
-export function readItem(
+function readItem(
   { item, key, value }: NonNullable<ItemAccess['reads']>,
   { columns, rows }: Pick<SqlSummary, 'columns' | 'rows'>,
 ): ItemRead | null {

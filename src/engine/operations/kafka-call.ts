@@ -52,7 +52,8 @@ export function failureOf({ code, exception, message }: KafkaRefusal): Failure {
 }
 
 /**
- * The client throws these without sending a request. A missing offset is not listed: it takes a request to find out.
+ * The client throws these without sending a request. NoOffsetForPartitionException is not among them, because the
+ * client must first ask the broker for the committed offset.
  */
 const clientSideExceptions: readonly string[] = [
   'ClusterAuthorizationException',

@@ -46,7 +46,7 @@ export async function sendWithFault(
     record(operation, 'at-once', 'not-sent', null, clientError);
     return { kind: 'error', error: clientError };
   }
-  // With crash-before nothing is sent, and a delayed request may find the server up again.
+  // Two faults ignore an outage: crash-before sends nothing, and a delayed request may find the server up again.
   if (call.isServerDown() && fault?.kind !== 'crash-before' && fault?.kind !== 'delay') {
     await call.loseConnection(undefined);
     if (fault?.kind === 'crash-after') return crashSender(operation, null, errorOf(call.noReply()));
@@ -65,7 +65,7 @@ export async function sendWithFault(
         record(operation, 'after-waiting', 'no-reply', finalResult);
         return async () => {};
       });
-      if (!fault.connection || result?.blocked) await call.loseConnection(fault.noticed);
+      if (fault.connection !== 'kept' || result?.blocked) await call.loseConnection(fault.noticed);
       return receiveNothing(operation, 'at-once', result);
     }
     case 'error':

@@ -34,7 +34,7 @@ export interface ServerResult {
 }
 
 /** Records the result of a request that was blocked. Returns the sender's continuation, which runs later. */
-export type ReleaseHandler = (effect: ServerResult) => () => Promise<void>;
+export type ReleaseHandler = (result: ServerResult) => () => Promise<void>;
 
 export interface LockWait {
   /** The sessions that block the request directly. */

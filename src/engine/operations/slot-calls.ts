@@ -61,13 +61,13 @@ export class ReadChangesCall extends SlotCall {
     world: { readonly slots: Slots },
     owner: string,
     stream: Stream,
-    readonly rows: number,
+    readonly maxRows: number,
   ) {
     super(world, owner, stream);
   }
 
   execute({ database }: Slot): ServerResult {
-    const found = this.world.slots.commitsAfter(database, this.stream.position, this.rows);
+    const found = this.world.slots.commitsAfter(database, this.stream.position, this.maxRows);
     const position = found.at(-1)?.position ?? null;
     return {
       failure: null,

@@ -13,7 +13,10 @@ export interface SqlRequest {
   readonly name: SqlOperation;
   readonly statement: string;
   readonly parameters: readonly SqlValue[];
-  /** The parameters for the trace, with server ids renumbered. Empty for a program, whose statements appear by name. */
+  /**
+   * The parameters for the trace, with server ids renumbered. Empty for a program: `SqlCall.sql` traces its
+   * `parameters` instead.
+   */
   readonly tracedParameters: readonly SqlValue[];
   /** The scenario's text, with its expressions; null for a program's statement. */
   readonly source: string | null;

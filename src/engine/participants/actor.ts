@@ -24,7 +24,7 @@ interface StepInProgress {
   readonly life: ActorLife;
   /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
   items: ItemAccess | undefined;
-  /** Whether a request of the current iteration has failed without a fault. */
+  /** Whether a request of the current iteration has failed at once, without a fault. Late errors do not count. */
   failed: boolean;
   /** Whether the step has already stored a value under its `as` name. */
   hasStored: boolean;
@@ -92,7 +92,7 @@ export class Actor extends Participant<ActorLife> {
       progress.failed = false;
       progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
       yield* runActorStep(step.action, step, { world: this.world, life, scope, remember });
-      // After an unexpected error the actor concludes nothing.
+      // `concludes` does not apply to a failed iteration, unless the step expects errors.
       if (!progress.failed || expectsErrors(step)) conclude(progress, scope);
     }
   }

@@ -115,10 +115,10 @@ type Recipient = 'other' | 'postgres';
 /** @throws NoValue */
 export function evaluate(template: ValueTemplate, scope: Scope, recipient: Recipient = 'other'): string | null {
   if (template === null) return null;
-  const found = (reference: Reference) => referencedValue(reference, scope, recipient);
+  const lookUp = (reference: Reference) => referencedValue(reference, scope, recipient);
   const [only] = template;
-  if (template.length === 1 && only !== undefined && typeof only !== 'string') return found(only);
-  return template.map((part) => (typeof part === 'string' ? part : (found(part) ?? ''))).join('');
+  if (template.length === 1 && only !== undefined && typeof only !== 'string') return lookUp(only);
+  return template.map((part) => (typeof part === 'string' ? part : (lookUp(part) ?? ''))).join('');
 }
 
 /** @throws NoValue if the value is missing or not an integer. */

@@ -51,25 +51,25 @@ export interface Owner {
 type Send = (call: ServerCall) => Promise<unknown>;
 
 /** Builds a program's ports. Every request goes through `send`, so the engine decides when it runs. */
-export function portsOf(owner: Owner, life: Clients, send: Send): Omit<Ports, 'conclude'> {
+export function portsOf(owner: Owner, clients: Clients, send: Send): Omit<Ports, 'conclude'> {
   const { name, world } = owner;
   return {
-    sql: sqlClient(owner, life, send),
-    consumer: consumerClient(owner, life, send),
-    producer: producerClient(owner, life, send),
-    changes: changeStream(owner, life, send),
+    sql: sqlClient(owner, clients, send),
+    consumer: consumerClient(owner, clients, send),
+    producer: producerClient(owner, clients, send),
+    changes: changeStream(owner, clients, send),
     effects: { perform: async (effect, event) => void (await send(new EffectCall(world, name, effect, event))) },
     requests: {
       next: () => {
-        const { request } = life;
-        life.request = null;
+        const { request } = clients;
+        clients.request = null;
         return request;
       },
     },
     clock: clockOf(world),
     newId: () => {
       const id = world.newId();
-      life.ids = [...life.ids, id];
+      clients.ids = [...clients.ids, id];
       return id;
     },
   };
@@ -96,8 +96,8 @@ function endsTransaction({ name }: SqlRequest): boolean {
   return name === 'commit' || name === 'rollback';
 }
 
-function consumerClient({ name }: Owner, life: Clients, send: Send): ConsumerClient {
-  const consumer = () => present(life.consumer, `consumer of ${name}`);
+function consumerClient({ name }: Owner, clients: Clients, send: Send): ConsumerClient {
+  const consumer = () => present(clients.consumer, `consumer of ${name}`);
   return {
     fetch: async () => (await send(fetchOne(consumer()))) as ConsumedRecord | null,
     commitOffset: async (_topic, partition, offset) => void (await send(commitOne(consumer(), partition, offset))),
@@ -105,8 +105,8 @@ function consumerClient({ name }: Owner, life: Clients, send: Send): ConsumerCli
   };
 }
 
-function producerClient({ name, world, topic }: Owner, life: Clients, send: Send): ProducerClient {
-  const producer = () => present(life.producer, `producer of ${name}`);
+function producerClient({ name, world, topic }: Owner, clients: Clients, send: Send): ProducerClient {
+  const producer = () => present(clients.producer, `producer of ${name}`);
   const deliver = async (event: string | null, getRecord: () => EnqueuedRecord) =>
     void (await send(new ProduceCall(world, producer(), event, getRecord, false)));
   const enqueue = (record: NewRecord) => producer().enqueue({ record, timestamp: null });

@@ -76,7 +76,7 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
   },
 
   nack({ actor, name, each, error }, { life, scope }) {
-    for (const enqueued of evaluateQueued(name, each, scope)) life.producer.giveUp(actor, enqueued, error);
+    for (const enqueued of evaluateQueued(name, each, scope)) life.producer.failQueued(actor, enqueued, error);
     return [];
   },
 

@@ -14,7 +14,7 @@ export async function runOneUnit(
 ): Promise<void> {
   const onEnd = (end: RunEnd) => {
     if (end === 'waiting') process.whenResumed(async (later) => onEnd(later));
-    // A crash before the operation is no reason to skip: the step's fault asked for it.
+    // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
     else if (until && end !== 'paused' && end !== 'dead') {
       skipStep(process.world.recorder, { why: 'never-came', subject: until.operation }, origin);
     }

@@ -86,11 +86,13 @@ export function schemaOf(
   processes: readonly ProcessSpec[],
   variant: string | undefined,
 ): Omit<SchemaDefinition, 'tables'> {
-  const users = processes.filter(({ database }) => database === name).map((spec) => variantOf(spec, variant).variant);
-  const additions = [...new Set(users.flatMap(({ addition }) => addition ?? []))];
+  const variants = processes
+    .filter(({ database }) => database === name)
+    .map((spec) => variantOf(spec, variant).variant);
+  const additions = [...new Set(variants.flatMap(({ addition }) => addition ?? []))];
   const sql = (base: string) => [base, ...additions.map((addition) => addition.sql)].join('\n');
   if (schema.kind === 'own') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
-  const variantSchema = users.flatMap((user) => user.schema ?? [])[0];
+  const variantSchema = variants.flatMap((each) => each.schema ?? [])[0];
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
   const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
   return { sql: sql(definition.sql), bindings: bindings ?? base };
@@ -141,8 +143,8 @@ function toScenarioFailed(
   const text = definition.slice(statement.start, statement.end);
   // PostgreSQL's position counts from the start of the whole definition.
   const before = [...definition.slice(0, statement.start)].length;
-  const pointed = { text, position: position === null ? null : position - before };
-  return new ScenarioFailed(subject, line, { kind: 'postgres', message }, pointed);
+  const failedStatement = { text, position: position === null ? null : position - before };
+  return new ScenarioFailed(subject, line, { kind: 'postgres', message }, failedStatement);
 }
 
 /** The schema file and the line of the error; empty for inline SQL. */

@@ -56,10 +56,10 @@ export class Slots {
     return present(this.#slots.get(owner), `slot of ${owner}`);
   }
 
-  /** Whole transactions after `position`, up to `rows` outbox rows. The first one is returned even if it is larger. */
-  commitsAfter(database: string, position: number, rows: number): CommittedTransaction[] {
+  /** Whole transactions after `position`, up to `maxRows` outbox rows. The first one may exceed that limit. */
+  commitsAfter(database: string, position: number, maxRows: number): CommittedTransaction[] {
     const found: CommittedTransaction[] = [];
-    let room = rows;
+    let room = maxRows;
     for (const [index, commit] of this.#commitsOf(database).entries()) {
       if (index < position) continue;
       const inserted = this.#insertedBy(commit);

@@ -48,7 +48,7 @@ export class World implements ProcessWorld {
   readonly #databases = new Map<string, Database>();
   readonly #connections = new Set<Connection>();
   #clock: Instant = scenarioStart;
-  #ids = 0;
+  #idCount = 0;
 
   private constructor(readonly options: WorldOptions) {
     this.cluster = new Cluster(options.scenario.broker, this.#clock);
@@ -76,10 +76,11 @@ export class World implements ProcessWorld {
   async advance(milliseconds: number): Promise<void> {
     const end = this.#clock + milliseconds;
     for (;;) {
-      const replay = this.replication.nextInstant(end);
-      const arrival = this.inFlight.nextInstant(replay ?? end) ?? replay;
-      const timeout = this.#nextTimeout(arrival ?? end) ?? arrival;
-      const due = this.cluster.nextInstant(timeout ?? end) ?? timeout;
+      // Find the earliest timer: each call looks only up to the earliest one found so far.
+      let due = this.replication.nextInstant(end);
+      due = this.inFlight.nextInstant(due ?? end) ?? due;
+      due = this.#nextTimeout(due ?? end) ?? due;
+      due = this.cluster.nextInstant(due ?? end) ?? due;
       if (due === null) break;
       this.#setClock(Math.max(due, this.#clock));
       this.cluster.tick(this.#clock);
@@ -113,12 +114,12 @@ export class World implements ProcessWorld {
   }
 
   get idCount(): number {
-    return this.#ids;
+    return this.#idCount;
   }
 
   /** A deterministic id in the format of a version 4 UUID. */
   newId(): string {
-    const id = (++this.#ids).toString(16).padStart(12, '0');
+    const id = (++this.#idCount).toString(16).padStart(12, '0');
     return `00000000-0000-4000-8000-${id}`;
   }
 
@@ -135,7 +136,7 @@ export class World implements ProcessWorld {
   /** The uncommitted changes of every open transaction. */
   async uncommitted(): Promise<StepEnded['uncommitted']> {
     const open: StepEnded['uncommitted'][number][] = [];
-    for (const connection of this.#openConnections()) {
+    for (const connection of this.#connectionsInTransaction()) {
       const { database, session } = connection;
       open.push({ database: database.name, session: session.name, changes: await connection.uncommitted() });
     }
@@ -145,7 +146,9 @@ export class World implements ProcessWorld {
   /** The participants that have an open transaction or wait for a reply. */
   unfinishedParticipants(): string[] {
     const waiting = [...this.processes.values(), ...this.#actors.values()].filter(({ waiting }) => waiting);
-    return [...new Set([...this.#openConnections().map(({ owner }) => owner), ...waiting.map(({ name }) => name)])];
+    return [
+      ...new Set([...this.#connectionsInTransaction().map(({ owner }) => owner), ...waiting.map(({ name }) => name)]),
+    ];
   }
 
   /** The sessions that wait for a lock. */
@@ -156,7 +159,7 @@ export class World implements ProcessWorld {
   /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
   async queryInvariants(): Promise<boolean> {
     const { ownInvariants } = this.options.branch;
-    const [open] = this.#openConnections();
+    const [open] = this.#connectionsInTransaction();
     if (open && ownInvariants.length > 0) {
       this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: open.session.name });
       return false;
@@ -203,9 +206,9 @@ export class World implements ProcessWorld {
   /** Advances the clock until every process in a consumer group has its assignment, up to a limit. */
   async settleGroups(): Promise<void> {
     const limit = this.#clock + limits.settlingMilliseconds;
-    const members = () =>
+    const memberStates = () =>
       [...this.processes.values()].flatMap(({ consumer }) => consumer?.client.membershipState ?? []);
-    const unsettled = () => members().some((state) => state !== 'stable');
+    const unsettled = () => memberStates().some((state) => state !== 'stable');
     for (
       let due = this.cluster.nextInstant(limit);
       unsettled() && due !== null;
@@ -219,7 +222,7 @@ export class World implements ProcessWorld {
     return [...this.processes.values(), ...this.#actors.values()].flatMap(({ consumer }) => consumer ?? []);
   }
 
-  #openConnections(): Connection[] {
+  #connectionsInTransaction(): Connection[] {
     for (const connection of this.#connections) if (connection.sessionEnded) this.#connections.delete(connection);
     return [...this.#connections].filter(({ inTransaction }) => inTransaction);
   }

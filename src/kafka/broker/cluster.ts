@@ -166,7 +166,7 @@ export class Cluster {
     offset: number,
     { metadata = '', member = noMember, now = this.#now }: CommitOptions = {},
   ): number | null {
-    this.partition(topic, partition);
+    this.partition(topic, partition); // Throws if the partition does not exist.
     checkOffsetCommit(this.coordinator.group(group), member);
     if (metadata.length > limits.offsetMetadataChars) {
       throw new KafkaRefusal(

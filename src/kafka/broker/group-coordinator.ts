@@ -188,10 +188,8 @@ export class GroupCoordinator {
       group.syncDeadline,
       ...[...group.members.values()].map(sessionDeadline),
     ]);
-    return instants.reduce(
-      (first, instant) => (instant === null || (first ?? instant) < instant ? first : instant),
-      null,
-    );
+    const deadlines = instants.filter((instant) => instant !== null);
+    return deadlines.length === 0 ? null : Math.min(...deadlines);
   }
 
   /** Fires the timers that are due. */
@@ -207,16 +205,14 @@ export class GroupCoordinator {
   #newMember(request: JoinRequest, memberId: string, now: Instant, awaitingJoin: JoinCallback): Member {
     const { clientId, instanceId, sessionTimeout, rebalanceTimeout, heartbeatInterval, metadata } = request;
     return {
-      ...{
-        memberId,
-        clientId,
-        instanceId,
-        sessionTimeout,
-        rebalanceTimeout,
-        awaitingJoin,
-        awaitingSync: null,
-        partitions: [],
-      },
+      memberId,
+      clientId,
+      instanceId,
+      sessionTimeout,
+      rebalanceTimeout,
+      awaitingJoin,
+      awaitingSync: null,
+      partitions: [],
       heartbeats: heartbeatInterval === null ? null : { since: now, interval: heartbeatInterval },
       metadata,
       lastSeen: now,

@@ -152,7 +152,10 @@ export class Rebalancer {
     this.#replyToJoin(
       member,
       {
-        ...{ error: null, memberId: member.memberId, generation: group.generation, leader },
+        error: null,
+        memberId: member.memberId,
+        generation: group.generation,
+        leader,
         skipAssignment: leader && skipAssignment,
         members: leader
           ? [...group.members.values()].map(({ memberId, instanceId }) => ({ memberId, instanceId }))

@@ -73,11 +73,11 @@ function isValidValue(setting: Setting, value: unknown): boolean {
 const defaultsCache = new WeakMap<Settings, Readonly<Record<string, unknown>>>();
 
 function defaultsOf(settings: Settings): Readonly<Record<string, unknown>> {
-  const known =
+  const defaults =
     defaultsCache.get(settings) ??
     Object.fromEntries(Object.entries(settings.known).map(([name, setting]) => [name, setting.default]));
-  defaultsCache.set(settings, known);
-  return known;
+  defaultsCache.set(settings, defaults);
+  return defaults;
 }
 
 /**

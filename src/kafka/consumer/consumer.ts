@@ -66,7 +66,7 @@ export class Consumer implements BackgroundClient {
   start(now: Instant): void {
     this.#state = 'alive';
     this.#autoCommit.restartInterval(now);
-    this.cluster.partitions(this.options.topic);
+    this.cluster.partitions(this.options.topic); // Throws if the topic does not exist.
     this.cluster.attach(this);
     if (this.options.partitions) this.#positions.assignProvisionally(this.options.partitions, now);
   }
@@ -184,7 +184,10 @@ export class Consumer implements BackgroundClient {
     return this.#membership?.handleCommitError(code, commit.member) ?? commitException(code, kind);
   }
 
-  /** Auto-commits and, unless static, leaves the group (rules C11, G7). Pass false if the LeaveGroup is lost. */
+  /**
+   * Auto-commits and, unless static, leaves the group (rules C11, G7). `leaveArrives` is false if the LeaveGroup
+   * request is lost.
+   */
   close(now: Instant, leaveArrives = true): void {
     this.#asyncCommits.flush(now);
     this.#autoCommit.commit(now);

@@ -37,9 +37,9 @@ export class HeartbeatTimer {
     this.#overdue = true;
   }
 
-  /** When the next heartbeat is due, given that the thread has run up to `past`. */
-  nextAfter(past: Instant): Instant {
-    return this.#overdue ? past : this.#beatAfter(past);
+  /** When the next heartbeat is due, given that the thread has run up to `ranUntil`. */
+  nextAfter(ranUntil: Instant): Instant {
+    return this.#overdue ? ranUntil : this.#beatAfter(ranUntil);
   }
 
   #beatAfter(instant: Instant): Instant {

@@ -214,7 +214,10 @@ export class Membership {
     this.#state = 'joining';
     this.#rejoinNeeded = false;
     const request = {
-      ...{ group, topic, memberId: this.#memberId, instanceId: config['group.instance.id'] },
+      group,
+      topic,
+      memberId: this.#memberId,
+      instanceId: config['group.instance.id'],
       clientId: config['client.id'] ?? `consumer-${group}-1`,
       sessionTimeout: config['session.timeout.ms'],
       rebalanceTimeout: config['max.poll.interval.ms'],
@@ -241,11 +244,8 @@ export class Membership {
     const onReply = this.#reply.expect((sync: SyncReply, at) =>
       sync.error ? this.#onError(sync.error, at) : this.#onSync(sync, at),
     );
-    this.cluster.coordinator.syncGroup(
-      { group: this.options.group, ...this.#currentIdentity(), assignments },
-      now,
-      onReply,
-    );
+    const request = { group: this.options.group, ...this.#currentIdentity(), assignments };
+    this.cluster.coordinator.syncGroup(request, now, onReply);
   }
 
   #onSync(reply: SyncReply, now: Instant): void {

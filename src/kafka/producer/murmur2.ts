@@ -4,14 +4,14 @@
  */
 export function murmur2(data: Uint8Array): number {
   const multiplier = 0x5bd1e995;
-  const rotation = 24;
+  const shift = 24;
   const view = new DataView(data.buffer, data.byteOffset, data.byteLength);
   let hash = 0x9747b28c ^ data.length;
 
   const wholeWords = data.length >> 2;
   for (let word = 0; word < wholeWords; word++) {
     let k = Math.imul(view.getInt32(word * 4, true), multiplier);
-    k ^= k >>> rotation;
+    k ^= k >>> shift;
     k = Math.imul(k, multiplier);
     hash = Math.imul(hash, multiplier) ^ k;
   }

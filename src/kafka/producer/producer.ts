@@ -120,7 +120,9 @@ export class Producer {
       if (send) send.settled = true;
       return {
         enqueued: hasReply ? { ...enqueued, state: 'acked' } : enqueued,
-        ...{ appended, duplicate, refusal: null },
+        appended,
+        duplicate,
+        refusal: null,
         offset: hasReply ? this.#visibleOffset(appended.offset) : null,
       };
     } catch (error) {
@@ -206,7 +208,7 @@ export class Producer {
     try {
       const count = this.#partitionCount(record);
       const partition = record.partition ?? this.#byKey(record.key, count) ?? this.#keylessPartition(record, count);
-      this.cluster.partition(record.topic, partition);
+      this.cluster.partition(record.topic, partition); // Throws if the partition does not exist.
       return partition;
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;
