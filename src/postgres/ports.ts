@@ -10,7 +10,7 @@ export type Answer =
   | { readonly kind: 'done'; readonly result: SqlResult }
   | { readonly kind: 'error'; readonly failure: SqlFailure }
   /**
-   * The statement waits for other sessions. `by` names each direct blocker once, in the order they were opened. Until
+   * The statement waits for other sessions. `by` names the sessions that block it directly, oldest first. Until
    * another session's call resumes the statement, its session accepts only `cancel` and `close`.
    */
   | { readonly kind: 'blocked'; readonly by: readonly string[] };
@@ -46,7 +46,7 @@ export class EngineRefusal extends Error {
   override readonly name = 'EngineRefusal';
 
   constructor(
-    readonly reason:
+    readonly reason: /** A session changed a protected setting, such as the search path or the clock. */
       | 'setting'
       /** A transaction above READ COMMITTED would lose its snapshot while another session runs. */
       | 'isolation'
@@ -84,12 +84,14 @@ export class EngineRefusal extends Error {
   }
 }
 
-/** A limit was exceeded. Every later call fails with the same error until the next reset. */
+/**
+ * A limit was exceeded. After a time or memory limit, every call fails with the same error until the next reset. After
+ * an `answer-` limit only that call fails, although its statement has run.
+ */
 export class LimitExceeded extends Error {
   override readonly name = 'LimitExceeded';
 
   constructor(
-    /** The two `answer-` limits are the exception: only that call fails, and its statement has still been executed. */
     readonly limit: 'statement-time' | 'scenario-time' | 'memory' | 'answer-rows' | 'answer-bytes',
     readonly value: number,
     readonly unit: 'ms' | 'bytes' | 'rows',

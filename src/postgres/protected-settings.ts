@@ -16,8 +16,8 @@ export function settingsIn(result: SqlResult | undefined): Row {
 }
 
 /** The name of the first protected setting that has changed; null if none has. */
-export function findChangedSetting(before: Row, now: Row, status: TransactionStatus): string | null {
+export function findChangedSetting(before: Row, current: Row, status: TransactionStatus): string | null {
   // Inside a transaction, SET LOCAL may change the output formats.
   const checked = status === 'I' ? protectedSettings : protectedSettings.slice(0, alwaysCheckedCount);
-  return checked.find((_, index) => (before[index] || null) !== (now[index] || null)) ?? null;
+  return checked.find((_, index) => (before[index] || null) !== (current[index] || null)) ?? null;
 }

@@ -14,7 +14,7 @@ const dataRow = 'D'.charCodeAt(0);
  */
 export class ReplyReader {
   overflow: keyof ReplyLimits | null = null;
-  #bounds: ReplyLimits | null;
+  #limits: ReplyLimits | null;
   #rows = 0;
   #bytes = 0;
   /** The chunks of an incomplete message, their total size, and the size needed to continue. */
@@ -25,16 +25,16 @@ export class ReplyReader {
   #bytesToSkip = 0;
 
   constructor(
-    bounds: ReplyLimits | null,
+    limits: ReplyLimits | null,
     /** Must not keep the bytes: they may be overwritten after the call. */
     readonly onMessages: (messages: Uint8Array) => void,
   ) {
-    this.#bounds = bounds;
+    this.#limits = limits;
   }
 
   /** Resets the counters and sets the limits for the next reply. */
-  beginReply(bounds: ReplyLimits | null): void {
-    this.#bounds = bounds;
+  beginReply(limits: ReplyLimits | null): void {
+    this.#limits = limits;
     this.overflow = null;
     this.#rows = 0;
     this.#bytes = 0;
@@ -59,16 +59,16 @@ export class ReplyReader {
 
   #split(bytes: Uint8Array): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-    let parsed = 0;
+    let batchStart = 0;
     let at = 0;
     this.#neededBytes = headerBytes;
     while (at + headerBytes <= bytes.length) {
       const length = 1 + view.getUint32(at + 1);
       const isRow = bytes[at] === dataRow;
       if (isRow && this.#exceedsLimit(length)) {
-        this.#flush(bytes.subarray(parsed, at));
+        this.#flush(bytes.subarray(batchStart, at));
         at += length;
-        parsed = at;
+        batchStart = at;
         this.#bytesToSkip = Math.max(0, at - bytes.length);
         continue;
       }
@@ -78,14 +78,14 @@ export class ReplyReader {
       at += length;
       this.#neededBytes = headerBytes;
     }
-    this.#flush(bytes.subarray(parsed, at));
+    this.#flush(bytes.subarray(batchStart, at));
     this.#keepPartial(bytes.subarray(at));
   }
 
   #exceedsLimit(length: number): boolean {
-    if (this.overflow || !this.#bounds) return this.overflow !== null;
-    if (this.#rows >= this.#bounds.rowsPerAnswer) this.overflow = 'rowsPerAnswer';
-    else if (this.#bytes + length > this.#bounds.answerBytes) this.overflow = 'answerBytes';
+    if (this.overflow || !this.#limits) return this.overflow !== null;
+    if (this.#rows >= this.#limits.rowsPerAnswer) this.overflow = 'rowsPerAnswer';
+    else if (this.#bytes + length > this.#limits.answerBytes) this.overflow = 'answerBytes';
     return this.overflow !== null;
   }
 

@@ -22,8 +22,8 @@ export interface TypedResult extends SqlResult {
 
 /**
  * Replaces transaction ids and OIDs with stable numbers, from 1 in order of appearance, because the real values depend
- * on the server's history. Zero means "no id" and is kept. A transaction id written literally in the scenario is kept
- * too, and the others are numbered so that they stay above or below it.
+ * on the server's history. Zero means "no id" and is kept. A transaction id that the scenario writes as a literal is
+ * kept too. Any other transaction id gets the first free number above the numbers of all smaller ids seen so far.
  */
 export class ServerIds {
   readonly #numbers = { transaction: new Map<string, string>(), object: new Map<string, string>() };
@@ -64,7 +64,7 @@ export class ServerIds {
     for (const [id, number] of object) this.#numbers.object.set(id, number);
   }
 
-  /** If the result has id columns, `own` keeps the original rows, for values that are sent back to PostgreSQL. */
+  /** If the result has id columns, `rawRows` keeps the original rows, for values that are sent back to PostgreSQL. */
   renumberResult({ tag, columns, rows, types }: TypedResult): SqlResult {
     return holdsIds(types)
       ? { tag, columns, rows: rows.map((row) => this.renumberRow(row, types)), rawRows: rows }

@@ -12,14 +12,14 @@ export interface SessionCall {
 /** PGlite's synchronous backend or an asynchronous server connection. */
 interface SqlRunner<Reply> {
   script(text: string): Reply;
-  statement(text: string, values: readonly SqlValue[], bounds: ReplyLimits): Reply;
+  statement(text: string, values: readonly SqlValue[], limits: ReplyLimits): Reply;
 }
 
 /** `backend` must already have the session's role and search path. */
 export function sendCall<Reply>(
   backend: SqlRunner<Reply>,
   { kind, text, parameters }: SessionCall,
-  bounds: ReplyLimits,
+  limits: ReplyLimits,
 ): Reply {
   switch (kind) {
     case 'begin':
@@ -29,7 +29,7 @@ export function sendCall<Reply>(
     case 'rollback':
       return backend.script('ROLLBACK');
     case 'execute':
-      return backend.statement(text, parameters, bounds);
+      return backend.statement(text, parameters, limits);
     case 'raise':
       return backend.script(
         `DO $inbox_sim$ BEGIN RAISE EXCEPTION USING ERRCODE = ${literal(text)}, MESSAGE = ${literal(parameters[0] ?? 'injected')}; END $inbox_sim$`,

@@ -1,15 +1,15 @@
 import type { Host } from '../base/host.js';
-import type { limits } from '../base/limits.js';
+import type { limits as defaultLimits } from '../base/limits.js';
 import { LimitExceeded } from './ports.js';
 
 /** `limits.engine` has the defaults. */
-export type EngineLimits = { readonly [Name in keyof typeof limits.engine]: number };
+export type EngineLimits = { readonly [Name in keyof typeof defaultLimits.engine]: number };
 
 const pollMilliseconds = 25;
 
 /**
- * This much of each statement does not count towards the scenario's limit. Otherwise a hundred thousand short
- * statements could exceed it on a busy machine; a runaway statement takes far longer.
+ * The time per statement that does not count towards the scenario's limit. Without it, a hundred thousand short
+ * statements could exceed the limit on a busy machine; a runaway statement takes far longer.
  */
 const freeMilliseconds = 5;
 
@@ -41,12 +41,12 @@ export class Watchdog {
 
   constructor(
     readonly host: Host,
-    private bounds: EngineLimits,
+    private limits: EngineLimits,
     readonly onExceeded: (error: LimitExceeded) => void,
   ) {}
 
-  setLimits(bounds: EngineLimits): void {
-    this.bounds = bounds;
+  setLimits(limits: EngineLimits): void {
+    this.limits = limits;
   }
 
   beginScenario(): void {
@@ -80,7 +80,7 @@ export class Watchdog {
 
   #poll(): void {
     if (this.#busySince === null) return;
-    const { statementMilliseconds, scenarioMilliseconds, residentBytes } = this.bounds;
+    const { statementMilliseconds, scenarioMilliseconds, residentBytes } = this.limits;
     if (this.host.residentBytes() > residentBytes) {
       this.onExceeded(new LimitExceeded('memory', residentBytes, 'bytes'));
     } else if (exceeds(this.#busyTime(), scenarioMilliseconds)) {

@@ -31,6 +31,7 @@ export class CaptureReader {
       // The session has made its transactions read-only by default, which applies to this one too.
       reply = this.backend.script(`SET LOCAL transaction_read_only = off; ${statement}`);
     }
+    // The last three results are the protected settings, the captured rows and the switch back to the session's role.
     this.identity.checkSettings(session, reply.results.at(-3), status);
     const { rows } = present(reply.results.at(-2), 'captured rows');
     const fresh = this.unreported(rows);

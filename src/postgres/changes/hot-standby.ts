@@ -18,9 +18,9 @@ const allowedLockModes = [
 ] as const;
 
 /**
- * Executes `text` in a replica's session. Such a session only has read-only transactions, and a real standby forbids
- * more than they do (PostgreSQL documentation, "Hot Standby", "User's Overview"). For those statements, `raise` raises
- * the standby's error in the session.
+ * Executes `text` in a replica's session. The session is merely read-only, so it accepts some statements that a real
+ * standby rejects (PostgreSQL documentation, "Hot Standby", "User's Overview"). Such a statement gets the standby's
+ * error through `raise`.
  */
 export async function executeOnStandby(
   text: string,
@@ -30,12 +30,12 @@ export async function executeOnStandby(
   const error = standbyErrorOf(text);
   if (!error) return send();
   if (error.immediate) return raise(error.code, error.message);
-  const executed = await send();
-  return executed.answer.kind === 'done' ? raise(error.code, error.message) : executed;
+  const result = await send();
+  return result.answer.kind === 'done' ? raise(error.code, error.message) : result;
 }
 
 /** The standby's error for `text`; null if a standby accepts it, or if a read-only transaction already rejects it. */
-export function standbyErrorOf(text: string): StandbyError | null {
+function standbyErrorOf(text: string): StandbyError | null {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   const [first] = tokens;
   if (isWord(first, 'begin', 'start', 'set')) return checkTransactionMode(tokens);

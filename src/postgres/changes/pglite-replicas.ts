@@ -27,7 +27,7 @@ interface ReplicaState {
 interface ReplicaContext {
   readonly backend: Backend;
   readonly identity: BackendIdentity;
-  readonly captured: CaptureReader;
+  readonly captureReader: CaptureReader;
   stateOf(database: string): DatabaseState;
 }
 
@@ -69,13 +69,13 @@ export class PgliteReplicas {
 
   /** Replays the next `count` commits. The backend must have the server role. */
   replay(name: string, count: number): RowChange[][] {
-    const { backend, captured, stateOf } = this.context;
+    const { backend, captureReader, stateOf } = this.context;
     const replica = present(this.#replicas.get(name), `replica ${name}`);
     const { primary, tables } = replica;
     return this.log.after(primary, replica.position, count).map(({ at, rows }) => {
       backend.runInternal(replaySql(rows, tables));
       backend.runInternal(setPositionSql(name, ++replica.position, at));
-      return captured.changes(rows as Row[], primary, stateOf(primary));
+      return captureReader.changes(rows as Row[], primary, stateOf(primary));
     });
   }
 

@@ -24,7 +24,7 @@ interface ReplicaTable {
 export type ReplicaTables = ReadonlyMap<string, ReplicaTable>;
 
 /** Holds a database's log position. It is a sequence because sequences, like WAL positions, ignore transactions. */
-export const positionSequence = '!inbox_sim_position';
+const positionSequence = '!inbox_sim_position';
 const replayedAtSequence = '!inbox_sim_replayed_at';
 
 /** Selects the rows that {@link parseReplicaTables} expects. */

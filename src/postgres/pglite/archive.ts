@@ -48,7 +48,7 @@ export async function createArchive(): Promise<{ readonly archive: Uint8Array; r
   backend.runInternal('VACUUM FREEZE');
   backend.runInternal('CHECKPOINT');
   const archive = await backend.dump();
-  const found = backend.waits.selfTest((text) => void backend.script(text));
+  const found = backend.waitDetector.selfTest((text) => void backend.script(text));
   await backend.close();
-  return { archive, metadata: { waitOffset: found ? backend.waits.offset : null } };
+  return { archive, metadata: { waitOffset: found ? backend.waitDetector.offset : null } };
 }

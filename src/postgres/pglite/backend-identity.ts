@@ -38,7 +38,7 @@ export class BackendIdentity {
   /** Discards the previous session's state and applies the given identity. Call it between transactions. */
   switchTo({ owner, database, role, readOnly, clock: now }: SessionIdentity): void {
     const isSwitch = this.#current?.owner !== owner;
-    // Sequence state (`currval`, cached values) must go even if the session left nothing else.
+    // Even if DISCARD ALL is not needed, discard the previous session's sequence state (`currval`, cached values).
     const discardSequences = isSwitch && this.#current !== null && !this.#dirty ? 'DISCARD SEQUENCES; ' : '';
     if (isSwitch && this.#current !== null && this.#dirty) this.#discard();
     if (isSwitch) this.#applied = false;

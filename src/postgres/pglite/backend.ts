@@ -20,7 +20,7 @@ const { serialize } = protocol;
 /** The result of an empty query, which has no command tag. */
 const emptyResult: TypedResult = { tag: '', columns: [], types: [], rows: [] };
 
-/** Copies of the archive would set the peak memory use at start-up, so this Blob returns the original bytes. */
+/** A Blob that does not copy its bytes. Copying the archive would raise the peak memory use at start-up. */
 class ZeroCopyBlob extends Blob {
   readonly #bytes: Uint8Array<ArrayBuffer>;
 
@@ -46,7 +46,7 @@ export class Backend {
 
   private constructor(
     pglite: PGlite,
-    readonly waits: LockWaitDetector,
+    readonly waitDetector: LockWaitDetector,
   ) {
     this.#pglite = pglite;
   }
@@ -71,12 +71,12 @@ export class Backend {
   }
 
   /** One or more statements without parameters, in the simple query protocol. */
-  script(text: string, bounds: ReplyLimits | null = null): PgliteReply {
-    return this.#send(platform.concatBytes([serialize.query(text), ...copyFailFor(text)]), bounds);
+  script(text: string, limits: ReplyLimits | null = null): PgliteReply {
+    return this.#send(platform.concatBytes([serialize.query(text), ...copyFailFor(text)]), limits);
   }
 
-  /** One statement in the extended query protocol, with all values as text. Without bounds it keeps all rows. */
-  statement(text: string, values: readonly SqlValue[], bounds: ReplyLimits | null = null): PgliteReply {
+  /** One statement in the extended query protocol, with all values as text. Without `limits` it keeps all rows. */
+  statement(text: string, values: readonly SqlValue[], limits: ReplyLimits | null = null): PgliteReply {
     return this.#send(
       platform.concatBytes([
         serialize.parse({ text }),
@@ -86,7 +86,7 @@ export class Backend {
         ...copyFailFor(text),
         serialize.sync(),
       ]),
-      bounds,
+      limits,
     );
   }
 
@@ -122,7 +122,7 @@ export class Backend {
     await this.#pglite.close();
   }
 
-  #send(message: Uint8Array, bounds: ReplyLimits | null = null): PgliteReply {
+  #send(message: Uint8Array, limits: ReplyLimits | null = null): PgliteReply {
     const results: TypedResult[] = [];
     let columns: readonly string[] = [];
     let types: readonly number[] = [];
@@ -131,7 +131,7 @@ export class Backend {
     let context = '';
     let status: TransactionStatus | null = null;
     const parser = new protocol.Parser();
-    const reader = new ReplyReader(bounds, (messages) => parser.parse(messages, receive));
+    const reader = new ReplyReader(limits, (messages) => parser.parse(messages, receive));
     const receive: Parameters<typeof parser.parse>[1] = (received) => {
       if (received instanceof protocol.messages.RowDescriptionMessage) {
         columns = received.fields.map((field) => field.name);

@@ -19,24 +19,29 @@ export interface DatabaseState {
   readonly columnTypes: Map<string, readonly number[]>;
   /** True for a replica. */
   readonly readOnly: boolean;
-  /** Whether its functions may change settings, in which case any statement may. */
+  /** Whether its functions may change settings. If so, any statement could change one by calling them. */
   readonly changesSettings: boolean;
   /** Whether its functions may lock rows. */
   readonly locksRows: boolean;
   /** Whether it may generate UUIDs, which come from a sequence here. */
   readonly generatesUuids: boolean;
   /** Whether its definition may expose or compare transaction ids. */
-  readonly showsIds: boolean;
+  readonly usesTransactionIds: boolean;
 }
 
-/** The state before the definition runs. The flags are cautious guesses from its text. */
+/** The state before the definition runs. The flags are conservative guesses from its text. */
 export function newDatabaseState(definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
   return {
-    ...{ definition, roles, readOnly, reusable: false, tables: [], columnTypes: new Map() },
+    definition,
+    roles,
+    readOnly,
+    reusable: false,
+    tables: [],
+    columnTypes: new Map(),
     changesSettings: mayChangeSettings(definition),
     locksRows: lockingRead.test(definition),
     generatesUuids: /uuid/i.test(definition),
-    showsIds: transactionIdPattern.test(definition),
+    usesTransactionIds: transactionIdPattern.test(definition),
   };
 }
 

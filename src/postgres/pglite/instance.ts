@@ -1,5 +1,5 @@
 import { assert, present } from '../../base/assert.js';
-import { limits } from '../../base/limits.js';
+import { limits as defaultLimits } from '../../base/limits.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
 import { CaptureReader } from '../changes/capture-reader.js';
@@ -44,45 +44,43 @@ export class Instance {
   #used = false;
   readonly #restartPolicy = new RestartPolicy();
   #clock: Instant = scenarioStart;
-  readonly #saved: SavedRows;
+  readonly #savedRows: SavedRows;
   readonly #identity: BackendIdentity;
-  readonly #captured: CaptureReader;
+  readonly #captureReader: CaptureReader;
   readonly #replicas: PgliteReplicas;
   readonly #parking: Parking;
   readonly #scheduler: SessionScheduler;
-  readonly #waiting: WaitQueue;
-  readonly #bounds: ReplyLimits;
+  readonly #waitQueue: WaitQueue;
+  readonly #limits: ReplyLimits;
 
   constructor(
     readonly backend: Backend,
     bootstrapped: boolean,
-    bounds: ReplyLimits,
+    limits: ReplyLimits,
   ) {
-    this.#bounds = { ...bounds };
+    this.#limits = { ...limits };
     if (!bootstrapped) backend.runInternal(bootstrapSql);
     this.#reusable = new ReusableDatabases(backend);
-    this.#saved = new SavedRows(backend, this.#databases);
+    this.#savedRows = new SavedRows(backend, this.#databases);
     this.#identity = new BackendIdentity(backend);
     const log = new CommitLog();
-    this.#captured = new CaptureReader(backend, this.#identity, this.#ids, (database, rows) =>
+    this.#captureReader = new CaptureReader(backend, this.#identity, this.#ids, (database, rows) =>
       log.add(database, rows, this.#clock),
     );
     const stateOf = (database: string) => this.#database(database);
-    this.#replicas = new PgliteReplicas({ backend, identity: this.#identity, captured: this.#captured, stateOf }, log);
-    this.#parking = new Parking(backend, this.#identity, this.#captured, stateOf);
-    const shared = {
-      ...{
-        backend,
-        bounds: this.#bounds,
-        stateOf,
-        identity: this.#identity,
-        captured: this.#captured,
-        parking: this.#parking,
-      },
-      ...{ ids: this.#ids, sessions: this.#sessions, now: () => this.#clock },
+    const context = { backend, identity: this.#identity, captureReader: this.#captureReader, stateOf };
+    this.#replicas = new PgliteReplicas(context, log);
+    this.#parking = new Parking(backend, this.#identity, this.#captureReader, stateOf);
+    const services = {
+      ...context,
+      limits: this.#limits,
+      parking: this.#parking,
+      ids: this.#ids,
+      sessions: this.#sessions,
+      now: () => this.#clock,
     };
-    this.#scheduler = new SessionScheduler(shared);
-    this.#waiting = new WaitQueue(shared, this.#scheduler);
+    this.#scheduler = new SessionScheduler(services);
+    this.#waitQueue = new WaitQueue(services, this.#scheduler);
   }
 
   /** A database is a schema with its own roles, so PostgreSQL itself denies access to others. Returns its tables. */
@@ -90,10 +88,10 @@ export class Instance {
     this.#asServer();
     assert(!this.#databases.has(name), `database ${name} already exists`);
     const roles = this.#nextRoles();
-    if (this.#databases.size === 0) this.#ids.begin(() => this.backend.waits.nextXid());
+    if (this.#databases.size === 0) this.#ids.begin(() => this.backend.waitDetector.nextXid());
     this.#ids.recordLiterals(definition);
     this.#used = true;
-    this.#saved.markChanged(name);
+    this.#savedRows.markChanged(name);
     const reused = this.#reusable.take(name, definition, roles);
     if (reused) {
       this.#databases.set(name, reused);
@@ -124,13 +122,13 @@ export class Instance {
 
   replay(name: string, count: number): RowChange[][] {
     this.#asServer();
-    this.#saved.markChanged(name);
+    this.#savedRows.markChanged(name);
     return this.#replicas.replay(name, count);
   }
 
   #nextRoles(): DatabaseRoles {
     const roles = databaseRoles[this.#databases.size];
-    assert(roles !== undefined, `more than ${limits.databases} databases`);
+    assert(roles !== undefined, `more than ${defaultLimits.databases} databases`);
     return roles;
   }
 
@@ -152,7 +150,7 @@ export class Instance {
     const { owner: role } = this.#database(name).roles;
     this.backend.runInternal(`CREATE SCHEMA ${identifier(name)} AUTHORIZATION ${role}`);
     this.#identity.switchTo({ owner: 'definition', database: name, role, readOnly: false, clock: this.#clock });
-    const { results, failure, status } = this.backend.script(definition, this.#bounds);
+    const { results, failure, status } = this.backend.script(definition, this.#limits);
     if (failure) this.backend.checkAlive();
     if (status !== 'I') this.backend.runInternal('ROLLBACK');
     this.#asServer();
@@ -171,21 +169,24 @@ export class Instance {
     session.settings.recordSql(call.text, call.parameters);
     this.#ids.recordLiterals(call.text, ...call.parameters);
     this.#reusable.drop();
-    this.#waiting.checkQueueJump(session, call);
+    this.#waitQueue.checkQueueJump(session, call);
     const turn = this.#scheduler.run(session, call, this.#clock);
-    const { result, releases } = turn.wait
-      ? this.#waiting.block(session, call, turn.wait, this.#clock)
-      : { result: { ...turn.executed, answer: present(turn.executed.answer, 'answer') }, releases: turn.releases };
-    this.#waiting.applyCommitted(session.database, result.changes);
-    if (releases) this.#waiting.wakeWaitersOf(session);
+    const { result, releasesLocks } = turn.wait
+      ? this.#waitQueue.block(session, call, turn.wait, this.#clock)
+      : {
+          result: { ...turn.result, answer: present(turn.result.answer, 'answer') },
+          releasesLocks: turn.releasesLocks,
+        };
+    this.#waitQueue.applyCommitted(session.database, result.changes);
+    if (releasesLocks) this.#waitQueue.wakeWaitersOf(session);
     const resumed = this.#resume();
-    if (result.changes.length > 0) this.#saved.markChanged(session.database);
+    if (result.changes.length > 0) this.#savedRows.markChanged(session.database);
     return { ...result, resumed };
   }
 
   /** Fails the blocked statement of session `id` with the given error. */
   cancel(id: number, code: string, message: string): ResumedCall[] {
-    const ended = this.#waiting.cancel(this.#session(id), code, message, this.#clock);
+    const ended = this.#waitQueue.cancel(this.#session(id), code, message, this.#clock);
     return [ended, ...this.#resume()];
   }
 
@@ -194,9 +195,9 @@ export class Instance {
     assert(blocked === null, `the statement of ${name} is blocked`);
     const { image } = transaction ?? {};
     if (!transaction || image?.aborted) return [];
-    const rows = image ? image.levels.flatMap(({ changes }) => changes) : this.#captured.uncommitted();
+    const rows = image ? image.levels.flatMap(({ changes }) => changes) : this.#captureReader.uncommitted();
     // An aborted transaction cannot be read, and its changes will never become visible.
-    return rows === null ? [] : this.#captured.changes(rows, database, this.#database(database));
+    return rows === null ? [] : this.#captureReader.changes(rows, database, this.#database(database));
   }
 
   closeSession(id: number): ResumedCall[] {
@@ -205,15 +206,15 @@ export class Instance {
     this.#scheduler.rollBack(session);
     this.#sessions.delete(id);
     this.#identity.release(id);
-    this.#waiting.wakeWaitersOf(session);
+    this.#waitQueue.wakeWaitersOf(session);
     return this.#resume();
   }
 
   /** Resumes the statements that are no longer blocked, and publishes the replication positions. */
   #resume(): ResumedCall[] {
-    const resumed = this.#waiting.resume();
+    const resumed = this.#waitQueue.resume();
     for (const { session, changes } of resumed) {
-      if (changes.length > 0) this.#saved.markChanged(this.#session(session).database);
+      if (changes.length > 0) this.#savedRows.markChanged(this.#session(session).database);
     }
     this.#replicas.publishPositions(this.#scheduler.isOpen);
     return resumed;
@@ -239,14 +240,14 @@ export class Instance {
     this.#clock = now;
   }
 
-  setLimits(bounds: ReplyLimits): void {
+  setLimits(limits: ReplyLimits): void {
     // All parts of the instance share this object.
-    Object.assign(this.#bounds, bounds);
+    Object.assign(this.#limits, limits);
   }
 
   save(): SavedState {
     this.#asServer();
-    return { ...this.#saved.save(), numbers: this.#ids.save() };
+    return { ...this.#savedRows.save(), numbers: this.#ids.save() };
   }
 
   /** Rolls back every open transaction and restores a state from {@link save}. */
@@ -258,7 +259,7 @@ export class Instance {
       session.settings.clear();
     }
     this.#asServer();
-    this.#saved.restore(state);
+    this.#savedRows.restore(state);
     this.#ids.restore(state.numbers);
   }
 
@@ -272,9 +273,9 @@ export class Instance {
     this.#identity.clear();
     removeLeftovers(this.backend, this.#reusable.recycle(this.#databases));
     this.#databases.clear();
-    this.#saved.reset();
+    this.#savedRows.reset();
     this.#parking.reset();
-    this.#captured.reset();
+    this.#captureReader.reset();
     this.#replicas.reset();
     this.#ids.reset();
     this.#clock = scenarioStart;

@@ -1,7 +1,7 @@
 import { platform } from '#platform';
 import { Bug, present } from '../../base/assert.js';
 import type { Host } from '../../base/host.js';
-import { limits } from '../../base/limits.js';
+import { limits as defaultLimits } from '../../base/limits.js';
 import type { Instant } from '../../base/time.js';
 import type { Thread } from '../../platform/platform.js';
 import {
@@ -50,7 +50,7 @@ export class PgliteServer implements DatabaseServer {
   readonly #watchdog: Watchdog | null;
   /** The sessions of the current scenario, by id. */
   readonly #sessions = new Map<number, Session>();
-  #startOptions: { readonly useArchive: boolean; readonly bounds: EngineLimits };
+  #startOptions: { readonly useArchive: boolean; readonly limits: EngineLimits };
   #worker: Thread;
   #started: Promise<WorkerStarted>;
   #lastRequest = 0;
@@ -63,10 +63,10 @@ export class PgliteServer implements DatabaseServer {
 
   /** Starts PostgreSQL in the background; the first request waits for it. */
   constructor({ worker, useArchive = true, host, limits: overrides }: PgliteOptions = {}) {
-    const bounds: EngineLimits = { ...limits.engine, ...overrides };
+    const limits: EngineLimits = { ...defaultLimits.engine, ...overrides };
     this.#file = worker ?? new URL('./worker.js', import.meta.url);
-    this.#startOptions = { useArchive, bounds };
-    this.#watchdog = host ? new Watchdog(host, bounds, (error) => this.#abort(error)) : null;
+    this.#startOptions = { useArchive, limits };
+    this.#watchdog = host ? new Watchdog(host, limits, (error) => this.#abort(error)) : null;
     this.#worker = this.#startWorker();
     this.#started = this.#waitForStart();
   }
@@ -100,12 +100,12 @@ export class PgliteServer implements DatabaseServer {
 
   /** Applies to later requests. Limits that are not given return to their defaults. */
   setLimits(overrides: Partial<EngineLimits>): void {
-    const before = this.#startOptions.bounds;
-    const bounds = { ...limits.engine, ...overrides };
-    this.#mayBeTooLarge ||= bounds.residentBytes < before.residentBytes;
-    this.#startOptions = { ...this.#startOptions, bounds };
-    this.#watchdog?.setLimits(bounds);
-    this.#request('setLimits', bounds).catch(() => {});
+    const before = this.#startOptions.limits;
+    const limits = { ...defaultLimits.engine, ...overrides };
+    this.#mayBeTooLarge ||= limits.residentBytes < before.residentBytes;
+    this.#startOptions = { ...this.#startOptions, limits };
+    this.#watchdog?.setLimits(limits);
+    this.#request('setLimits', limits).catch(() => {});
   }
 
   save(): Promise<SavedState> {

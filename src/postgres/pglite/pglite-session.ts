@@ -64,8 +64,8 @@ export class PgliteSession implements Session {
   }
 
   async #call(call: SessionCall): Promise<SessionResult> {
-    const { resumed, ...executed } = await this.#request('call', this.#id, call);
-    return { ...executed, resumed: this.#resolveSessions(resumed) };
+    const { resumed, ...result } = await this.#request('call', this.#id, call);
+    return { ...result, resumed: this.#resolveSessions(resumed) };
   }
 
   #resolveSessions(ended: readonly ResumedCall[]): ResumedStatement[] {

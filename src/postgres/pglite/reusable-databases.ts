@@ -60,11 +60,11 @@ export class ReusableDatabases {
 export function createsOnlyTables(definition: string): boolean {
   return splitStatements(definition).every(({ tokens }) => {
     const [create, second, third] = tokens;
-    const isTable = isWord(second, 'table') || (isWord(second, 'unique') && isWord(third, 'index'));
+    const isIndex = isWord(second, 'index') || (isWord(second, 'unique') && isWord(third, 'index'));
     const isSpecial = tokens.some((token) =>
       isWord(token, 'select', 'partition', 'inherits', 'of', 'execute', 'values'),
     );
-    return isWord(create, 'create') && (isTable || isWord(second, 'index')) && !isSpecial;
+    return isWord(create, 'create') && (isWord(second, 'table') || isIndex) && !isSpecial;
   });
 }
 

@@ -47,7 +47,8 @@ export class SavedRows {
     }
     return {
       tables: tables.map(({ database, table }, index) => ({
-        ...{ database, table },
+        database,
+        table,
         rows: present(results[index], 'rows').rows.map(([row]) => present(row, 'row')),
       })),
       sequences: names.map((name, index) => {

@@ -7,7 +7,7 @@ import type { Instance } from './instance.js';
 /** The start options of a worker. Without the archive it runs `initdb`. */
 export interface WorkerStart {
   readonly useArchive: boolean;
-  readonly bounds: ReplyLimits;
+  readonly limits: ReplyLimits;
   /** The WASM module that an earlier thread compiled; null for the first thread. */
   readonly module: unknown;
 }

@@ -14,7 +14,7 @@ import {
 } from './worker-messages.js';
 
 const parent = await platform.parentThread();
-const { useArchive, bounds, module } = parent.data as WorkerStart;
+const { useArchive, limits, module } = parent.data as WorkerStart;
 
 const started = start();
 parent.onMessage((request) => void handleRequest(request as WorkerRequest));
@@ -36,7 +36,7 @@ async function handleRequest({ id, method, args }: WorkerRequest): Promise<void>
 async function start(): Promise<{ instance: Instance; fromArchive: boolean }> {
   const archive = useArchive ? readArchive() : null;
   const open = async (from: typeof archive) =>
-    new Instance(await Backend.start(from, readWaitOffset(), module), from !== null, bounds);
+    new Instance(await Backend.start(from, readWaitOffset(), module), from !== null, limits);
   if (archive) {
     try {
       return { instance: await open(archive), fromArchive: true };
@@ -49,7 +49,7 @@ async function start(): Promise<{ instance: Instance; fromArchive: boolean }> {
 
 void started.then(
   ({ instance, fromArchive }) => {
-    const value: WorkerStarted = { fromArchive, module: instance.backend.waits.module };
+    const value: WorkerStarted = { fromArchive, module: instance.backend.waitDetector.module };
     parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
   },
   (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serialiseError(error) } satisfies WorkerReply),

@@ -18,7 +18,7 @@ import { WaitDetector } from './wait-detector.js';
 type ConnectedSession = ServerSession & { readonly connection: ServerConnection };
 type CallResult = Omit<ResumedStatement, 'session'>;
 
-const transactions = { I: 'none', T: 'open', E: 'aborted' } as const;
+const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
 
 /**
  * Executes the calls of one scenario's sessions, one call at a time. A call returns once every statement in flight has
@@ -27,14 +27,14 @@ const transactions = { I: 'none', T: 'open', E: 'aborted' } as const;
 export class CallExecutor {
   /** In the order in which they were opened. */
   readonly sessions: ServerSession[] = [];
-  readonly #waits: WaitDetector;
-  #lastBlocked = 0;
+  readonly #waitDetector: WaitDetector;
+  #lastBlockOrder = 0;
 
   constructor(
     readonly run: RunContext,
     readonly replicas: ServerReplicas,
   ) {
-    this.#waits = new WaitDetector(run);
+    this.#waitDetector = new WaitDetector(run);
   }
 
   async call(session: ServerSession, call: SessionCall): Promise<SessionResult> {
@@ -45,18 +45,18 @@ export class CallExecutor {
     const { connection } = connected;
     const before = connection.status;
     if (before === 'I') await aborter.guard(refreshSession(session, connection, this.run.names.shared, this.run.now()));
-    if (!endsTransaction(call)) await this.#waits.awaitDeadlockChecks(connected, this.#connectedSessions());
+    if (!endsTransaction(call)) await this.#waitDetector.awaitDeadlockChecks(connected, this.#connectedSessions());
     const sent = this.#send(session, connection, call);
-    await this.#waits.settle(this.#connectedSessions());
+    await this.#waitDetector.settle(this.#connectedSessions());
     if (sent.ended) {
       const own = await this.#finish(connected, await this.#takeCaptured(connected));
       return { ...own, resumed: await this.#collectResumed() };
     }
-    sent.blocked = ++this.#lastBlocked;
+    sent.blockOrder = ++this.#lastBlockOrder;
     const by = this.sessions.filter((other) => session.waitsFor.includes(other as ConnectedSession));
     const names = [...new Set(by.map(({ name }) => name))];
     const resumed = await this.#collectResumed();
-    return { answer: { kind: 'blocked', by: names }, changes: [], transaction: transactions[before], resumed };
+    return { answer: { kind: 'blocked', by: names }, changes: [], transaction: transactionStates[before], resumed };
   }
 
   async uncommitted(session: ServerSession): Promise<RowChange[]> {
@@ -86,7 +86,7 @@ export class CallExecutor {
     assert(session.sent && session.connection, `session ${session.name} is not blocked`);
     await this.run.aborter.guard(cancelStatement(this.run.admin, session.connection.process));
     while (!session.sent.ended) await this.run.pause();
-    await this.#waits.settle(this.#connectedSessions());
+    await this.#waitDetector.settle(this.#connectedSessions());
     const resumed = await this.#collectResumed();
     const own = present(
       resumed.find((each) => each.session === session),
@@ -111,7 +111,7 @@ export class CallExecutor {
     await aborter.guard(connection.ended);
     await aborter.guard(waitForExit(admin, [connection.process], pause));
     await aborter.guard(admin.runInternal(`DROP TABLE ${captureTable(names.shared, connection.process.pid)}`));
-    await this.#waits.settle(this.#connectedSessions());
+    await this.#waitDetector.settle(this.#connectedSessions());
     return this.#collectResumed();
   }
 
@@ -149,10 +149,18 @@ export class CallExecutor {
 
   #send(session: ServerSession, connection: ServerConnection, call: SessionCall): SentCall {
     const checksBefore = connection.deadlockChecks;
-    const sent: SentCall = { call, ended: false, checksBefore, since: null, reply: null, error: null, blocked: null };
+    const sent: SentCall = {
+      call,
+      ended: false,
+      checksBefore,
+      since: null,
+      reply: null,
+      error: null,
+      blockOrder: null,
+    };
     session.sent = sent;
     session.waitsFor = [];
-    sendCall(connection, call, this.run.bounds)
+    sendCall(connection, call, this.run.limits)
       .then(
         (reply) => {
           sent.reply = reply;
@@ -163,7 +171,7 @@ export class CallExecutor {
       )
       .finally(() => {
         sent.ended = true;
-        this.#waits.wake();
+        this.#waitDetector.wake();
       });
     return sent;
   }
@@ -193,15 +201,15 @@ export class CallExecutor {
     const { results, failure, status, overflow } = present(reply, 'reply');
     const result = failure ? null : results.at(-1);
     if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
-    const { names, aborter, bounds, normaliser } = this.run;
+    const { names, aborter, limits, normaliser } = this.run;
     await trackTransactionIds(this.run, session.database.definition, call.text, ...call.parameters);
     const changes = this.#changes(session, captured);
     await this.replicas.recordCommit(session.database, captured);
     const { text } = call;
     await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag: result?.tag ?? '' }));
-    if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', bounds.rowsPerAnswer, 'rows');
-    if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', bounds.answerBytes, 'bytes');
-    const transaction = transactions[status];
+    if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
+    if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
+    const transaction = transactionStates[status];
     if (result) return { answer: { kind: 'done', result: normaliser.result(result) }, changes, transaction };
     const { name: own } = session.database;
     const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];

@@ -124,13 +124,13 @@ export class ServerConnection {
   }
 
   /** One or more statements without parameters, in the simple query protocol. */
-  script(text: string, bounds: ReplyLimits | null = null): Promise<BackendReply> {
-    return this.#send(text, null, bounds);
+  script(text: string, limits: ReplyLimits | null = null): Promise<BackendReply> {
+    return this.#send(text, null, limits);
   }
 
-  /** One statement in the extended query protocol, with values as text. Without `bounds`, all rows are kept. */
-  statement(text: string, values: readonly SqlValue[], bounds: ReplyLimits | null = null): Promise<BackendReply> {
-    return this.#send(text, values, bounds);
+  /** One statement in the extended query protocol, with values as text. Without `limits`, all rows are kept. */
+  statement(text: string, values: readonly SqlValue[], limits: ReplyLimits | null = null): Promise<BackendReply> {
+    return this.#send(text, values, limits);
   }
 
   /**
@@ -151,17 +151,17 @@ export class ServerConnection {
     this.#client.end().catch(() => {});
   }
 
-  async #send(text: string, values: readonly SqlValue[] | null, bounds: ReplyLimits | null): Promise<BackendReply> {
+  async #send(text: string, values: readonly SqlValue[] | null, limits: ReplyLimits | null): Promise<BackendReply> {
     const before = this.#queue;
-    const reply = before.then(() => this.#sendNow(text, values, bounds));
+    const reply = before.then(() => this.#sendNow(text, values, limits));
     this.#queue = reply.catch(() => {});
     return reply;
   }
 
-  async #sendNow(text: string, values: readonly SqlValue[] | null, bounds: ReplyLimits | null): Promise<BackendReply> {
+  async #sendNow(text: string, values: readonly SqlValue[] | null, limits: ReplyLimits | null): Promise<BackendReply> {
     if (this.#lostError) throw this.#lostError;
     assert(this.#current === null, 'a query is already in flight');
-    this.#reader.beginReply(bounds);
+    this.#reader.beginReply(limits);
     const exchange = new Exchange(text, values);
     this.#current = exchange;
     this.#client.query(exchange);

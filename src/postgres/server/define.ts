@@ -52,11 +52,11 @@ function schemaSql(shared: string, { schema, roles }: ServerDatabase): string {
 
 /** Runs `definition` on a separate connection, as the owner of `database`. */
 export async function runDefinition(run: RunContext, database: ServerDatabase, definition: string): Promise<void> {
-  const { address, names, facts, aborter, admin, bounds, pause } = run;
+  const { address, names, facts, aborter, admin, limits, pause } = run;
   const settings = settingsFor({ ...database, readOnly: false }, names.shared, facts, run.now());
   const connection = await run.connect(ServerConnection.open(address, `${names.shared} definition`, settings));
   await aborter.guard(connection.runInternal(setRoleSql(database.roles?.owner ?? null)));
-  const { results, failure, status } = await aborter.guard(connection.script(definition, bounds));
+  const { results, failure, status } = await aborter.guard(connection.script(definition, limits));
   connection.close();
   await aborter.guard(connection.ended);
   await aborter.guard(waitForExit(admin, [connection.process], pause));

@@ -18,7 +18,7 @@ export interface EndedCall {
  */
 export function sortByEndOrder(ended: readonly EndedCall[]): EndedCall[] {
   const remaining = ended.toSorted(
-    ({ session: one }, { session: other }) => (one.sent?.blocked ?? 0) - (other.sent?.blocked ?? 0),
+    ({ session: one }, { session: other }) => (one.sent?.blockOrder ?? 0) - (other.sent?.blockOrder ?? 0),
   );
   const ordered: EndedCall[] = [];
   while (remaining.length > 0) {

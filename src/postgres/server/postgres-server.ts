@@ -1,9 +1,16 @@
 import { assert, Bug, present } from '../../base/assert.js';
 import type { Host } from '../../base/host.js';
-import { limits } from '../../base/limits.js';
+import { limits as defaultLimits } from '../../base/limits.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
-import type { Database, DatabaseServer, Replica, SavedState, Session, TableRows } from '../ports.js';
-import { EngineRefusal } from '../ports.js';
+import {
+  type Database,
+  type DatabaseServer,
+  EngineRefusal,
+  type Replica,
+  type SavedState,
+  type Session,
+  type TableRows,
+} from '../ports.js';
 import type { TypedTable } from '../table.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
 import { Aborter } from './aborter.js';
@@ -48,12 +55,12 @@ const pollMilliseconds = 1;
 export class PostgresServer implements DatabaseServer {
   readonly #aborter = new Aborter();
   readonly #watchdog: Watchdog;
-  readonly #bounds: EngineLimits;
+  readonly #limits: EngineLimits;
   readonly #connections = new Set<ServerConnection>();
   readonly #opening = new Set<Promise<unknown>>();
   readonly #databases = new Map<string, ServerDatabase>();
   #opened: OpenedServer;
-  #calls: CallExecutor;
+  #executor: CallExecutor;
   #clock: Instant = scenarioStart;
   /** Resolves when all queued requests have finished. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -69,9 +76,9 @@ export class PostgresServer implements DatabaseServer {
     readonly options: ServerOptions,
   ) {
     this.#opened = opened;
-    this.#bounds = { ...limits.engine, ...options.limits };
-    this.#watchdog = new Watchdog(options.host, this.#bounds, (error) => this.#abort(error));
-    this.#calls = this.#newCalls();
+    this.#limits = { ...defaultLimits.engine, ...options.limits };
+    this.#watchdog = new Watchdog(options.host, this.#limits, (error) => this.#abort(error));
+    this.#executor = this.#newExecutor();
   }
 
   get facts(): ServerFacts {
@@ -80,12 +87,12 @@ export class PostgresServer implements DatabaseServer {
 
   createDatabase(name: string, definition: string): Promise<Database> {
     return this.#request(async () => {
-      const { run } = this.#calls;
-      const { names } = run;
+      const { run } = this.#executor;
       const database = this.#register(name, definition, false);
       if (!this.#hasObjects) {
         this.#hasObjects = true;
-        await this.#aborter.guard(run.admin.runInternal(runSchemaSql(names.shared)));
+        await this.#aborter.guard(run.admin.runInternal(runSchemaSql(run.names.shared)));
+        // The dummy text 'xid' forces a read of the next transaction id, which is the scenario's first.
         await trackTransactionIds(run, 'xid');
       }
       const initial = await defineDatabase(run, database, definition);
@@ -96,21 +103,19 @@ export class PostgresServer implements DatabaseServer {
 
   createReplica(name: string, primary: string): Promise<Replica> {
     return this.#request(async () => {
-      const { replicas } = this.#calls;
+      const { replicas } = this.#executor;
       const original = present(this.#databases.get(primary), `database ${primary}`);
       const database = this.#register(name, original.definition, true);
       const initial = await replicas.create(database, original);
-      return {
-        ...this.#toDatabase(database, initial),
-        replay: (count) => this.#request(() => replicas.replay(name, count)),
-      };
+      const replay = (count: number) => this.#request(() => replicas.replay(name, count));
+      return { ...this.#toDatabase(database, initial), replay };
     });
   }
 
   #register(name: string, definition: string, readOnly: boolean): ServerDatabase {
     assert(!this.#databases.has(name), `database ${name} already exists`);
-    assert(this.#databases.size < limits.databases, `more than ${limits.databases} databases`);
-    const { names, facts } = this.#calls.run;
+    assert(this.#databases.size < defaultLimits.databases, `more than ${defaultLimits.databases} databases`);
+    const { names, facts } = this.#executor.run;
     const roles = facts.hasSeparateRoles ? names.roles(this.#databases.size + 1) : null;
     const schema = names.schemaOf(name);
     const database = { name, schema, definition, readOnly, roles, tables: [], columnTypes: new Map() };
@@ -125,11 +130,6 @@ export class PostgresServer implements DatabaseServer {
       session: (session) => this.#newSession(session, state),
       tables: () => this.#request(() => this.#readTables(state)),
     };
-  }
-
-  #newCalls(): CallExecutor {
-    const run = this.#newContext();
-    return new CallExecutor(run, new ServerReplicas(run));
   }
 
   setClock(now: Instant): void {
@@ -153,7 +153,7 @@ export class PostgresServer implements DatabaseServer {
       this.#hasObjects = false;
       this.#databases.clear();
       this.#clock = scenarioStart;
-      this.#calls = this.#newCalls();
+      this.#executor = this.#newExecutor();
       this.#aborter.reset();
       this.#watchdog.beginScenario();
     });
@@ -198,44 +198,49 @@ export class PostgresServer implements DatabaseServer {
     });
   }
 
-  #newContext(): RunContext {
+  #newExecutor(): CallExecutor {
     const { admin, facts, run } = this.#opened;
-    const { host } = this.options;
     const names = new RunNames(run);
-    return {
-      ...{ address: this.address, facts, names, normaliser: new ReplyNormaliser(names), admin, host },
-      ...{ aborter: this.#aborter, bounds: this.#bounds },
+    const context: RunContext = {
+      address: this.address,
+      facts,
+      names,
+      normaliser: new ReplyNormaliser(names),
+      admin,
+      host: this.options.host,
+      aborter: this.#aborter,
+      limits: this.#limits,
       now: () => this.#clock,
       pause: () => this.#pause(),
       connect: (opening) => this.#connect(opening),
     };
+    return new CallExecutor(context, new ServerReplicas(context));
   }
 
   #newSession(name: string, database: ServerDatabase): Session {
-    const calls = this.#calls;
+    const executor = this.#executor;
     const request = <T>(act: () => Promise<T>) =>
       this.#request(() => {
-        assert(calls === this.#calls, `session ${name} was used after a reset`);
+        assert(executor === this.#executor, `session ${name} was used after a reset`);
         return act();
       });
     const session: ServerSession = new ServerSession(name, database, {
-      call: (_, call) => request(() => calls.call(session, call)),
-      cancel: (_, code, message) => request(() => calls.cancel(session, code, message)),
-      uncommitted: () => request(() => calls.uncommitted(session)),
-      close: () => request(() => calls.close(session)),
+      call: (_, call) => request(() => executor.call(session, call)),
+      cancel: (_, code, message) => request(() => executor.cancel(session, code, message)),
+      uncommitted: () => request(() => executor.uncommitted(session)),
+      close: () => request(() => executor.close(session)),
     });
-    calls.sessions.push(session);
+    executor.sessions.push(session);
     return session;
   }
 
   async #readTables(database: ServerDatabase): Promise<TableRows[]> {
-    const { admin } = this.#calls.run;
     for (;;) {
       try {
-        return this.#toTableRows(await this.#aborter.guard(readTables(admin, database.tables)));
+        return this.#toTableRows(await this.#aborter.guard(readTables(this.#executor.run.admin, database.tables)));
       } catch (error) {
         if (!(error instanceof TableLocked)) throw error;
-        const holders = await this.#calls.lockersOf(database);
+        const holders = await this.#executor.lockersOf(database);
         if (holders.length > 0) throw new EngineRefusal('locked-table', holders);
         // No session holds the lock, so it is a brief one, such as autovacuum's. Retry.
         await this.#pause();
@@ -245,7 +250,7 @@ export class PostgresServer implements DatabaseServer {
 
   #toTableRows(tables: readonly TypedTable[]): TableRows[] {
     return tables.map(({ table, result }) => {
-      const { columns, rows } = this.#calls.run.normaliser.result(result);
+      const { columns, rows } = this.#executor.run.normaliser.result(result);
       return { table, columns, rows };
     });
   }

@@ -21,7 +21,7 @@ export class ReplyNormaliser {
     if (isFirst) this.#ids.begin(() => this.#nextId);
   }
 
-  /** If the rows may have changed, `own` keeps the originals, for values that are sent back to PostgreSQL. */
+  /** If the rows may have changed, `rawRows` keeps the originals, for values that are sent back to PostgreSQL. */
   result(typed: TypedResult): SqlResult {
     const numbered = this.#ids.renumberResult(typed);
     const rows = numbered.rows.map((row) => this.#normaliseNames(row));

@@ -35,7 +35,7 @@ export interface RunContext {
   readonly admin: ServerConnection;
   readonly host: Host;
   readonly aborter: Aborter;
-  readonly bounds: EngineLimits;
+  readonly limits: EngineLimits;
   /** The virtual clock. */
   now(): Instant;
   /** Sleeps briefly between two polls. */

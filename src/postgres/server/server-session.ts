@@ -17,7 +17,7 @@ export interface ServerDatabase {
   readonly definition: string;
   /** True for a replica. */
   readonly readOnly: boolean;
-  /** Null unless the URL's user is a superuser. Sessions then run as that user, who also owns the tables. */
+  /** Null if the URL's user is not a superuser. Sessions then run as that user, who also owns the tables. */
   readonly roles: DatabaseRoles | null;
   tables: readonly ServerTable[];
   /** The OIDs of each table's column types, in `SELECT *` order. */
@@ -31,11 +31,11 @@ export interface SentCall extends SentStatement {
   /** Why no reply came. */
   error: Error | null;
   /** The statement's position in the order of blocking; null if it has not blocked. */
-  blocked: number | null;
+  blockOrder: number | null;
 }
 
 /** Executes the calls of a {@link ServerSession}. */
-export interface SessionWorker {
+export interface SessionExecutor {
   call(session: ServerSession, call: SessionCall): Promise<SessionResult>;
   uncommitted(session: ServerSession): Promise<readonly RowChange[]>;
   cancel(session: ServerSession, code: string, message: string): Promise<readonly ResumedStatement[]>;
@@ -58,47 +58,47 @@ export class ServerSession implements Session {
   constructor(
     readonly name: string,
     readonly database: ServerDatabase,
-    readonly worker: SessionWorker,
+    readonly executor: SessionExecutor,
   ) {}
 
   begin(): Promise<SessionResult> {
-    return this.worker.call(this, { kind: 'begin', text: '', parameters: [] });
+    return this.executor.call(this, { kind: 'begin', text: '', parameters: [] });
   }
 
   execute(statement: string, parameters: readonly SqlValue[] = []): Promise<SessionResult> {
-    const send = () => this.worker.call(this, { kind: 'execute', text: statement, parameters });
+    const send = () => this.executor.call(this, { kind: 'execute', text: statement, parameters });
     if (!this.database.readOnly) return send();
     const raise = (text: string, message: string) =>
-      this.worker.call(this, { kind: 'raise', text, parameters: [message] });
+      this.executor.call(this, { kind: 'raise', text, parameters: [message] });
     return executeOnStandby(statement, send, raise);
   }
 
   commit(): Promise<SessionResult> {
-    return this.worker.call(this, { kind: 'commit', text: '', parameters: [] });
+    return this.executor.call(this, { kind: 'commit', text: '', parameters: [] });
   }
 
   rollback(): Promise<SessionResult> {
-    return this.worker.call(this, { kind: 'rollback', text: '', parameters: [] });
+    return this.executor.call(this, { kind: 'rollback', text: '', parameters: [] });
   }
 
   raise(code: string): Promise<SessionResult> {
-    return this.worker.call(this, { kind: 'raise', text: code, parameters: [] });
+    return this.executor.call(this, { kind: 'raise', text: code, parameters: [] });
   }
 
   uncommitted(): Promise<readonly RowChange[]> {
-    return this.worker.uncommitted(this);
+    return this.executor.uncommitted(this);
   }
 
   cancel(code: string, message: string): Promise<readonly ResumedStatement[]> {
-    return this.worker.cancel(this, code, message);
+    return this.executor.cancel(this, code, message);
   }
 
   close(): Promise<readonly ResumedStatement[]> {
-    return this.worker.close(this);
+    return this.executor.close(this);
   }
 }
 
-/** Judges an `execute` call by the first keyword of its statement. */
+/** Checks only the first keyword of a statement, so ROLLBACK TO counts too. */
 export function endsTransaction({ kind, text }: SessionCall): boolean {
   return kind === 'commit' || kind === 'rollback' || /^\s*(?:commit|end|rollback|abort)\b/i.test(text);
 }

@@ -89,12 +89,12 @@ export async function checkSettings(
     session.identityIsSet = false;
     if (status === 'T') await connection.runInternal(identitySql(session, shared));
   }
-  const now = await readSettings(connection);
-  if (now === null) return;
+  const current = await readSettings(connection);
+  if (current === null) return;
   const changedRole = roleSettings.find(
-    (_, index) => now.at(index - roleSettings.length) !== session.settings.at(index - roleSettings.length),
+    (_, index) => current.at(index - roleSettings.length) !== session.settings.at(index - roleSettings.length),
   );
-  const changed = findChangedSetting(session.settings, now, status) ?? changedRole ?? null;
+  const changed = findChangedSetting(session.settings, current, status) ?? changedRole ?? null;
   if (changed === null) return;
   session.identityIsSet = false;
   throw new EngineRefusal('setting', [session.name, changed]);

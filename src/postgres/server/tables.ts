@@ -19,7 +19,7 @@ export class TableLocked extends Error {
 /** The fallback if a column type, such as json, has no ordering. */
 const orderByText = 'ORDER BY t::text COLLATE "C"';
 
-/** Attaches the capture triggers of the schema `shared` to the tables of `schema`. Returns them in creation order. */
+/** Returns the tables of `schema` in creation order, after attaching the capture triggers of the schema `shared`. */
 export async function captureTables(
   admin: ServerConnection,
   shared: string,

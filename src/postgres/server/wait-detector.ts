@@ -89,7 +89,7 @@ export class WaitDetector {
   }
 
   /**
-   * Call this before `session` sends a statement. Without lock notices, it sleeps until the sessions that it blocks
+   * Call this before `session` sends a statement. Without lock notices, sleeps until all waiters behind `session`
    * have run their deadlock checks. Otherwise one of them could become the victim of a cycle that `session` completes.
    */
   async awaitDeadlockChecks(session: Waiter, sessions: readonly Waiter[]): Promise<void> {

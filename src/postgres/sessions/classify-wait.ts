@@ -63,8 +63,10 @@ export function classifyWait(
   const inDatabase = sessions.filter(({ database }) => database === owner.database);
   const waitForRow = (strength: LockStrength, isForeignKeyCheck = false): ClassifiedWait => {
     const request = { table: relation, ctid: `(${tuple})`, strength };
-    const isShared = inDatabase.some((session) => session !== owner && conflictingLocks(session, request).length > 0);
-    const key = !isShared ? [] : keyAt(present(facts.byName.get(relation), 'table of the row'), request.ctid);
+    const mayHaveOtherHolders = inDatabase.some(
+      (session) => session !== owner && conflictingLocks(session, request).length > 0,
+    );
+    const key = mayHaveOtherHolders ? keyAt(present(facts.byName.get(relation), 'table of the row'), request.ctid) : [];
     const holders = inDatabase.filter((session) => session === owner || holdsRowLock(session, request, key));
     return { form, request, ctid: request.ctid, relation, holders, isForeignKeyCheck };
   };
@@ -116,7 +118,7 @@ function conflictingLocks({ transaction }: SessionState, { table, strength }: Ro
   return locks.filter((lock) => lock.table.name === table && rowLocksConflict(lock.strength, strength));
 }
 
-/** Sorts lock holders by when their transactions were first prepared. */
+/** The sort key of a lock holder: lower if its transaction was first prepared earlier. */
 export function rankOf({ transaction }: SessionState): number {
   return transaction?.rank ?? Number.POSITIVE_INFINITY;
 }

@@ -43,33 +43,35 @@ export function planRetry(
   sequences: readonly SequenceState[],
 ): RetryPlan {
   if (isForeignKeyCheck) return { held: { call, includesWaitingRow: true, sequences }, call, sequencesAfter: [] };
-  if (form.kind !== 'insert' || form.rows === 1) return { held: null, call, sequencesAfter: [] };
+  if (form.kind !== 'insert' || form.rowCount === 1) return { held: null, call, sequencesAfter: [] };
   const sequencesAfter = rereadSequences(services, sequences);
   const { written, skipped } = probeRowsBeforeWait(services, session, form, call);
   setSequences(services.backend, services.identity, sequencesAfter);
   // The retry omits the skipped rows, so their sequence values would go to other rows.
   if (skipped.length > 0 && sequences.length > 0)
     throw new EngineRefusal('waits', [session.name], { kind: 'sequence', words: '' });
-  const remaining = Array.from({ length: form.rows }, (_, row) => row).filter((row) => !skipped.includes(row));
+  const remaining = Array.from({ length: form.rowCount }, (_, row) => row).filter((row) => !skipped.includes(row));
   return {
     held: written.length === 0 ? null : { call: withRows(form, call, written), includesWaitingRow: false, sequences },
     // A row that ON CONFLICT has skipped stays skipped, even if the conflicting row is deleted during the wait.
     call: skipped.length === 0 ? call : withRows(form, call, remaining),
-    sequencesAfter: written.length + 1 < form.rows ? sequencesAfter : [],
+    sequencesAfter: written.length + 1 < form.rowCount ? sequencesAfter : [],
   };
 }
 
 /** Inserts the rows one by one until one waits, then rolls back. Returns the indexes of the rows before it. */
 function probeRowsBeforeWait(
-  { backend, bounds }: SessionServices,
+  { backend, limits }: SessionServices,
   session: SessionState,
   form: InsertForm,
   call: SessionCall,
 ): { readonly written: readonly number[]; readonly skipped: readonly number[] } {
   const [written, skipped]: [number[], number[]] = [[], []];
   backend.runInternal(session.transaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
-  for (let row = 0; row < form.rows; row++) {
-    const { reply, wait } = backend.waits.cancelOnWait(() => sendCall(backend, withRows(form, call, [row]), bounds));
+  for (let row = 0; row < form.rowCount; row++) {
+    const { reply, wait } = backend.waitDetector.cancelOnWait(() =>
+      sendCall(backend, withRows(form, call, [row]), limits),
+    );
     if (reply.failure || wait) break;
     (reply.results.at(-1)?.tag === 'INSERT 0 0' ? skipped : written).push(row);
   }
@@ -98,13 +100,13 @@ export function holdRows(
   { name }: SessionState,
   { call, includesWaitingRow, sequences }: HeldRows,
 ): void {
-  const { backend, identity, bounds } = services;
+  const { backend, identity, limits } = services;
   const current = rereadSequences(services, sequences);
   // With triggers on, the foreign key check would wait again.
   backend.runInternal(includesWaitingRow ? `${identity.asServerSql()}; ${disableTriggersSql}` : identity.asServerSql());
   setSequences(backend, identity, sequences);
   backend.runInternal(identity.asSessionSql());
-  const { reply, wait } = backend.waits.cancelOnWait(() => sendCall(backend, call, bounds));
+  const { reply, wait } = backend.waitDetector.cancelOnWait(() => sendCall(backend, call, limits));
   assert(!reply.failure && !wait, `cannot rewrite the rows of the blocked INSERT of ${name}`);
   backend.runInternal(identity.asServerSql());
   setSequences(backend, identity, current);

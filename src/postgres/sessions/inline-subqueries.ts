@@ -82,7 +82,7 @@ function startsInsertTail(tokens: readonly Token[], index: number): boolean {
 /** Runs a query and returns its rows as VALUES. Null if it fails, waits or returns too many rows. */
 function evaluateToValues(backend: Backend, query: string, parameters: readonly SqlValue[]): string | null {
   const { text, values } = withUsedParameters(query, parameters);
-  const { reply, wait } = backend.waits.cancelOnWait(() => backend.statement(text, values));
+  const { reply, wait } = backend.waitDetector.cancelOnWait(() => backend.statement(text, values));
   const [result] = reply.results;
   if (reply.failure || wait || !result || result.rows.length > maxInlinedRows) return null;
   // The type modifier -1 gives a name without a length limit; plain "character" would mean character(1).

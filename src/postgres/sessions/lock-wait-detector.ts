@@ -72,10 +72,10 @@ export class LockWaitDetector {
    * earlier {@link selfTest} of the same PGlite build; pass null if it is unknown.
    */
   static async install<T>(start: () => Promise<T>, offset: number | null): Promise<[T, LockWaitDetector]> {
-    const waits = new LockWaitDetector(offset);
+    const detector = new LockWaitDetector(offset);
     const { instantiate } = WebAssembly;
     WebAssembly.instantiate = async (source, imports) => {
-      const wrapped = waits.#wrapInvoke(imports?.env);
+      const wrapped = detector.#wrapInvoke(imports?.env);
       const result = await instantiate.call(WebAssembly, source, imports);
       const { instance, module } =
         result instanceof WebAssembly.Instance ? { instance: result, module: source } : Object(result);
@@ -84,7 +84,7 @@ export class LockWaitDetector {
       return result;
     };
     try {
-      return [await start(), waits];
+      return [await start(), detector];
     } finally {
       WebAssembly.instantiate = instantiate;
     }

@@ -12,7 +12,7 @@ import { emptyImage, readImage } from './read-image.js';
 import { readRowLocks } from './read-row-locks.js';
 import type { PreparedTransaction, SessionState } from './session-state.js';
 import { type DatabaseFacts, readTableFacts, type TableFacts } from './table-facts.js';
-import { firstStrongMode, modeSql } from './table-locks.js';
+import { firstStrongMode, modeSql, shareMode } from './table-locks.js';
 import type { TransactionImage } from './transaction-image.js';
 
 /** One less than `max_prepared_transactions` in bootstrap.ts. */
@@ -36,7 +36,7 @@ export class Parking {
   constructor(
     readonly backend: Backend,
     readonly identity: BackendIdentity,
-    readonly captured: CaptureReader,
+    readonly captureReader: CaptureReader,
     readonly stateOf: (database: string) => DatabaseState,
   ) {}
 
@@ -66,8 +66,8 @@ export class Parking {
       transaction.image = emptyImage(transaction, true);
       return;
     }
-    if (backend.waits.keepsSnapshot()) throw new EngineRefusal('isolation', [requester, session.name]);
-    const hasXid = backend.waits.nextXid() > transaction.firstXid;
+    if (backend.waitDetector.keepsSnapshot()) throw new EngineRefusal('isolation', [requester, session.name]);
+    const hasXid = backend.waitDetector.nextXid() > transaction.firstXid;
     if (transaction.isUntouched && !hasXid && !aborted && !writeHeldRows) {
       backend.runInternal('ROLLBACK');
       transaction.image = emptyImage(transaction, false);
@@ -86,7 +86,7 @@ export class Parking {
       {
         backend,
         identity: this.identity,
-        captured: this.captured,
+        captureReader: this.captureReader,
         facts: this.facts(database),
         state: this.stateOf(database),
         settings: session.settings,
@@ -95,7 +95,8 @@ export class Parking {
       aborted,
     );
     const locksTables = transaction.tableLocks.some(({ mode }) => mode >= firstStrongMode);
-    const holdsLocks = locksTables || image.advisory.length > 0 || backend.waits.nextXid() > transaction.firstXid;
+    const holdsLocks =
+      locksTables || image.advisory.length > 0 || backend.waitDetector.nextXid() > transaction.firstXid;
     const mustPrepare = writeHeldRows !== undefined || holdsLocks;
     transaction.image = image;
     writeHeldRows?.();
@@ -122,7 +123,7 @@ export class Parking {
     return present(rows[0], `row at ${ctid}`);
   }
 
-  /** Reads the key of such a row; empty if the table has no key. */
+  /** Reads the key of a row that must be visible to the current session; empty if the table has no key. */
   keyAt(table: TableFacts, ctid: string): Row {
     if (table.key.length === 0) return [];
     const row = this.rowAt(table, ctid);
@@ -136,7 +137,7 @@ export class Parking {
     if (failure) throw new EngineRefusal('not-parked', [session.name]);
     this.#preparedCount++;
     if (session.transaction) session.transaction.rank ??= ++this.#lastRank;
-    return { gid, firstXid, endXid: this.backend.waits.nextXid() };
+    return { gid, firstXid, endXid: this.backend.waitDetector.nextXid() };
   }
 
   /** Ends the session's prepared transaction, if any. The backend must be idle and in the server role. */
@@ -154,22 +155,22 @@ export class Parking {
   unpark(session: SessionState): void {
     const transaction = present(session.transaction, 'open transaction');
     const image = present(transaction.image, 'parked transaction');
-    // It gets a new id, higher than those of younger transactions. A schema that uses the ids would notice.
-    const wouldReorderXids = session.prepared !== null && this.backend.waits.nextXid() > session.prepared.endXid;
-    if (transaction.canOnlyEnd || (wouldReorderXids && this.stateOf(session.database).showsIds)) {
+    // The rebuilt transaction gets a higher id than younger transactions. That matters if the schema uses the ids.
+    const wouldReorderXids = session.prepared !== null && this.backend.waitDetector.nextXid() > session.prepared.endXid;
+    if (transaction.canOnlyEnd || (wouldReorderXids && this.stateOf(session.database).usesTransactionIds)) {
       throw new EngineRefusal('comes-back', [session.name]);
     }
     const { backend } = this;
     backend.runInternal(this.identity.asServerSql());
     this.finishPrepared(session, 'ROLLBACK');
-    transaction.firstXid = backend.waits.nextXid();
+    transaction.firstXid = backend.waitDetector.nextXid();
     backend.runInternal('BEGIN');
     for (const [level, content] of image.levels.entries()) {
       const savepoint = transaction.savepoints[level - 1];
       if (savepoint) {
         // ROLLBACK TO restores the role that was current at the savepoint, which must be the session's.
         if (level === 1) backend.runInternal(this.identity.asSessionSql());
-        savepoint.xid = backend.waits.nextXid();
+        savepoint.xid = backend.waitDetector.nextXid();
         backend.runInternal(`SAVEPOINT ${identifier(savepoint.name)}`);
       }
       this.#restoreRows(session, buildRestoreStatements(content, this.facts(session.database)));
@@ -193,7 +194,7 @@ export class Parking {
       enableTriggersSql,
     ];
     const text = [...statements, this.identity.asSessionSql()].join('; ');
-    const { reply, wait } = this.backend.waits.cancelOnWait(() => this.backend.script(text));
+    const { reply, wait } = this.backend.waitDetector.cancelOnWait(() => this.backend.script(text));
     if (reply.failure || wait) throw new Bug(`cannot restore a parked transaction: ${reply.failure?.message}`);
     const counts = reply.results.slice(2, -2).map(({ tag }) => Number(tag.split(' ').at(-1)));
     if (restores.some(({ rows }, index) => rows !== null && counts[index] !== rows))
@@ -202,7 +203,9 @@ export class Parking {
 
   #restoreState({ advisory, settings, readOnly }: TransactionImage): void {
     const calls = [
-      ...advisory.map(({ key, mode }) => `pg_catalog.pg_advisory_xact_lock${mode === 5 ? '_shared' : ''}(${key})`),
+      ...advisory.map(
+        ({ key, mode }) => `pg_catalog.pg_advisory_xact_lock${mode === shareMode ? '_shared' : ''}(${key})`,
+      ),
       ...settings.map(([name, value]) => `pg_catalog.set_config(${literal(name)}, ${literal(value)}, true)`),
     ];
     if (calls.length > 0) this.backend.runInternal(`SELECT ${calls.join(', ')}`);

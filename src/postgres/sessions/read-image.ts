@@ -16,7 +16,7 @@ import type { AdvisoryLock, TableLock, TransactionImage } from './transaction-im
 export interface ImageSource {
   readonly backend: Backend;
   readonly identity: BackendIdentity;
-  readonly captured: CaptureReader;
+  readonly captureReader: CaptureReader;
   readonly facts: DatabaseFacts;
   readonly state: DatabaseState;
   readonly settings: SessionSettings;
@@ -32,7 +32,7 @@ export function emptyImage({ savepoints }: OpenTransaction, aborted: boolean): T
  * `transaction.tableLocks`, and sets `transaction.canOnlyEnd` if it finds state that an image cannot restore.
  */
 export function readImage(source: ImageSource, transaction: OpenTransaction, aborted: boolean): TransactionImage {
-  const { backend, identity, captured, facts } = source;
+  const { backend, identity, captureReader, facts } = source;
   const { results } = backend.script(
     `${identity.asServerSql()};
      SELECT ${captureColumns}, xmin FROM inbox_sim.capture ORDER BY seq;
@@ -44,7 +44,7 @@ export function readImage(source: ImageSource, transaction: OpenTransaction, abo
      ${transaction.changesSettings ? `; ${source.settings.readSql()}` : ''}`,
   );
   const [, changed, locks, flags, settings] = results;
-  const rows = captured.unreported(present(changed, 'changes').rows);
+  const rows = captureReader.unreported(present(changed, 'changes').rows);
   const [readOnly, cursors] = present(flags?.rows[0], 'state');
   const held = present(locks, 'locks').rows;
   const advisory = held.filter(([type]) => type === 'advisory').map(parseAdvisoryLock);

@@ -71,11 +71,11 @@ class RowLockScan {
   }
 
   /** The transaction's locks on one row version. `text` is the row in text form. */
-  #locksOn(tuple: LockedTuple, text: SqlValue | undefined, isChange: boolean): FoundLock[] {
+  #locksOn(tuple: LockedTuple, text: SqlValue | undefined, xmaxIsOnlyWrite: boolean): FoundLock[] {
     const { table, transaction } = this;
     // On a row that the transaction wrote itself, only FOR UPDATE adds to the lock of the write.
     const isOwnRow = tuple.xmin >= transaction.firstXid;
-    const single = tuple.strength === null || isChange ? [] : [{ xid: tuple.xmax, strength: tuple.strength }];
+    const single = tuple.strength === null || xmaxIsOnlyWrite ? [] : [{ xid: tuple.xmax, strength: tuple.strength }];
     const lockers = tuple.strength === null ? this.#membersOf(tuple.xmax) : single;
     const isKeptByUpdate = tuple.isChanged && tuple.strength !== null;
     return lockers
@@ -95,14 +95,14 @@ class RowLockScan {
   /** Locks taken before the row was changed. Follows the update chain to the visible version to get the key. */
   #locksOnOldVersion(tuple: LockedTuple, byCtid: ReadonlyMap<string, LockedTuple>): FoundLock[] {
     const isUpdate = tuple.next !== tuple.ctid;
-    const keptStrong = tuple.strength === 'UPDATE' && isUpdate && tuple.xmax >= this.transaction.firstXid;
-    if (tuple.strength !== null && !keptStrong) return [];
+    const hasOwnUpdateLock = tuple.strength === 'UPDATE' && isUpdate && tuple.xmax >= this.transaction.firstXid;
+    if (tuple.strength !== null && !hasOwnUpdateLock) return [];
     let last = tuple.next;
     for (let next = byCtid.get(last); next && next.next !== last && !this.#visible.has(last); next = byCtid.get(last)) {
       last = next.next;
     }
     const row = this.#visible.get(last);
-    const locks = this.#locksOn(tuple, row?.[1], !keptStrong);
+    const locks = this.#locksOn(tuple, row?.[1], !hasOwnUpdateLock);
     // The lock cannot be retaken if the row is deleted, or if the transaction itself wrote the locked version.
     if (locks.some(({ isOwnRow }) => isOwnRow || !row)) this.transaction.canOnlyEnd = true;
     return locks.filter(({ isOwnRow }) => row && !isOwnRow);

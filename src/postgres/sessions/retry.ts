@@ -42,7 +42,7 @@ export function retryStatement(
   session.retryOrder = null;
   if (sequences.length > 0) {
     // An aborted transaction rejects internal queries too.
-    if (turn.executed.transaction === 'aborted') scheduler.parkActive(session.name);
+    if (turn.result.transaction === 'aborted') scheduler.parkActive(session.name);
     // Move the sequences forward again, past the values that other sessions have used.
     const current = readSequences(backend, identity, names);
     setSequences(
@@ -51,7 +51,7 @@ export function retryStatement(
       maxSequences(beforeRetry, current).filter(({ name }) => sequences.some((each) => each.name === name)),
     );
   }
-  if (!turn.wait && rows && turn.executed.transaction === 'open') lockSkippedRows(services, session, rows, call, turn);
+  if (!turn.wait && rows && turn.result.transaction === 'open') lockSkippedRows(services, session, rows, call, turn);
   return turn;
 }
 
@@ -61,17 +61,17 @@ function lockSkippedRows(
   session: SessionState,
   rows: TargetRows,
   call: SessionCall,
-  { executed }: Turn,
+  { result }: Turn,
 ): void {
   const { form, keys, table } = rows;
-  if (keys.length === 0 || executed.answer?.kind !== 'done') return;
-  const count = executed.answer.result.rows.length;
+  if (keys.length === 0 || result.answer?.kind !== 'done') return;
+  const count = result.answer.result.rows.length;
   const found = form.kind === 'lock' ? rows.intersect(findRows(backend, form, table, call.parameters)) : [];
   // If a LIMIT stopped the statement, the remaining rows stay unlocked.
   const last = found.length > count ? rows.indexOf(present(found[count - 1], 'last row')) : keys.length - 1;
   const columns = table.key.map((column) => `"!".${identifier(column)}`).join(', ');
   const tuples = keys.slice(0, last + 1).map((key) => `(${key.map((value) => literal(value ?? '')).join(', ')})`);
   const text = `SELECT FROM ${table.source} "!" WHERE (${columns}) IN (${tuples.join(', ')}) FOR ${form.strength}`;
-  const { wait } = backend.waits.cancelOnWait(() => backend.script(text));
+  const { wait } = backend.waitDetector.cancelOnWait(() => backend.script(text));
   if (wait) throw new EngineRefusal('waits', [session.name], { kind: 'rows', words: table.name });
 }

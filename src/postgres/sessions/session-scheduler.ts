@@ -21,11 +21,11 @@ import { probeTableWait, type TableWait } from './table-probe.js';
 
 /** The result of running one call of a session. */
 export interface Turn {
-  readonly executed: Omit<SessionResult, 'resumed' | 'answer'> & { readonly answer: SessionResult['answer'] | null };
+  readonly result: Omit<SessionResult, 'resumed' | 'answer'> & { readonly answer: SessionResult['answer'] | null };
   /** Set if the call has to wait. Its changes are then rolled back, and `answer` is null. */
   readonly wait: Wait | null;
   /** Whether the call may have released locks. */
-  readonly releases: boolean;
+  readonly releasesLocks: boolean;
 }
 
 export interface Wait {
@@ -77,7 +77,7 @@ export class SessionScheduler {
     this.#status = 'I';
     if (parking.preparedCount === 0) return;
     if (this.#detectsWaits === null) backend.runInternal(identity.asServerSql());
-    this.#detectsWaits ??= backend.waits.selfTest((text) => backend.script(text));
+    this.#detectsWaits ??= backend.waitDetector.selfTest((text) => backend.script(text));
     if (!this.#detectsWaits) throw new EngineRefusal('lock-waits', [requester ?? session.name, session.name]);
   }
 
@@ -119,19 +119,19 @@ export class SessionScheduler {
     this.#checkSupported(session, call);
     this.switchTo(session, clock);
     const { backend } = this.services;
-    const xidBefore = backend.waits.nextXid();
+    const xidBefore = backend.waitDetector.nextXid();
     const { reply, wait } = this.#execute(session, call);
     if (wait || !reply)
       return {
-        executed: { answer: null, changes: [], transaction: transactionStates[this.#status] },
+        result: { answer: null, changes: [], transaction: transactionStates[this.#status] },
         wait,
-        releases: false,
+        releasesLocks: false,
       };
     if (reply.failure) backend.checkAlive();
     const hadTransaction = session.transaction !== null;
     this.#trackTransaction(session, call, reply, xidBefore, clock);
-    const releases = reply.failure !== null || (hadTransaction && (reply.status === 'I' || isRollback(reply)));
-    return { executed: this.#finishCall(session, call, reply), wait: null, releases };
+    const releasesLocks = reply.failure !== null || (hadTransaction && (reply.status === 'I' || isRollback(reply)));
+    return { result: this.#finishCall(session, call, reply), wait: null, releasesLocks };
   }
 
   /** Raises 40P01 in PostgreSQL, so that the victim's transaction is really aborted. */
@@ -156,7 +156,7 @@ export class SessionScheduler {
 
   /** Commits or rolls back a parked transaction without unparking it. */
   #endParked(session: SessionState, command: 'COMMIT' | 'ROLLBACK'): Turn {
-    const { backend, identity, parking, captured } = this.services;
+    const { backend, identity, parking, captureReader } = this.services;
     const { database, transaction } = session;
     this.parkActive(session.name);
     const state = this.services.stateOf(database);
@@ -169,43 +169,44 @@ export class SessionScheduler {
       backend.runInternal(identity.asServerSql());
       parking.finishPrepared(session, tag);
       backend.runInternal(identity.asSessionSql());
-      if (tag === 'COMMIT') changes = captured.take(session.name, database, state, 'I');
+      if (tag === 'COMMIT') changes = captureReader.take(session.name, database, state, 'I');
     }
     session.transaction = null;
     const answer = { kind: 'done', result: { tag, columns: [], rows: [] } } as const;
-    return { executed: { answer, changes, transaction: 'none' }, wait: null, releases: true };
+    return { result: { answer, changes, transaction: 'none' }, wait: null, releasesLocks: true };
   }
 
-  /** Sends the call. If it might wait, a savepoint keeps its cancellation from aborting the transaction. */
+  /** Sends the call. One that might wait runs under a savepoint, so cancelling it does not abort the transaction. */
   #execute(
     session: SessionState,
     call: SessionCall,
   ): { readonly reply: PgliteReply | null; readonly wait: Wait | null } {
-    const { backend, identity, parking, bounds } = this.services;
+    const { backend, identity, parking, limits } = this.services;
     const table = this.#status === 'E' ? null : probeTableWait(this.services, session, call, this.#status === 'T');
     if (table && /\bnowait\b/i.test(call.text) && probeMethodOf(call.text) === 'run') {
       const message = `could not obtain lock on relation "${table.lock.table}"`;
-      return { reply: sendCall(backend, { kind: 'raise', text: '55P03', parameters: [message] }, bounds), wait: null };
+      return { reply: sendCall(backend, { kind: 'raise', text: '55P03', parameters: [message] }, limits), wait: null };
     }
     if (table) return { reply: null, wait: { tag: null, context: '', sequences: [], table } };
     if (parking.preparedCount === 0 || this.#status === 'E')
-      return { reply: sendCall(backend, call, bounds), wait: null };
+      return { reply: sendCall(backend, call, limits), wait: null };
     const [first] = splitStatements(call.text)[0]?.tokens ?? [];
-    const isQuery = call.kind === 'execute' && !isWord(first, ...controlKeywords);
+    const isDataStatement = call.kind === 'execute' && !isWord(first, ...controlKeywords);
     const names = parking.facts(session.database).sequences;
     const hasDefaults = names.length > 0 || this.services.stateOf(session.database).generatesUuids;
-    const mayUseSequences = isQuery && ((hasDefaults && isWord(first, 'insert')) || /nextval|uuid/i.test(call.text));
+    const mayUseSequences =
+      isDataStatement && ((hasDefaults && isWord(first, 'insert')) || /nextval|uuid/i.test(call.text));
     const sequences = mayUseSequences ? readSequences(backend, identity, names) : [];
-    const guarded = isQuery && this.#status === 'T';
+    const guarded = isDataStatement && this.#status === 'T';
     if (guarded) backend.runInternal(`SAVEPOINT ${guardSavepoint}`);
-    const { reply, wait } = backend.waits.cancelOnWait(() => sendCall(backend, call, bounds));
+    const { reply, wait } = backend.waitDetector.cancelOnWait(() => sendCall(backend, call, limits));
     if (wait && reply.failure?.code !== '57014') throw new EngineRefusal('waits', [session.name]);
     if (!wait) {
       if (guarded && reply.status === 'T') backend.runInternal(`RELEASE ${guardSavepoint}`);
       return { reply, wait: null };
     }
     // There is no savepoint to retry from. Cancelling a COMMIT, for example, has already ended the transaction.
-    if (!isQuery) throw new EngineRefusal('waits', [session.name]);
+    if (!isDataStatement) throw new EngineRefusal('waits', [session.name]);
     if (guarded) backend.runInternal(`ROLLBACK TO ${guardSavepoint}; RELEASE ${guardSavepoint}`);
     return { reply, wait: { tag: wait, context: reply.context, sequences } };
   }
@@ -224,7 +225,7 @@ export class SessionScheduler {
       session.transaction = null;
       return;
     }
-    const nextXid = this.services.backend.waits.nextXid();
+    const nextXid = this.services.backend.waitDetector.nextXid();
     const tag = reply.failure ? '' : (reply.results.at(-1)?.tag ?? '');
     const chains = tag === 'COMMIT' || (tag === 'ROLLBACK' && !isRollbackToSavepoint(text));
     if (!session.transaction || chains) {
@@ -245,12 +246,12 @@ export class SessionScheduler {
   }
 
   /** Builds the result, collects committed changes, and checks settings and limits. */
-  #finishCall(session: SessionState, call: SessionCall, reply: PgliteReply): Turn['executed'] {
-    const { backend, identity, captured, ids, bounds } = this.services;
+  #finishCall(session: SessionState, call: SessionCall, reply: PgliteReply): Turn['result'] {
+    const { backend, identity, captureReader, ids, limits } = this.services;
     const state = this.services.stateOf(session.database);
     const result = reply.failure ? null : reply.results.at(-1);
     if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
-    // These may have reset the clock, or the role and search path that confine the session to its database.
+    // The statement may have reset the clock, or the role and search path that confine the session to its database.
     const tag = result?.tag ?? '';
     if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(call.text)) {
       identity.markDirty();
@@ -258,7 +259,7 @@ export class SessionScheduler {
     }
     // COMMIT AND CHAIN commits but leaves a transaction open. A failed DO block may have committed part of its work.
     const committed = reply.status === 'I' ? result?.tag !== 'ROLLBACK' : result?.tag === 'COMMIT';
-    const changes = committed ? captured.take(session.name, session.database, state, reply.status) : [];
+    const changes = committed ? captureReader.take(session.name, session.database, state, reply.status) : [];
     // Check only if needed: the check is a query, and SET TRANSACTION must precede a transaction's first query.
     const mustCheckSettings = mayChangeSettings(call.text) || (state.changesSettings && !controlTags.includes(tag));
     if (mustCheckSettings) identity.markDirty();
@@ -267,8 +268,8 @@ export class SessionScheduler {
     }
     if (reply.status === 'I') session.settings.save(backend);
     if (result && holdsTransactionIds(result.types)) this.#pinTransactionIds();
-    if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', bounds.rowsPerAnswer, 'rows');
-    if (reply.overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', bounds.answerBytes, 'bytes');
+    if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
+    if (reply.overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
     return {
       answer: reply.failure
         ? { kind: 'error', failure: reply.failure }

@@ -12,10 +12,10 @@ import type { SessionState } from './session-state.js';
 export interface SessionServices {
   readonly backend: Backend;
   readonly identity: BackendIdentity;
-  readonly captured: CaptureReader;
+  readonly captureReader: CaptureReader;
   readonly parking: Parking;
   readonly ids: ServerIds;
-  readonly bounds: ReplyLimits;
+  readonly limits: ReplyLimits;
   readonly sessions: ReadonlyMap<number, SessionState>;
   stateOf(database: string): DatabaseState;
   now(): Instant;

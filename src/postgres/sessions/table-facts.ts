@@ -87,7 +87,9 @@ function buildTableFacts(
   const target = `${identifier(database)}.${identifier(name)}`;
   const writable = columns.filter(({ generated }) => !generated);
   return {
-    ...{ name, target, isPlain },
+    name,
+    target,
+    isPlain,
     source: isPartitioned ? target : `ONLY ${target}`,
     columns: columns.map((column) => column.name),
     insertable: writable.map((column) => column.name),

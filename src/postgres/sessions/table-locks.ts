@@ -16,12 +16,14 @@ const weakestConflict = [9, 8, 7, 5, 4, 3, 3, 2, 1];
 export const firstUserOid = "'16384'::oid";
 
 export const accessShare = 1;
+const rowShare = 2;
+const rowExclusive = 3;
+export const shareMode = 5;
 const accessExclusive = 8;
-const shareMode = 5;
 /** Ordinary reads and writes take only the modes below this one, which never conflict with each other. */
 export const firstStrongMode = 4;
 
-export function modeOf(name: string): number {
+function modeOf(name: string): number {
   return modes.indexOf(name);
 }
 
@@ -34,7 +36,7 @@ export function modeSql(mode: number): string {
 }
 
 /** PostgreSQL's `LockConflicts` table. */
-export function tableLocksConflict(one: number, other: number): boolean {
+function tableLocksConflict(one: number, other: number): boolean {
   // The exception: SHARE does not conflict with itself.
   return other >= (weakestConflict[one] ?? 0) && !(one === shareMode && other === shareMode);
 }
@@ -55,7 +57,7 @@ function locksOf({ transaction, blocked }: SessionState): readonly TableLock[] {
   const held = transaction?.tableLocks ?? [];
   const form = blocked?.form;
   if (!form || !('table' in form)) return held;
-  return [...held, { table: form.table, mode: form.kind === 'lock' ? 2 : 3 }];
+  return [...held, { table: form.table, mode: form.kind === 'lock' ? rowShare : rowExclusive }];
 }
 
 /**
@@ -91,7 +93,7 @@ export function blockersOf(
   return [...new Set([...holders, ...ahead.map(({ other }) => other)])];
 }
 
-/** A quick check that saves the probe if no table lock can conflict. */
+/** A quick check before the probe: false if no table lock can conflict. */
 export function mayWaitForTable(session: SessionState, text: string, sessions: Iterable<SessionState>): boolean {
   const others = [...sessions].filter((other) => other !== session && other.database === session.database);
   const probe = probeMethodOf(text);

@@ -19,7 +19,7 @@ const probeName = '"inbox_sim trial"';
  * rolls back, and compares them with the recorded ones. The backend must be switched to `session`.
  */
 export function probeTableWait(
-  { backend, parking, sessions, bounds }: SessionServices,
+  { backend, parking, sessions, limits }: SessionServices,
   session: SessionState,
   call: SessionCall,
   inTransaction: boolean,
@@ -33,8 +33,8 @@ export function probeTableWait(
   const readLocks = () => parseTableLocks(backend.runInternal(backendLocksSql).rows, facts);
   backend.runInternal(inTransaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
   const held = [...(session.transaction?.tableLocks ?? []), ...readLocks()];
-  const { reply, wait } = backend.waits.cancelOnWait(() =>
-    usesPrepare ? backend.script(`PREPARE ${probeName} AS ${text}`) : sendCall(backend, call, bounds),
+  const { reply, wait } = backend.waitDetector.cancelOnWait(() =>
+    usesPrepare ? backend.script(`PREPARE ${probeName} AS ${text}`) : sendCall(backend, call, limits),
   );
   const awaited = wait?.kind === lockKinds.relation ? facts.byOid.get(String(wait.fields[1])) : undefined;
   const taken = reply.failure ? [] : readLocks();

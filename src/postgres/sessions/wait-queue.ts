@@ -28,12 +28,12 @@ type CallResult = Omit<SessionResult, 'resumed'>;
 interface BlockResult {
   readonly result: CallResult;
   /** True for a deadlock victim, whose error releases locks. */
-  readonly releases: boolean;
+  readonly releasesLocks: boolean;
 }
 
 /**
- * Stands in for PostgreSQL's lock queues, which a cancelled statement has left. Records which sessions each blocked
- * statement waits for, detects deadlocks, and retries the statement when locks are released.
+ * Simulates PostgreSQL's lock queues, because cancelling a statement removes it from the real ones. Records which
+ * sessions each blocked statement waits for, detects deadlocks, and retries the statement when locks are released.
  */
 export class WaitQueue {
   #lastOrder = 0;
@@ -59,14 +59,14 @@ export class WaitQueue {
     present(session.blocked, `waiting statement of ${session.name}`);
     session.blocked = null;
     if (!session.transaction) this.scheduler.rollBack(session);
-    const { executed } = this.scheduler.run(session, { kind: 'raise', text: code, parameters: [message] }, clock);
+    const { result } = this.scheduler.run(session, { kind: 'raise', text: code, parameters: [message] }, clock);
     this.wakeWaitersOf(session);
-    const answer = present(executed.answer, 'answer');
+    const answer = present(result.answer, 'answer');
     assert(answer.kind !== 'blocked', `${session.name} is still blocked after a cancel`);
-    return { session: session.id, answer, changes: executed.changes, transaction: executed.transaction };
+    return { session: session.id, answer, changes: result.changes, transaction: result.transaction };
   }
 
-  /** Marks the statements that wait for `session` for a retry. */
+  /** Schedules a retry of each statement that waits for `session`. */
   wakeWaitersOf(session: SessionState): void {
     for (const { blocked } of this.#waiters()) if (blocked.waitsFor.includes(session)) blocked.shouldRetry = true;
   }
@@ -120,8 +120,8 @@ export class WaitQueue {
     const queueOrder = previous && previousForm ? previous.queueOrder : ++this.#lastOrder;
     const waitsFor = this.#directBlockers(session, classified, queueOrder);
     if (waitsFor.some((other) => this.#reaches(other, session))) {
-      const { executed, releases } = this.scheduler.raiseDeadlock(session, clock);
-      return { result: { ...executed, answer: present(executed.answer, 'deadlock') }, releases };
+      const { result, releasesLocks } = this.scheduler.raiseDeadlock(session, clock);
+      return { result: { ...result, answer: present(result.answer, 'deadlock') }, releasesLocks };
     }
     const sequencesBefore = this.#usedSequences(session, wait, previous?.sequencesBefore ?? []);
     const rows =
@@ -148,10 +148,10 @@ export class WaitQueue {
       shouldRetry: false,
     };
     const by = waitsFor.toSorted((one, other) => one.id - other.id).map(({ name }) => name);
-    return { result: { answer: { kind: 'blocked', by }, changes: [], transaction }, releases: false };
+    return { result: { answer: { kind: 'blocked', by }, changes: [], transaction }, releasesLocks: false };
   }
 
-  /** Adds the sequences that this attempt was the first to use: a retry may get further than `earlier` attempts. */
+  /** Returns `earlier` plus any other sequences that this attempt used: a retry may get further than the last try. */
   #usedSequences({ database }: SessionState, wait: Wait, earlier: readonly SequenceState[]): readonly SequenceState[] {
     const candidates = wait.sequences.filter(({ name }) => !earlier.some((used) => used.name === name));
     if (candidates.length === 0) return earlier;
@@ -260,7 +260,7 @@ export class WaitQueue {
     if (session.transaction) {
       this.scheduler.parkActive(session.name, held ? writeRows : undefined);
     } else if (held) {
-      const firstXid = backend.waits.nextXid();
+      const firstXid = backend.waitDetector.nextXid();
       backend.runInternal('BEGIN');
       writeRows();
       session.prepared = parking.prepare(session, firstXid);
@@ -268,8 +268,8 @@ export class WaitQueue {
   }
 
   #retry(session: SessionState, blocked: BlockedStatement): CallResult {
-    const { wait, executed } = retryStatement(this.services, this.scheduler, session, blocked);
+    const { wait, result } = retryStatement(this.services, this.scheduler, session, blocked);
     if (wait) return this.#block(session, blocked.call, wait, blocked.clock, blocked).result;
-    return { ...executed, answer: present(executed.answer, 'answer') };
+    return { ...result, answer: present(result.answer, 'answer') };
   }
 }

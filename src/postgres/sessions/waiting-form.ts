@@ -17,7 +17,7 @@ export interface InsertForm {
   readonly kind: 'insert';
   readonly table: string;
   readonly onConflict: boolean;
-  readonly rows: number;
+  readonly rowCount: number;
   /** The INSERT with only the VALUES rows at these zero-based indexes. */
   withRows(rows: readonly number[]): string;
 }
@@ -26,12 +26,12 @@ export interface InsertForm {
 export interface RowsForm {
   readonly kind: 'update' | 'delete' | 'lock';
   readonly table: string;
-  /** For an UPDATE, this holds only if none of {@link setColumns} is in a unique index. */
+  /** The row lock that it takes. An UPDATE may take a stronger one if it sets a column of a unique index. */
   readonly strength: LockStrength;
   readonly setColumns: readonly string[];
   /** The table's alias or name, as written in the statement. */
   readonly alias: string;
-  /** A query for the matching rows, in the order in which the statement visits them. Each ends with `columns`. */
+  /** A query for the matching rows, in the order the statement visits them. Its select list ends with `columns`. */
   rowsQuery(columns: string): string;
   /** The statement with `condition` added to its WHERE. A locking SELECT is ordered by the expression `position`. */
   restrictTo(condition: string, position: string): string;
@@ -114,7 +114,10 @@ function parseInsert(text: string, tokens: readonly Token[]): InsertForm | null 
     .map((end, index) => text.slice(tokens[(bounds[index] ?? 0) + 1]?.start, tokens[end - 1]?.end));
   const [prefix, suffix] = [text.slice(0, tokens[values]?.end), text.slice(tokens[last - 1]?.end)];
   return {
-    ...{ kind: 'insert', table: table.name, onConflict: isWord(tokens[end], 'on'), rows: commas.length + 1 },
+    kind: 'insert',
+    table: table.name,
+    onConflict: isWord(tokens[end], 'on'),
+    rowCount: commas.length + 1,
     withRows: (rows) => `${prefix} ${rows.map((row) => rowTexts[row]).join(', ')}${suffix}`,
   };
 }
@@ -203,7 +206,10 @@ function buildRowsForm(
   const tail = kind === 'lock' ? orderEnd : end;
   const suffix = tail < tokens.length ? ` ${text.slice(tokens[tail]?.start)}` : '';
   return {
-    ...{ kind, table: table.name, alias: table.alias, ...rest },
+    kind,
+    table: table.name,
+    alias: table.alias,
+    ...rest,
     rowsQuery: (columns) =>
       `SELECT ${selectList}${columns} FROM ${tableSql}${condition === null ? '' : ` WHERE ${condition}`}${orderBy}`,
     restrictTo: (extra, position) => {

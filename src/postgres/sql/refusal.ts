@@ -73,7 +73,7 @@ export function refusalOf(statement: StatementTokens, place: Place): Refusal | n
   return checkCommand(statement.tokens, place) ?? (place === 'step' ? checkSelectInto(statement.tokens) : null);
 }
 
-/** Finds the first call of a refused function, or a SESSION AUTHORIZATION inside a block. */
+/** Finds the first call of a refused function, or the words SESSION AUTHORIZATION, which may be inside a DO block. */
 export function refusedCallIn(tokens: readonly Token[]): Refusal | null {
   for (const [index, token] of tokens.entries()) {
     const next = tokens[index + 1];

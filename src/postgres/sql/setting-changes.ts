@@ -1,4 +1,4 @@
-// Quick, cautious tests for SQL that changes settings. They match the raw text, so they also see into function bodies.
+// Conservative checks for SQL that changes settings. They match the raw text, so they also see into function bodies.
 
 /** White space or a comment. */
 const gap = String.raw`(?:\s|--[^\n]*\n|/\*[\s\S]*?\*/)`;

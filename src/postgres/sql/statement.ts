@@ -40,6 +40,7 @@ export function describeStatement(text: string): StatementDescription {
 
 /** Whether the statement is a SELECT, VALUES or TABLE without a data-modifying WITH. Functions are not inspected. */
 export function isQuery(text: string): boolean {
+  // Drop the leading parentheses.
   const tokens = (splitStatements(text)[0]?.tokens ?? []).filter(
     (token, index, all) => !isOperator(token, '(') || all.slice(0, index).some((before) => !isOperator(before, '(')),
   );

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { type EndedCall, sortByEndOrder } from '../../../src/postgres/server/end-order.js';
 import { ServerSession } from '../../../src/postgres/server/server-session.js';
 
-/** A statement that blocked as the `blocked`th, and then wrote; each change is `number table before after`. */
-function ended(name: string, blocked: number, ...written: readonly string[]): EndedCall {
+/** A statement that blocked at position `blockOrder` and then wrote; each change is `number table before after`. */
+function ended(name: string, blockOrder: number, ...written: readonly string[]): EndedCall {
   const nobody = () => Promise.reject(new Error('nobody asks'));
   const nothing = { definition: '', readOnly: false, roles: null, tables: [], columnTypes: new Map() };
   const database = { name: 'd', schema: 'd', ...nothing };
@@ -14,7 +14,7 @@ function ended(name: string, blocked: number, ...written: readonly string[]): En
     close: nobody,
   });
   const call = { kind: 'commit', text: '', parameters: [] } as const;
-  session.sent = { call, ended: true, checksBefore: 0, since: null, reply: null, error: null, blocked };
+  session.sent = { call, ended: true, checksBefore: 0, since: null, reply: null, error: null, blockOrder };
   const rows = written.map((change) => {
     const [number = '', table = '', before = '', after = ''] = change.split(' ');
     const kind = before === '*' ? 'TRUNCATE' : 'UPDATE';

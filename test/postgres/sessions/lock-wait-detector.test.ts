@@ -16,7 +16,7 @@ function waitOf(text: string): unknown {
   const holder = Number(backend.runInternal('SELECT pg_current_xact_id()').rows[0]?.[0]);
   backend.runInternal('SELECT pg_advisory_xact_lock(7)');
   backend.runInternal("PREPARE TRANSACTION 'holder'");
-  const { reply, wait } = backend.waits.cancelOnWait(() => backend.script(text));
+  const { reply, wait } = backend.waitDetector.cancelOnWait(() => backend.script(text));
   backend.runInternal("ROLLBACK PREPARED 'holder'");
   const { kind, fields, mode } = wait ?? { kind: 0, fields: [], mode: 0 };
   return { code: reply.failure?.code, context: reply.context, kind, mode, fields, isHolder: fields[0] === holder };
@@ -24,8 +24,8 @@ function waitOf(text: string): unknown {
 
 describe('a wait', () => {
   it('is recognised in the PGlite that the build has found', () => {
-    expect(backend.waits.selfTest((text) => backend.script(text))).toBe(true);
-    expect(backend.waits.offset).toBe(readWaitOffset());
+    expect(backend.waitDetector.selfTest((text) => backend.script(text))).toBe(true);
+    expect(backend.waitDetector.offset).toBe(readWaitOffset());
   });
 
   it('for a transaction is given up, and names it', () => {
@@ -50,9 +50,9 @@ describe('a wait', () => {
 });
 
 it('the next transaction id is the one that is given next', () => {
-  const next = backend.waits.nextXid();
+  const next = backend.waitDetector.nextXid();
   expect(backend.runInternal('SELECT pg_current_xact_id()').rows).toEqual([[String(next)]]);
-  expect(backend.waits.nextXid()).toBe(next + 1);
+  expect(backend.waitDetector.nextXid()).toBe(next + 1);
 });
 
 it.each([
@@ -61,6 +61,6 @@ it.each([
   ['BEGIN ISOLATION LEVEL SERIALIZABLE', true],
 ])('%s keeps its snapshot: %s', (begin, keeps) => {
   backend.runInternal(begin);
-  expect(backend.waits.keepsSnapshot()).toBe(keeps);
+  expect(backend.waitDetector.keepsSnapshot()).toBe(keeps);
   backend.runInternal('ROLLBACK');
 });

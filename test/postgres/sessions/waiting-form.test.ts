@@ -15,8 +15,8 @@ describe('a statement that may wait', () => {
     ['INSERT INTO t VALUES (1, now()) ON CONFLICT (id) DO UPDATE SET v = t.v + 1 WHERE t.v < 5', 't', true, 1],
     ['INSERT INTO t DEFAULT VALUES', 't', false, 1],
     ["INSERT INTO t (a, b) VALUES (1, 'a,b'), ($1, f), (3, (4)) ON CONFLICT DO NOTHING", 't', true, 3],
-  ])('%s', (text, table, onConflict, rows) => {
-    expect(parseWaitingForm(text)).toMatchObject({ kind: 'insert', table, onConflict, rows });
+  ])('%s', (text, table, onConflict, rowCount) => {
+    expect(parseWaitingForm(text)).toMatchObject({ kind: 'insert', table, onConflict, rowCount });
   });
 
   it('has parts that stand alone where it writes several rows', () => {
