@@ -29,7 +29,7 @@ export interface Statement {
 /** Writes the trace and passes each event to the invariants at once. */
 export class Recorder {
   readonly events: TraceEvent[] = [];
-  readonly watch: InvariantMonitor;
+  readonly monitor: InvariantMonitor;
   lastConcluded: RecordConcluded | null = null;
   readonly notes: ErrorNote[] = [];
   /** The server's error messages, by operation id. */
@@ -37,20 +37,20 @@ export class Recorder {
   #lastOperation = 0;
 
   constructor(
-    { invariants, ownInvariants }: Pick<BranchSpec, 'invariants' | 'ownInvariants'>,
+    { invariants, customInvariants }: Pick<BranchSpec, 'invariants' | 'customInvariants'>,
     /** Called after the invariants have seen the event. */
     readonly onEvent: (event: TraceEvent, world: WorldState) => void = () => {},
     /** Called when a statement reaches its database. */
     readonly onStatement: (statement: Statement) => void = () => {},
   ) {
-    this.watch = new InvariantMonitor(invariants, ownInvariants);
+    this.monitor = new InvariantMonitor(invariants, customInvariants);
   }
 
   emit(event: TraceEvent): void {
     this.events.push(event);
     if (event.kind === 'concluded') this.lastConcluded = event;
-    this.watch.observe(event);
-    this.onEvent(event, this.watch.world);
+    this.monitor.observe(event);
+    this.onEvent(event, this.monitor.world);
   }
 
   nextOperation(): number {

@@ -77,7 +77,7 @@ export async function runBranch(
   const expected = expectedViolationsFor(branch.end.violates, variant);
   const isNamed = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
   const isWrongVariant = isNamed && variant !== defaultVariant && expected.length > 0;
-  const invariants = recorder.watch
+  const invariants = recorder.monitor
     .verdicts()
     .map((invariant) => (complete ? invariant : partialVerdict(invariant)))
     .map((invariant): CheckedInvariant => {
@@ -88,7 +88,7 @@ export async function runBranch(
     branch,
     variant: variant ?? defaultVariant ?? null,
     trace: recorder.events,
-    world: recorder.watch.world,
+    world: recorder.monitor.world,
     invariants,
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
@@ -101,7 +101,7 @@ export async function runBranch(
  */
 async function playToTheEnd(
   { databases }: Scenario,
-  { invariants, ownInvariants, steps }: BranchSpec,
+  { invariants, customInvariants, steps }: BranchSpec,
   world: World,
   player: Player,
   visit: RunOptions['visit'],
@@ -115,8 +115,8 @@ async function playToTheEnd(
   } catch (error) {
     // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
     const hasUserSql =
-      ownInvariants.length > 0 ||
-      databases.some(({ schema }) => schema.kind === 'own') ||
+      customInvariants.length > 0 ||
+      databases.some(({ schema }) => schema.kind === 'custom') ||
       steps.some(({ action }) => action === 'sql');
     const stopsRun =
       error instanceof LimitExceeded ||

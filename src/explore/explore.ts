@@ -54,7 +54,7 @@ export interface ExploreOptions {
 
 /** The result of a complete or partial search. */
 export interface Exploration {
-  readonly world: BaseScenario;
+  readonly base: BaseScenario;
   readonly branch: BranchSpec;
   /** The scenario that was played, with all its processes. */
   readonly scenario: Scenario;
@@ -62,7 +62,7 @@ export interface Exploration {
   /** Whether every schedule within the bound is covered. */
   readonly complete: boolean;
   /** Whether the search stopped at the limit on states. */
-  readonly isFull: boolean;
+  readonly hitStateLimit: boolean;
   /** The number of schedules covered: all paths from the root to an end, played or not. */
   readonly schedules: bigint;
   readonly states: number;
@@ -113,7 +113,7 @@ export async function explore(
   const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];
   const { byOperation: cells, byCallSite: callSites } = cellsOf(root, programs, faultFreeViolations, states);
   return {
-    world: base,
+    base,
     branch: branchOf(base),
     scenario: setup.scenario,
     bound,
@@ -122,7 +122,7 @@ export async function explore(
     callSites,
     counterexample,
     complete: root.done && space.refused.size === 0 && space.endless === 0,
-    isFull: !root.done && space.size >= limits.explore.states,
+    hitStateLimit: !root.done && space.size >= limits.explore.states,
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),
     states: space.size,
     played: played.schedules,

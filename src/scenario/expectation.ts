@@ -1,7 +1,7 @@
 import type { SqlValue } from '../model/sql.js';
 
 /** An expected value and its line in the scenario. */
-export interface Expected<T> {
+export interface ExpectedValue<T> {
   readonly line: number;
   readonly value: T;
 }
@@ -54,26 +54,26 @@ export interface StateExpectation {
   /** The WAL positions of replicas and their primaries. */
   readonly lsn: readonly { readonly line: number; readonly database: string; readonly lsn: string }[];
   /** The calls to outside systems, in order. */
-  readonly ledger: Expected<readonly { readonly effect: string; readonly event: string | null }[]> | null;
+  readonly ledger: ExpectedValue<readonly { readonly effect: string; readonly event: string | null }[]> | null;
   readonly violates: ExpectedViolations | null;
 }
 
 /** The `expect` of a step. A null field is not compared. */
 export interface StepExpectation {
-  readonly outcome: Expected<string> | null;
-  readonly rows: Expected<readonly ExpectedRow[]> | null;
-  readonly count: Expected<number> | null;
-  readonly tag: Expected<string> | null;
+  readonly outcome: ExpectedValue<string> | null;
+  readonly rows: ExpectedValue<readonly ExpectedRow[]> | null;
+  readonly count: ExpectedValue<number> | null;
+  readonly tag: ExpectedValue<string> | null;
   /** SQLSTATEs or Kafka error names: one for all operations of the step, or one per operation (`-` for no error). */
-  readonly error: Expected<readonly string[]> | null;
-  readonly constraint: Expected<string> | null;
+  readonly error: ExpectedValue<readonly string[]> | null;
+  readonly constraint: ExpectedValue<string> | null;
   /** The sessions that block the statement. Empty means any session; `['false']` means not blocked. */
-  readonly blocked: Expected<readonly string[]> | null;
+  readonly blocked: ExpectedValue<readonly string[]> | null;
   /** The sessions that this step unblocks, each with the row count of its statement if given. */
-  readonly resumed: Expected<readonly { readonly session: string; readonly rows: number | null }[]> | null;
-  readonly records: Expected<readonly ExpectedRecord[]> | null;
-  readonly client: Expected<string> | null;
-  readonly server: Expected<string> | null;
+  readonly resumed: ExpectedValue<readonly { readonly session: string; readonly rows: number | null }[]> | null;
+  readonly records: ExpectedValue<readonly ExpectedRecord[]> | null;
+  readonly client: ExpectedValue<string> | null;
+  readonly server: ExpectedValue<string> | null;
   readonly state: StateExpectation;
 }
 
@@ -81,7 +81,7 @@ export interface StepExpectation {
 export interface ExpectedViolations {
   readonly line: number;
   /** For each variant that `byVariant` does not list. */
-  readonly own: readonly string[];
+  readonly byDefault: readonly string[];
   readonly byVariant: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -92,7 +92,8 @@ export function expectedViolationsFor(
   if (!violations) return [];
   const { byVariant } = violations;
   return (
-    (variant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined) ?? violations.own
+    (variant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined) ??
+    violations.byDefault
   );
 }
 

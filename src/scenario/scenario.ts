@@ -39,7 +39,7 @@ export interface BranchSpec {
   readonly groups: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];
-  readonly ownInvariants: readonly CustomInvariantSpec[];
+  readonly customInvariants: readonly CustomInvariantSpec[];
   readonly steps: readonly Step[];
   readonly end: StateExpectation;
 }

@@ -16,7 +16,7 @@ export interface DatabaseSpec {
   readonly replica: ReplicaSpec | null;
   /** The roles of its tables, for invariants. Null uses the roles that the schema implies. */
   readonly bindings: readonly RoleBinding[] | null;
-  readonly rows: readonly SeedRows[];
+  readonly rows: readonly SeedRow[];
 }
 
 export interface ReplicaSpec {
@@ -28,9 +28,9 @@ export interface ReplicaSpec {
 /** A built-in schema or the author's SQL. `from` is the file name as written; null for inline SQL. */
 export type SchemaSource =
   | { readonly kind: 'built-in'; readonly name: string }
-  | { readonly kind: 'own'; readonly sql: string; readonly from: string | null };
+  | { readonly kind: 'custom'; readonly sql: string; readonly from: string | null };
 
-export interface SeedRows {
+export interface SeedRow {
   readonly line: number;
   readonly table: string;
   /** Null means all columns in table order. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { renderCatalogue } from '../../src/report/course/catalogue.js';
 import { catalogueEntry } from '../../src/report/course/catalogue-entry.js';
+import { renderCatalogue } from '../../src/report/course/lesson-list.js';
 import { chaptersOf, course } from '../../src/report/course/lesson-order.js';
 import { bundledIds, bundledScenarios } from '../support/bundled.js';
 

@@ -58,7 +58,11 @@ describe('invariants of a branch', () => {
   test('come behind those of the scenario, in this branch alone', () => {
     const { branches } = scenarioOf(text('[drained]', `[key-order, ${own}]`));
     expect(
-      branches.map(({ name, invariants, ownInvariants }) => [name, invariants, ownInvariants.map((each) => each.name)]),
+      branches.map(({ name, invariants, customInvariants }) => [
+        name,
+        invariants,
+        customInvariants.map((each) => each.name),
+      ]),
     ).toEqual([
       ['b', ['drained', 'key-order'], ['no-row']],
       ['c', ['drained'], []],
@@ -67,7 +71,7 @@ describe('invariants of a branch', () => {
 
   test('may be announced there', () => {
     const { branches } = scenarioOf(text('[drained]', `[${own}]`, '[drained, no-row]'));
-    expect(branches[0]?.end.violates?.own).toEqual(['drained', 'no-row']);
+    expect(branches[0]?.end.violates?.byDefault).toEqual(['drained', 'no-row']);
   });
 
   test.each([

@@ -24,7 +24,7 @@ describe('the world of an author with another story', () => {
     const { scenario, loaded } = free(id, branch, 2);
     if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded.diagnostics));
     const world = ({ databases, topics, events }: typeof scenario) => ({
-      ...{ databases: databases.map(({ name, schema }) => [name, schema.kind === 'own' ? schema.sql : schema]) },
+      ...{ databases: databases.map(({ name, schema }) => [name, schema.kind === 'custom' ? schema.sql : schema]) },
       ...{ topics, events },
     });
     expect(world(loaded.scenario)).toEqual(world(scenario));

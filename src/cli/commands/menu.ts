@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { catalogue } from '../../app/catalogue.js';
 import { setLanguage, words } from '../../app/words.js';
 import type { Language } from '../../model/text.js';
-import type { CatalogueEntry } from '../../report/course/catalogue.js';
+import type { CatalogueEntry } from '../../report/course/lesson-list.js';
 import { course } from '../../report/course/lesson-order.js';
 import { exitCodes } from '../exit-codes.js';
 import { ignoreCtrlCDuring } from '../interrupt.js';

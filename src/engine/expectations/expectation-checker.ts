@@ -40,7 +40,7 @@ export class ExpectationChecker {
   }
 
   checkState({ tables, offsets, lag, log, assignment, lsn, ledger, violates }: StateExpectation): void {
-    const { world } = this.recorder.watch;
+    const { world } = this.recorder.monitor;
     for (const { line, database, table, rows } of tables) {
       const stored = world.databases.get(database)?.get(table);
       const found = [...(stored?.rows() ?? [])].map(({ values }) => values);
@@ -91,7 +91,7 @@ export class ExpectationChecker {
     // For a variant listed in the final `violates`, an earlier `violates` applies only if it lists the variant too.
     if (!this.#checksAll && violations !== this.#finalViolations && !this.#namesVariant(violations)) return;
     const expected = expectedViolationsFor(violations, this.variant);
-    const found = this.recorder.watch.verdicts().filter(({ verdict }) => verdict === 'violated');
+    const found = this.recorder.monitor.verdicts().filter(({ verdict }) => verdict === 'violated');
     this.#emit({
       line: violations.line,
       subject: 'violates',

@@ -1,6 +1,6 @@
 import { isoInstant } from '../../base/time.js';
 import { rowCountOf } from '../../model/sql.js';
-import type { Expected, ExpectedRecord, StepExpectation } from '../../scenario/expectation.js';
+import type { ExpectedRecord, ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -53,7 +53,7 @@ function checkResults(
     checker.compare(expect.rows.line, 'rows', ...printRows(expect.rows.value, columns, rows, 'in-order'));
   }
   if (expect.records) {
-    const { world } = checker.recorder.watch;
+    const { world } = checker.recorder.monitor;
     const records = operations.flatMap(recordsOf).map((record) => describeRecord(record, world));
     checker.compare(expect.records.line, 'records', ...printRecords(expect.records.value, records));
   }
@@ -63,7 +63,7 @@ function checkResults(
 function checkExpectedErrors(
   checker: ExpectationChecker,
   step: Step,
-  { line, value }: Expected<readonly string[]>,
+  { line, value }: ExpectedValue<readonly string[]>,
   operations: readonly OperationDone[],
 ): void {
   const codes = operations.map(({ error }) => error?.code ?? '-');

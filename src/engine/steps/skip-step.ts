@@ -7,11 +7,11 @@ export type StepOrigin = NonNullable<StepSkipped['of']>;
 
 /** Call while `step` is the current step. */
 export function originOf(recorder: Recorder, step: Step): StepOrigin {
-  return { step: recorder.watch.world.step, line: step.line };
+  return { step: recorder.monitor.world.step, line: step.line };
 }
 
 /** Records that a step could not be carried out, which makes the run inconclusive. */
 export function skipStep(recorder: Recorder, reason: Omit<StepSkipped, 'kind' | 'of'>, origin?: StepOrigin): void {
-  const isLate = origin !== undefined && origin.step !== recorder.watch.world.step;
+  const isLate = origin !== undefined && origin.step !== recorder.monitor.world.step;
   recorder.emit({ kind: 'step-skipped', ...reason, ...(isLate ? { of: origin } : {}) });
 }

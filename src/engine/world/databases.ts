@@ -12,7 +12,7 @@ import { adaptDefinition } from '../../postgres/sql/adapted-sql.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
 import { builtInSchemas, type SchemaDefinition } from '../../programs/schemas.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { DatabaseSpec, ProcessSpec, ReplicaSpec, SeedRows } from '../../scenario/setup.js';
+import type { DatabaseSpec, ProcessSpec, ReplicaSpec, SeedRow } from '../../scenario/setup.js';
 import type { DatabaseInfo } from '../../trace/event.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
 import { variantOf } from '../participants/variant.js';
@@ -91,14 +91,14 @@ export function schemaOf(
     .map((spec) => variantOf(spec, variant).variant);
   const additions = [...new Set(variants.flatMap(({ addition }) => addition ?? []))];
   const sql = (base: string) => [base, ...additions.map((addition) => addition.sql)].join('\n');
-  if (schema.kind === 'own') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
+  if (schema.kind === 'custom') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
   const variantSchema = variants.flatMap((each) => each.schema ?? [])[0];
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
   const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
   return { sql: sql(definition.sql), bindings: bindings ?? base };
 }
 
-function insertStatement({ table, columns, row }: SeedRows): string {
+function insertStatement({ table, columns, row }: SeedRow): string {
   const names = columns === null ? '' : ` (${columns.map(identifier).join(', ')})`;
   const values = row.map((value) => (value === null ? 'NULL' : literal(value))).join(', ');
   return `;INSERT INTO ${identifier(table)}${names} OVERRIDING SYSTEM VALUE VALUES (${values})`;
@@ -114,7 +114,7 @@ async function runDefinition(spec: DatabaseSpec, schema: string, server: Databas
     return await server.createDatabase(spec.name, definition);
   } catch (error) {
     // If built-in SQL alone crashes PostgreSQL, that is our bug and not an error in the scenario.
-    const hasUserSql = spec.schema.kind === 'own' || spec.rows.length > 0;
+    const hasUserSql = spec.schema.kind === 'custom' || spec.rows.length > 0;
     if (error instanceof LimitExceeded || (error instanceof EngineBroken && hasUserSql)) {
       throw new SetupStopped(`databases: ${spec.name}`, spec.line, error);
     }
@@ -154,7 +154,7 @@ function fileLocation(
   problem: DefinitionFailed['problem'],
   statement: DefinitionFailed['statement'],
 ): string {
-  if (schema.kind !== 'own' || schema.from === null) return '';
+  if (schema.kind !== 'custom' || schema.from === null) return '';
   if (statement === null) return `: ${schema.from}`;
   const position = problem.kind === 'error' ? problem.failure.position : null;
   const offset = position === null ? statement.start : textOffset(definition, position);
@@ -162,7 +162,7 @@ function fileLocation(
 }
 
 /** The seed row whose INSERT starts at `offset` in the definition. */
-function rowAt(rows: readonly SeedRows[], schema: string, offset: number): SeedRows | undefined {
+function rowAt(rows: readonly SeedRow[], schema: string, offset: number): SeedRow | undefined {
   let end = schema.length;
   if (offset <= end) return undefined;
   return rows.find((row) => {

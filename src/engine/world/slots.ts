@@ -73,7 +73,7 @@ export class Slots {
   #insertedBy({ database, changes }: RowsCommitted): OutboxRow[] {
     return changes.flatMap(({ table, kind, after }): OutboxRow[] => {
       if (table !== outbox || kind !== 'insert' || after === null) return [];
-      return [byColumn(this.recorder.watch.world.table(database, table).info.columns, after)];
+      return [byColumn(this.recorder.monitor.world.table(database, table).info.columns, after)];
     });
   }
 

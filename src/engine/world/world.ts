@@ -158,13 +158,13 @@ export class World implements ProcessWorld {
 
   /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
   async queryInvariants(): Promise<boolean> {
-    const { ownInvariants } = this.options.branch;
+    const { customInvariants } = this.options.branch;
     const [open] = this.#connectionsInTransaction();
-    if (open && ownInvariants.length > 0) {
+    if (open && customInvariants.length > 0) {
       this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: open.session.name });
       return false;
     }
-    for (const invariant of ownInvariants) {
+    for (const invariant of customInvariants) {
       const database = present(this.#databases.get(invariant.database), `database ${invariant.database}`);
       this.recorder.emit(await queryInvariant(invariant, database));
     }
@@ -174,7 +174,7 @@ export class World implements ProcessWorld {
   /** Asserts that the trace and PostgreSQL agree on every table. */
   async verifyTables(): Promise<void> {
     for (const database of this.#databases.values()) {
-      await compareTables(database, this.recorder.watch.world);
+      await compareTables(database, this.recorder.monitor.world);
     }
   }
 

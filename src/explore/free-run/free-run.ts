@@ -94,7 +94,7 @@ export class FreeRun {
 
   get shared(): SharedState {
     const { recorder, inFlight, idCount, slots, processes } = this.world;
-    const { world } = recorder.watch;
+    const { world } = recorder.monitor;
     const logs = [...world.partitions.values()].flat();
     const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
     return {
@@ -106,7 +106,7 @@ export class FreeRun {
   }
 
   localStateOf(name: string): LocalState {
-    const { world: state } = this.world.recorder.watch;
+    const { world: state } = this.world.recorder.monitor;
     const loop = this.#loops.get(name);
     const script = this.#scripts.get(name) ?? [];
     const progress = loop ? this.#fingerprintOf(loop) : [script.length, this.#replies.fingerprint(name, 0)];

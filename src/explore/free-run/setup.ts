@@ -80,5 +80,5 @@ export async function startRun({ scenario, branch, script }: RunSetup, server: D
 export async function finishAndJudge(run: FreeRun): Promise<readonly NamedVerdict[]> {
   await run.drain();
   await run.world.queryInvariants();
-  return run.world.recorder.watch.verdicts();
+  return run.world.recorder.monitor.verdicts();
 }

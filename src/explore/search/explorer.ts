@@ -122,7 +122,7 @@ export class Explorer {
       to: typeof result === 'string' ? result : this.interner.capture(run),
       isDatabaseOnly: isDatabaseOnly(events),
       wakesIdle,
-      interests: run.world.recorder.watch.interests(events),
+      interests: run.world.recorder.monitor.interests(events),
       queries,
     });
     return edge.to;

@@ -56,7 +56,7 @@ export class StateInterner {
         });
         return this.#locals.intern(canonicalJson([this.#kindOf(run, name), local, open]), local);
       }),
-      invariants: run.world.recorder.watch
+      invariants: run.world.recorder.monitor
         .fingerprints()
         .map((fingerprint) => this.#invariants.intern(canonicalJson(fingerprint, withoutDetails), null)),
     };

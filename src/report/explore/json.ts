@@ -62,23 +62,23 @@ export interface ExplorationWithToken extends NamedExploration {
 }
 
 export function renderExplorationJson([first, second]: readonly [ExplorationWithToken, ExplorationWithToken?]): string {
-  const { world, bound } = first.exploration;
-  const { id, hash } = world.scenario;
+  const { base, bound } = first.exploration;
+  const { id, hash } = base.scenario;
   const document: ExplorationDocument = {
     format: 'inbox-sim/exploration',
     version: 1,
-    scenario: { id, hash, branch: world.branch },
+    scenario: { id, hash, branch: base.branch },
     ...variantDocument(first),
-    bound: { ...bound, processes: world.processes },
+    bound: { ...bound, processes: base.processes },
     against: second ? variantDocument(second) : null,
   };
   return `${stringifyWithBigints(document)}\n`;
 }
 
 function variantDocument({ exploration, token }: ExplorationWithToken): VariantDocument {
-  const { world, complete, schedules, states, played, queries, ends, cells, counterexample } = exploration;
+  const { base, complete, schedules, states, played, queries, ends, cells, counterexample } = exploration;
   return {
-    variant: world.variant,
+    variant: base.variant,
     complete,
     schedules,
     states,

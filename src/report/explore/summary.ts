@@ -44,15 +44,15 @@ export function formatCount(number: bigint | number, language: Language): string
 }
 
 /** `scenario · branch · variant`, without the parts that do not apply. */
-export function headingOf({ world, branch }: Exploration, name: string, language: Language): string {
-  const { id } = world.scenario;
+export function headingOf({ base, branch }: Exploration, name: string, language: Language): string {
+  const { id } = base.scenario;
   const parts = [id, branch.title?.[language] ?? branch.name, name === id ? null : name];
   return parts.filter((part) => part !== null).join(' · ');
 }
 
 /** Describes the bound of the search and how much of it was covered. */
 export function coverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
-  const { bound, complete, isFull, schedules, states, played, queries, refused, omittedSteps, fired, scenario } =
+  const { bound, complete, hitStateLimit, schedules, states, played, queries, refused, omittedSteps, fired, scenario } =
     exploration;
   const texts = wording.exploration;
   const format = (count: bigint | number) => formatCount(count, language);
@@ -64,7 +64,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   return [
     hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults,
     complete ? texts.complete(...counts) : texts.incomplete(...counts),
-    ...(isFull ? [texts.stateLimitReached(formatCount(limits.explore.states, language))] : []),
+    ...(hitStateLimit ? [texts.stateLimitReached(formatCount(limits.explore.states, language))] : []),
     ...(complete && hasFaults && unfired.length > 0 ? [texts.inapplicableFaults(unfired.join(', '))] : []),
     ...(refused.size > 0
       ? [

@@ -47,7 +47,7 @@ export function stateTexts(
       : []),
     ...(violates
       ? [
-          ...(Object.keys(violates.byVariant).length === 0 ? [`violates: ${listText(violates.own)}`] : []),
+          ...(Object.keys(violates.byVariant).length === 0 ? [`violates: ${listText(violates.byDefault)}`] : []),
           ...Object.entries(violates.byVariant).map(
             ([variant, names]) => `${subjects.violatesFor(variant)}: ${listText(names)}`,
           ),

@@ -27,7 +27,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
   const { databases, topics, broker, events, processes } = scenario;
   const customInvariants = new Map(
     scenario.branches.flatMap((branch) =>
-      branch.ownInvariants.map((invariant) => [invariant.name, invariant] as const),
+      branch.customInvariants.map((invariant) => [invariant.name, invariant] as const),
     ),
   );
   const actors = scenario.actors.filter(hasSettings);

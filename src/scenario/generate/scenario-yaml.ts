@@ -129,7 +129,7 @@ function mergeInvariants(
 /** Inlines schema files, because the generated scenario may be saved in another folder. */
 function inlineFiles(databases: YAMLMap, { databases: specs }: Scenario): void {
   for (const { name, schema } of specs) {
-    if (schema.kind !== 'own' || schema.from === null) continue;
+    if (schema.kind !== 'custom' || schema.from === null) continue;
     const sql = new Scalar(schema.sql);
     sql.type = 'BLOCK_LITERAL';
     mapOf(databases.get(name)).set('schema', sql);

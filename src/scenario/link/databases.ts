@@ -47,7 +47,7 @@ export function linkDatabases(
       tables,
       isReplica: replica !== null,
       hasWalPosition: replica !== null || hasReplica,
-      usesPublicSchema: spec.schema.kind === 'own' && mentionsPublic(spec.schema.sql),
+      usesPublicSchema: spec.schema.kind === 'custom' && mentionsPublic(spec.schema.sql),
     };
   });
   return { databases: all.map(({ spec }) => spec), files };
@@ -72,17 +72,17 @@ function linkPrimary(
     reader.report('missing-key', name.span, { keys: ['schema', 'replica-of'] });
   }
   const schema = value.schema && linkSchema(value.schema, readFile, reader);
-  if (schema?.kind === 'own' && schema.from !== null) files.push(schema.sql);
+  if (schema?.kind === 'custom' && schema.from !== null) files.push(schema.sql);
   const tables = value.schema ? linkTables(schema, value.schema, reader) : null;
   return {
     tables,
     spec: {
       name: name.value,
       line: reader.lineOf(name),
-      schema: schema ?? { kind: 'own', sql: '', from: null },
+      schema: schema ?? { kind: 'custom', sql: '', from: null },
       replica: null,
       bindings: value.roles ? linkRoles(value.roles, tables, read, reader) : null,
-      rows: linkRows(value.rows ?? [], tables, schema?.kind === 'own' ? adaptDefinition(schema.sql) : null, reader),
+      rows: linkRows(value.rows ?? [], tables, schema?.kind === 'custom' ? adaptDefinition(schema.sql) : null, reader),
     },
   };
 }
@@ -134,9 +134,9 @@ function linkSchema(schema: Located<string>, readFile: ReadFile, reader: Reader)
   }
   // No SQL statement starts with `./` or `../`, so such a path may contain spaces.
   const isPath = /^\.{1,2}[/\\][^\n]*$/.test(value) || (/\.sql$/i.test(value) && !/\s|;/.test(value));
-  if (!isPath) return { kind: 'own', sql: value, from: null };
+  if (!isPath) return { kind: 'custom', sql: value, from: null };
   const file = readFile(value);
-  if ('text' in file) return { kind: 'own', sql: file.text, from: value };
+  if ('text' in file) return { kind: 'custom', sql: file.text, from: value };
   return reader.report('schema-file', span, { file: value, problem: file.problem });
 }
 

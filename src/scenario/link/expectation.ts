@@ -1,8 +1,8 @@
 import type {
-  Expected,
   ExpectedPartitionValue,
   ExpectedRecord,
   ExpectedRow,
+  ExpectedValue,
   ExpectedViolations,
   StateExpectation,
   StepExpectation,
@@ -103,7 +103,7 @@ function toExpected<T, V>(
   located: Located<T> | undefined,
   reader: Reader,
   convert: (value: T) => V,
-): Expected<V> | null {
+): ExpectedValue<V> | null {
   return located ? { line: reader.lineOf(located), value: convert(located.value) } : null;
 }
 
@@ -157,7 +157,7 @@ function linkViolations(read: NonNullable<ReadState['violates']>, symbols: Symbo
   const scenarioVariant = symbols.processes[0]?.variant;
   return {
     line: symbols.reader.lineAt(read.span.start),
-    own: read.forAllVariants
+    byDefault: read.forAllVariants
       ? linkNames(read.forAllVariants)
       : ((scenarioVariant === undefined ? undefined : byVariant.get(scenarioVariant)) ?? []),
     byVariant: Object.fromEntries(byVariant),

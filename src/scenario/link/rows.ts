@@ -3,7 +3,7 @@ import { tablesOf } from '../../postgres/sql/defined-tables.js';
 import type { Token } from '../../postgres/sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
 import type { ReadScenario } from '../grammar/scenario.js';
-import type { SeedRows } from '../setup.js';
+import type { SeedRow } from '../setup.js';
 import { type Located, type Reader, spanFrom } from '../yaml/reader.js';
 
 type ReadRows = NonNullable<NonNullable<ReadScenario['databases']>[number]['value']['rows']>;
@@ -14,7 +14,7 @@ export function linkRows(
   tables: readonly string[] | null,
   definition: string | null,
   reader: Reader,
-): SeedRows[] {
+): SeedRow[] {
   if (rows.length === 0) return [];
   // The grammar drops values of the wrong type. Do not report them again as missing.
   const allValuesRead = reader.diagnostics.every(({ code }) => code !== 'wrong-type');
@@ -23,7 +23,7 @@ export function linkRows(
     if (tables && !tables.includes(name.value)) reader.unknownName('table', name, tables);
     const table = name.value;
     const columns = columnsByTable.get(table) ?? [];
-    return value.map((row): SeedRows => {
+    return value.map((row): SeedRow => {
       // Cells have names only if the row was written as a mapping.
       const named = row.flatMap((cell) => ('name' in cell ? [cell] : []));
       const values = row.map((cell) => ('name' in cell ? cell.value : cell));

@@ -177,7 +177,7 @@ export class Linker {
   }
 
   /** Also sets `symbols.invariants`, the names that `violates` may use in this branch. */
-  #linkInvariants(read: readonly ReadInvariant[]): Pick<BranchSpec, 'invariants' | 'ownInvariants'> {
+  #linkInvariants(read: readonly ReadInvariant[]): Pick<BranchSpec, 'invariants' | 'customInvariants'> {
     const { symbols, reader } = this;
     const before = reader.diagnostics.length;
     const invariants: InvariantName[] = [];
@@ -199,7 +199,7 @@ export class Linker {
     }
     symbols.invariants = [...invariants, ...customInvariants.map(({ name }) => name)];
     symbols.invariantsAreValid = reader.diagnostics.length === before;
-    return { invariants, ownInvariants: customInvariants };
+    return { invariants, customInvariants };
   }
 
   #linkCustomInvariant(item: Exclude<ReadInvariant, Located<string>>): CustomInvariantSpec | undefined {

@@ -28,6 +28,8 @@ import { run } from './world/run.js';
 import { say } from './world/say.js';
 import { thaw } from './world/thaw.js';
 
+// A new word needs its name in src/model/names.ts, its module with all its texts, and a function in src/engine/steps.
+
 const worldWords = {
   run,
   crash,

@@ -100,7 +100,7 @@ function loadFileEntries(
 }
 
 function sqlFilesOf({ databases }: Scenario): string[] {
-  return databases.flatMap(({ schema }) => (schema.kind === 'own' && schema.from !== null ? [schema.from] : []));
+  return databases.flatMap(({ schema }) => (schema.kind === 'custom' && schema.from !== null ? [schema.from] : []));
 }
 
 function invalidEntry(file: string, path: string, ...findings: Finding[]): SuiteEntry {
