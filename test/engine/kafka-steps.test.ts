@@ -428,6 +428,19 @@ const log =
   '  - A: {produce: e1}\n  - A: {produce: e2}\n  - A: {produce: {topic: t, partition: 1, value: {event_id: e3}}}\n';
 
 describe('fetch', () => {
+  test('returns nothing after an out-of-range offset until by_duration finds a recent record', async () => {
+    const steps = `  - A: {produce: e1}
+  - advance: 2h
+  - A: fetch
+    expect: {records: []}
+  - A: {produce: e2}
+  - advance: 30s
+  - A: fetch
+    expect: {records: [e2]}`;
+    const text = actorWorld(steps).replace('reset: earliest', 'reset: "by_duration:PT1H", committed: {0: 9}');
+    expect(unmet((await play(server, text)).trace)).toEqual([]);
+  });
+
   test.each([
     ['fetch', ['t-0@0 e1, t-0@1 e2, t-1@0 e3', 'nothing']],
     ['{fetch: 1}', ['t-0@0 e1', 't-1@0 e3', 't-0@1 e2', 'nothing']],

@@ -53,7 +53,8 @@ export class FetchCall extends KafkaCall {
     const records: RecordRef[] = [];
     for (const partition of partitions) {
       const log = world.cluster.partition(group.topic, partition);
-      for (let offset = client.position(partition) ?? 0; records.length < max; offset++) {
+      const position = present(client.position(partition), 'position of a ready partition');
+      for (let offset = position; records.length < max; offset++) {
         const record = offset < log.highWatermark ? log.read(offset) : null;
         if (!record) break;
         records.push({ topic: group.topic, partition, offset: record.offset, event: eventIdOf(record.value) });

@@ -87,7 +87,9 @@ export class Positions {
         );
       }
       if (position < log.start || position > log.end) this.#resetOutOfRange(partition, position, now);
-      return (this.of(partition) ?? 0) < log.highWatermark;
+      // A `by_duration` reset may leave the partition without a position.
+      const next = this.of(partition);
+      return next !== null && next < log.highWatermark;
     });
     const after = partitions.filter((partition) => partition > this.#lastRead);
     return [...after, ...partitions.filter((partition) => !after.includes(partition))];
