@@ -923,6 +923,24 @@ describe('concludes', () => {
     expect(deeds.slice(4)).toEqual(['A commit crashed/done']);
   });
 
+  test.each([
+    ['skips an item that fails', 'B: COMMIT', '', ['e2']],
+    ['covers an item that succeeds', 'B: ROLLBACK', '', ['e1', 'e2']],
+    ['covers an item that fails as expected', 'B: COMMIT', 'expect: {error: 23505}', ['e1', 'e2']],
+  ])('%s after a lock wait', async (_, release, modifier, events) => {
+    const steps = `${log}  - A: {fetch: 2}
+    as: got
+  - B: BEGIN
+  - B: INSERT INTO notes VALUES (0, 'x')
+  - A: INSERT INTO notes VALUES (\${each.offset}, 'x')
+    each: got
+    concludes: applied
+    ${modifier}
+  - ${release}`;
+    const { run } = await played(steps, { actors: '  B: {database: db}' });
+    expect(run.trace.flatMap((event) => (event.kind === 'concluded' ? [event.record.event] : []))).toEqual(events);
+  });
+
   test('nothing of an item whose statement failed though nothing says that it should', async () => {
     const insert = (id: string) => `  - A: INSERT INTO notes VALUES (${id}, 'x')
     each: got

@@ -24,7 +24,7 @@ interface StepInProgress {
   readonly life: ActorLife;
   /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
   items: ItemAccess | undefined;
-  /** Whether a request of the current iteration has failed at once, without a fault. Late errors do not count. */
+  /** Whether a request of the current iteration has failed without a fault, at once or after a lock wait. */
   failed: boolean;
   /** Whether the step has already stored a value under its `as` name. */
   hasStored: boolean;
@@ -104,19 +104,22 @@ export class Actor extends Participant<ActorLife> {
       const request = next.value;
       if (!request) continue;
       const unfiredBefore = plan.unfired().length;
+      const receive = (result: ClientResult) => {
+        // An error is expected if a fault hit the request.
+        if (result.kind === 'error' && plan.unfired().length === unfiredBefore) progress.failed = true;
+        this.#handleResult(progress, request, result);
+      };
       const sender = this.createSender(life, { unit: 0, items: progress.items });
       const result = await sendWithFault(this.world, sender, request.call, plan, async (late) => {
         if (step.action === 'sql') life.waitingSessions.delete(step.session);
         if (this.life !== life) return;
-        this.#handleResult(progress, request, late);
+        receive(late);
         if (step.action === 'sql') await this.#resume(progress, requests);
       });
       if (result.kind === 'dead') return;
       // Only SQL is synchronous. After any other request the step continues without the reply.
       if (result.kind === 'waiting' && step.action === 'sql') return void life.waitingSessions.add(step.session);
-      // An error caused by a fault is expected.
-      if (result.kind === 'error' && plan.unfired().length === unfiredBefore) progress.failed = true;
-      this.#handleResult(progress, request, result);
+      receive(result);
     }
   }
 
