@@ -30,7 +30,8 @@ export interface Statement {
 export class Recorder {
   readonly events: TraceEvent[] = [];
   readonly monitor: InvariantMonitor;
-  lastConcluded: RecordConcluded | null = null;
+  /** The latest outcome of each participant, by name. */
+  readonly lastConcluded = new Map<string, RecordConcluded>();
   readonly notes: ErrorNote[] = [];
   /** The server's error messages, by operation id. */
   readonly serverMessages = new Map<number, string>();
@@ -48,7 +49,7 @@ export class Recorder {
 
   emit(event: TraceEvent): void {
     this.events.push(event);
-    if (event.kind === 'concluded') this.lastConcluded = event;
+    if (event.kind === 'concluded') this.lastConcluded.set(event.process, event);
     this.monitor.observe(event);
     this.onEvent(event, this.monitor.world);
   }

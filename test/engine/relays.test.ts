@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { limits } from '../../src/base/limits.js';
 import type { Run } from '../../src/engine/run.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { operationLines, play } from '../support/play.js';
@@ -63,6 +64,15 @@ describe('a relay that polls', () => {
     expect(publishedAt(run)).toEqual(
       fault === 'lost-reply' ? [nine, '2026-10-03 09:00:01+00'] : Array(2).fill('2026-10-03 09:00:01+00'),
     );
+  });
+
+  test("runs until idle after another participant's unknown outcome", async () => {
+    const steps = '  - run: r\n  - A: fetch\n    concludes: unknown\n  - run: {process: r, until: idle}';
+    const rest = 'groups: {g: {topic: t, reset: earliest}}\nactors: {A: {group: g}}';
+    const rows = limits.attemptsPerRecord + 2;
+    const run = await play(server, world(', batch: 1', steps, { rows, rest }));
+    expect(run.trace.filter(({ kind }) => kind === 'step-skipped')).toEqual([]);
+    expect(log(run)).toHaveLength(rows);
   });
 
   test('finds its session ended by the server, and polls in a new one', async () => {

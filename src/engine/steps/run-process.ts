@@ -44,7 +44,7 @@ export async function runUnits(process: Process, plan: FaultPlan): Promise<'busy
     // A unit hit by a fault shows neither that the process is idle nor that it is stuck.
     const hadFault = recorder.events.slice(from).some((event) => event.kind === 'operation' && event.fault !== null);
     if (end !== 'handled' && !(end === 'idle' && hadFault)) return unit > 0 ? 'busy' : 'idle';
-    const concluded = end === 'handled' ? recorder.lastConcluded : null;
+    const concluded = end === 'handled' ? recorder.lastConcluded.get(process.name) : undefined;
     const unresolved = concluded?.outcome === 'unknown' && !hadFault ? recordName(concluded.record) : '';
     attempts = unresolved !== '' && unresolved === stuckAt ? attempts + 1 : 1;
     stuckAt = unresolved;
