@@ -58,7 +58,10 @@ function defaultVariantOf({ variants, defaultVariant }: Program): ProgramVariant
   );
 }
 
-/** Merges all variants that `knobs` select, for example into `before-send+id-cursor`. */
+/**
+ * Merges all variants that `knobs` select, for example into `before-send+id-cursor`. The last one's `sends` applies as
+ * a whole, because an entry that it omits means the program's count, not an earlier variant's.
+ */
 function combineVariants(program: Program, knobs: KnobValues): ProgramVariant {
   const base = defaultVariantOf(program);
   const parts = program.variants.filter(
@@ -79,6 +82,5 @@ function combineVariants(program: Program, knobs: KnobValues): ProgramVariant {
     correct: parts.every(({ correct }) => correct),
     summary,
     knobs: Object.assign({}, ...parts.map((part) => part.knobs)),
-    sends: Object.assign({}, ...parts.map((part) => part.sends)),
   };
 }

@@ -40,6 +40,19 @@ describe('a variant and its knobs', () => {
     expect(variant.summary.en).toBe(`${onEnqueue?.summary.en}; ${xmin?.summary.en}`);
   });
 
+  test.each(['flag', 'id-cursor', 'timestamp-cursor', 'xmin', 'claim', 'cdc'])(
+    '%s sends the same operations in every combination',
+    (strategy) => {
+      const sendsWith = (knobs: KnobValues) => ({
+        ...relay.sends,
+        ...resolveVariant(relay, null, { strategy, ...knobs }).variant.sends,
+      });
+      for (const mark of ['after-ack', 'before-send', 'on-enqueue']) {
+        for (const id of ['row', 'publish']) expect(sendsWith({ mark, 'event-id': id })).toEqual(sendsWith({}));
+      }
+    },
+  );
+
   test('another variant takes the place of what makes the own one, and leaves the rest', () => {
     const other = switchVariant(relay, 'claim', { strategy: 'xmin', mark: 'before-send', batch: '7' });
     expect([other?.variant.name, other?.knobs]).toEqual(['claim', { ...initial, strategy: 'claim', batch: '7' }]);
