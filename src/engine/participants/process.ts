@@ -1,9 +1,10 @@
-import { present } from '../../base/assert.js';
+import { Bug, present } from '../../base/assert.js';
 import { yieldIfDue } from '../../base/event-loop.js';
-import type { Outcome } from '../../model/names.js';
+import { BUILT_IN_OPERATIONS, type Operation, type Outcome } from '../../model/names.js';
 import type { Database } from '../../postgres/ports.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { UnitEnd } from '../../programs/program.js';
+import { programOf } from '../../programs/registry.js';
 import type { ResolvedVariant } from '../../programs/resolve-variant.js';
 import type { GroupSpec, ProcessSpec } from '../../scenario/setup.js';
 import type { Until } from '../../scenario/steps/world/run.js';
@@ -129,6 +130,7 @@ export class Process extends Participant<ProcessLife> {
         life.consumer?.waitInPoll();
         return signal.end;
       }
+      assertDeclared(this.spec, signal.call);
       // Never pause twice before the same request.
       const wasPaused = life.pausedCall !== null;
       life.pausedCall = null;
@@ -191,6 +193,17 @@ export class Process extends Participant<ProcessLife> {
       reason: source === undefined && error instanceof Error ? error.message : null,
     });
   }
+}
+
+const builtInNames: ReadonlySet<Operation> = new Set(BUILT_IN_OPERATIONS);
+
+/** The SQL port cannot check this: the program would catch the Bug like any other error. */
+function assertDeclared(spec: ProcessSpec, { name }: ServerCall): void {
+  if (builtInNames.has(name) || Object.hasOwn(programOf(spec).statements, name)) return;
+  throw new Bug(
+    `program ${spec.program} sent the undeclared statement "${name}"; ` +
+      'add it to `statements` and `sends` in its program.ts',
+  );
 }
 
 /** Counts a request and returns whether to pause before it. */
