@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Bug } from '../../src/base/assert.js';
-import { loadSuiteEntries } from '../../src/cli/commands/test/suite-files.js';
+import { loadSuite } from '../../src/cli/commands/test/suite-files.js';
 import type { TestFlags } from '../../src/cli/commands/test/test-flags.js';
 import { exitCodeByStatus, runEntries } from '../../src/cli/commands/test/test-suite.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
@@ -13,7 +13,7 @@ test('a bug ends one case, is told with what a report of it needs, and comes to 
     throw new Bug('the world is upside down');
   };
   const flags: TestFlags = { repeat: 1, workers: 1 };
-  const entries = loadSuiteEntries(['two-events-901', 'history-first-refused'], flags, 'en');
+  const { entries } = loadSuite(['two-events-901', 'history-first-refused'], flags, 'en');
   const broken = { reset } as unknown as PgliteServer;
   const { signal } = new AbortController();
   const { results, notRun } = await runEntries(entries, flags, 'en', [broken], quiet, signal);

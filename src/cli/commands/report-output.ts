@@ -9,9 +9,10 @@ import type { ScenarioCommand, ScenarioFlags } from './scenario-command.js';
  */
 export async function withReportOutput(
   { file, flags, lang, engine }: ScenarioCommand<ScenarioFlags>,
+  inputs: readonly string[],
   write: (output: Output) => Promise<number>,
 ): Promise<number> {
-  const output = flags.out === undefined ? standardOutput(process.stdout) : fileOutput(flags.out, [file.path]);
+  const output = flags.out === undefined ? standardOutput(process.stdout) : fileOutput(flags.out, inputs);
   try {
     return await write(output);
   } catch (error) {

@@ -5,6 +5,7 @@ import { renderComparisonJson } from '../../../report/compare/json.js';
 import { renderComparison } from '../../../report/compare/text.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
+import { inputPathsOf } from '../../scenario-inputs.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
 import { displayOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
@@ -20,7 +21,7 @@ export async function compareVariants(
   const { file, flags, lang } = command;
   const loaded = await loadAndWarn(file, lang);
   const [left, right] = findVariantPair(loaded.scenario, names);
-  return withReportOutput(command, async (output) => {
+  return withReportOutput(command, inputPathsOf(loaded), async (output) => {
     const engine = await command.engine;
     const play = (variant: string) => playLoaded(loaded, engine.server, { variant });
     const runs = { left: await play(left.name), right: await play(right.name) };

@@ -20,6 +20,7 @@ import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
+import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
 import { displayOf } from '../../terminal/terminal.js';
@@ -31,22 +32,25 @@ import type { ExploreFlags } from './explore-flags.js';
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
   const { file, flags, lang } = command;
-  const base = baseToExplore(await loadAndWarn(file, lang), flags);
+  const loaded = await loadAndWarn(file, lang);
+  const base = baseToExplore(loaded, flags);
   const { crashes = 0, maxFaults } = flags;
   if (maxFaults !== undefined && crashes > maxFaults) throw new UsageError(words().tooManyCrashes(crashes, maxFaults));
   if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
     throw new UsageError(words().sameFile('--out', '--save'));
   }
-  return withReportOutput(command, (output) => exploreAndReport(command, base, output));
+  const inputs = inputPathsOf(loaded);
+  return withReportOutput(command, inputs, (output) => exploreAndReport(command, base, inputs, output));
 }
 
 async function exploreAndReport(
   command: ScenarioCommand<ExploreFlags>,
   base: BaseScenario,
+  inputs: readonly string[],
   output: Output,
 ): Promise<number> {
   const { file, flags, lang } = command;
-  const saveOutput = flags.save === undefined ? null : fileOutput(flags.save, [file.path]);
+  const saveOutput = flags.save === undefined ? null : fileOutput(flags.save, inputs);
   const signal = interruptSignal();
   try {
     const engine = await unlessAborted(command.engine, signal);

@@ -18,6 +18,7 @@ import { overallVerdict } from '../../../suite/play.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
+import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager, pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
@@ -47,7 +48,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   const { scenario } = loaded;
   checkVariant(scenario, flags.variant);
   const textOptions = textOptionsOf(scenario, flags, lang);
-  return withReportOutput(command, async (output) => {
+  return withReportOutput(command, inputPathsOf(loaded), async (output) => {
     const engine = await command.engine;
     const { server, about } = engine;
     const options = { target: file.target, variant: flags.variant ?? null, lang, server: about };
@@ -139,7 +140,7 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
 async function runQuiz({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
   const { scenario, lang } = loaded;
   const { answers, plain = false } = flags;
-  const file = answers === undefined ? null : fileOutput(answers);
+  const file = answers === undefined ? null : fileOutput(answers, inputPathsOf(loaded));
   try {
     const runs = await playLoaded(loaded, server, { variant: flags.variant });
     const { predict } = await import('./predict.js');

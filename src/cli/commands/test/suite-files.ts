@@ -1,4 +1,4 @@
-import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { isAbsolute, relative, resolve } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
@@ -11,9 +11,9 @@ import { LineIndex } from '../../../report/errors/line-index.js';
 import type { CaseResult, Finding } from '../../../report/reporters/result.js';
 import { blankUnsafe, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import type { Scenario } from '../../../scenario/scenario.js';
 import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
 import { caseOfVariant, declaredCases, type SuiteCase } from '../../../suite/cases.js';
+import { inputPathsOf } from '../../scenario-inputs.js';
 
 export interface SuiteFile {
   /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */
@@ -33,39 +33,45 @@ export type SuiteEntry = {
   | { readonly kind: 'invalid'; readonly result: CaseResult }
 );
 
+export interface Suite {
+  readonly entries: readonly SuiteEntry[];
+  /** The paths of all scenarios and their SQL files, including scenarios with no selected case. */
+  readonly inputs: readonly string[];
+}
+
 export interface CaseSelection {
   readonly variant?: string;
   readonly filter?: RegExp;
 }
 
 /** Loads the cases of the scenarios, in order. @throws UsageError if no case matches the variant and the filter. */
-export function loadSuiteEntries(
-  targets: readonly string[],
-  { variant, filter }: CaseSelection,
-  lang: Language,
-): SuiteEntry[] {
+export function loadSuite(targets: readonly string[], { variant, filter }: CaseSelection, lang: Language): Suite {
   const fileById = new Map<string, string>();
-  const all = targets.flatMap((each) => loadFileEntries(each, variant, fileById, lang));
+  const files = targets.map((each) => loadSuiteFile(each, variant, fileById, lang));
+  const all = files.flatMap(({ entries }) => entries);
   if (variant !== undefined && all.length === 0) throw new UsageError(words().noCaseOfVariant(visible(variant)));
   const chosen = all.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
   if (chosen.length === 0) throw new UsageError(words().noCaseFor(visible(filter?.source ?? '')));
-  return chosen;
+  return { entries: chosen, inputs: files.flatMap(({ inputs }) => inputs) };
 }
 
-function loadFileEntries(
+function loadSuiteFile(
   target: string,
   variant: string | undefined,
   fileById: Map<string, string>,
   lang: Language,
-): SuiteEntry[] {
+): Suite {
   let scenarioFile: ReturnType<typeof readScenario>;
   try {
     scenarioFile = readScenario(target);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return [
-      invalidEntry(displayPathOf(target), target, { code: 'unreadable', line: null, text: error.message, frame: [] }),
-    ];
+    return invalidFile(displayPathOf(target), target, {
+      code: 'unreadable',
+      line: null,
+      text: error.message,
+      frame: [],
+    });
   }
   const { path, name, text } = scenarioFile;
   const lineIndex = new LineIndex(normalizeSource(text));
@@ -82,35 +88,35 @@ function loadFileEntries(
           frame: spanFrame(lineIndex, diagnostic.span, limits.frameColumns),
         }),
       );
-    return [invalidEntry(file, path, ...findings)];
+    return invalidFile(file, path, ...findings);
   }
   const { scenario } = loaded;
   const other = fileById.get(scenario.id);
   if (other !== undefined) {
     const line = lineIndex.text.split('\n').findIndex((each) => /^["']?id\b/.test(each)) + 1 || 1;
     const text = wordings[lang].suite.sameId(scenario.id, other);
-    return [invalidEntry(file, path, { code: 'same-id', line, text, frame: frameOf(lineIndex, line) })];
+    return invalidFile(file, path, { code: 'same-id', line, text, frame: frameOf(lineIndex, line) });
   }
   fileById.set(scenario.id, file);
   const variantCase = variant === undefined ? null : caseOfVariant(scenario, variant);
   const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
   const source = { file, path, lineIndex };
-  const inputs = [path, ...sqlFilesOf(scenario).map((name) => join(dirname(path), name))];
-  return cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, inputs, source, suiteCase }));
-}
-
-function sqlFilesOf({ databases }: Scenario): string[] {
-  return databases.flatMap(({ schema }) => (schema.kind === 'custom' && schema.from !== null ? [schema.from] : []));
-}
-
-function invalidEntry(file: string, path: string, ...findings: Finding[]): SuiteEntry {
+  const inputs = inputPathsOf({ file: scenarioFile, scenario });
   return {
+    inputs,
+    entries: cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, inputs, source, suiteCase })),
+  };
+}
+
+function invalidFile(file: string, path: string, ...findings: Finding[]): Suite {
+  const entry: SuiteEntry = {
     kind: 'invalid',
     name: file,
     file,
     inputs: [path],
     result: { name: file, file, status: 'invalid', snapshot: null, findings },
   };
+  return { entries: [entry], inputs: entry.inputs };
 }
 
 /** A code frame of one numbered line. */

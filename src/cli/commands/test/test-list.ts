@@ -4,12 +4,12 @@ import { padEnd, widthOf } from '../../../report/text/layout.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';
-import { loadSuiteEntries } from './suite-files.js';
+import { loadSuite } from './suite-files.js';
 import type { TestFlags } from './test-flags.js';
 
 /** Lists the cases without running them; as JSON with `--reporter json`. Returns the exit code. */
 export async function listCases(targets: readonly string[], flags: TestFlags, lang: Language): Promise<number> {
-  const entries = await withoutSignalHandlers(() => loadSuiteEntries(targets, flags, lang));
+  const { entries } = await withoutSignalHandlers(() => loadSuite(targets, flags, lang));
   const output = standardOutput(process.stdout);
   if (flags.reporter?.some(({ reporter }) => reporter === 'json')) {
     output.write(

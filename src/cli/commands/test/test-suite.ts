@@ -16,7 +16,7 @@ import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../int
 import { isInCi } from '../../terminal/terminal.js';
 import { bugText } from '../../version.js';
 import { findObsoleteSnapshots, removeSnapshots, snapshotFileOf } from './snapshot-files.js';
-import { frameOf, loadSuiteEntries, type SuiteEntry } from './suite-files.js';
+import { frameOf, loadSuite, type SuiteEntry } from './suite-files.js';
 import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.js';
 import type { TestFlags } from './test-flags.js';
 
@@ -27,8 +27,8 @@ export async function runSuite(
   lang: Language,
   engines: readonly Promise<Engine>[],
 ): Promise<number> {
-  const entries = await withoutSignalHandlers(() => loadSuiteEntries(targets, flags, lang));
-  const outputs = openOutputs(entries, flags, lang);
+  const { entries, inputs } = await withoutSignalHandlers(() => loadSuite(targets, flags, lang));
+  const outputs = openOutputs(inputs, flags, lang);
   const signal = interruptSignal();
   try {
     const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
@@ -41,9 +41,8 @@ export async function runSuite(
   }
 }
 
-/** Opens the outputs of `--reporter`. @throws UsageError if a file is not writable. */
-export function openOutputs(entries: readonly SuiteEntry[], { reporter }: TestFlags, lang: Language): SuiteOutputs {
-  const inputs = entries.flatMap(({ inputs }) => inputs);
+/** Opens the outputs of `--reporter`. @throws UsageError if a file is not writable or is one of `inputs`. */
+export function openOutputs(inputs: readonly string[], { reporter }: TestFlags, lang: Language): SuiteOutputs {
   return openSuiteOutputs(reporter ?? [{ reporter: 'default', file: null }], inputs, lang);
 }
 

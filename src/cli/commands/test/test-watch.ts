@@ -9,7 +9,7 @@ import { worstStatus } from '../../../report/reporters/reporter.js';
 import { interruptSignal, withoutSignalHandlers } from '../../interrupt.js';
 import { expandTargets, globBaseOf, isYaml } from '../../scenario-paths.js';
 import { writeStderr } from '../../stderr.js';
-import { loadSuiteEntries, type SuiteEntry } from './suite-files.js';
+import { loadSuite, type Suite } from './suite-files.js';
 import type { TestFlags } from './test-flags.js';
 import { exitCodeByStatus, openOutputs, runEntries } from './test-suite.js';
 
@@ -41,9 +41,9 @@ export async function watchSuite(
   let notPassed = new Set<string>();
   try {
     for (let trigger: Trigger = 'all'; trigger !== 'quit'; trigger = await triggers.next()) {
-      const entries = await selectEntries(paths, flags, lang, trigger, notPassed);
+      const { entries, inputs } = await selectEntries(paths, flags, lang, trigger, notPassed);
       if (entries.length > 0) {
-        const outputs = openOutputs(entries, flags, lang);
+        const outputs = openOutputs(inputs, flags, lang);
         const stopSignal = AbortSignal.any([signal, triggers.quitSignal]);
         const runFlags = trigger === 'update' ? { ...flags, update: true } : flags;
         const { results } = await runEntries(entries, runFlags, lang, servers, outputs, stopSignal);
@@ -71,16 +71,18 @@ async function selectEntries(
   lang: Language,
   trigger: Exclude<Trigger, 'quit'>,
   notPassed: ReadonlySet<string>,
-): Promise<SuiteEntry[]> {
+): Promise<Suite> {
   try {
-    const entries = await withoutSignalHandlers(() => loadSuiteEntries(expandTargets(paths), flags, lang));
-    if (trigger === 'not-passed') return entries.filter(({ name }) => notPassed.has(name));
-    if (typeof trigger === 'string') return entries;
-    return entries.filter(({ inputs }) => inputs.some((path) => trigger.changed.has(resolve(path))));
+    const suite = await withoutSignalHandlers(() => loadSuite(expandTargets(paths), flags, lang));
+    const entries = suite.entries.filter(({ name, inputs }) => {
+      if (trigger === 'not-passed') return notPassed.has(name);
+      return typeof trigger === 'string' || inputs.some((path) => trigger.changed.has(resolve(path)));
+    });
+    return { ...suite, entries };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     writeStderr(`inbox-sim: ${error.message}\n`);
-    return [];
+    return { entries: [], inputs: [] };
   }
 }
 
