@@ -109,6 +109,8 @@ export function notesText(notes: readonly ErrorNote[], file: string, { failure }
 function frameLines(statement: FailedStatement | null): string[] {
   if (!statement) return [];
   const { text, position } = statement;
-  const [line = '', caret = ''] = statementFrame(text, position ?? 1, frameColumns - frameIndent.length);
+  // Without a position, show the first line that is not blank.
+  const sql = position === null ? text.replace(/^\s*\n/, '') : text;
+  const [line = '', caret = ''] = statementFrame(sql, position ?? 1, frameColumns - frameIndent.length);
   return (position === null ? [line] : [line, caret]).map((each) => frameIndent + each);
 }

@@ -5,7 +5,7 @@ import { blankUnsafe } from '../text/visible.js';
 /** The SQL line with the error, and a caret under it. `position` comes from PostgreSQL and counts characters from 1. */
 export function statementFrame(statement: string, position: number, columns: number): string[] {
   const offset = textOffset(statement, position);
-  const start = statement.lastIndexOf('\n', offset - 1) + 1;
+  const start = statement.slice(0, offset).lastIndexOf('\n') + 1;
   const end = statement.indexOf('\n', offset);
   // Tabs and invisible characters become spaces, to keep the caret aligned.
   const line = blankUnsafe(statement.slice(start, end < 0 ? statement.length : end));
