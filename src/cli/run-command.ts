@@ -30,7 +30,9 @@ export async function runCommand(args: readonly string[]): Promise<number> {
 
 /** Without a command, inbox-sim opens the menu. But `--lang ru --help` asks for the general help, not the menu's. */
 function withDefaultCommand(args: readonly string[]): readonly string[] {
-  const [first, language, ...rest] = args;
+  const [first, language, ...rest] = args[0]?.startsWith('--lang=')
+    ? ['--lang', args[0].slice('--lang='.length), ...args.slice(1)]
+    : args;
   const startsWithLanguage = first === '--lang' && LANGUAGES.some((known) => known === language);
   if (startsWithLanguage && (rest[0] === 'help' || rest.includes('--help') || rest.includes('-h'))) return rest;
   return first === undefined || ['--no-progress', '--plain', '--lang'].includes(first) ? ['menu', ...args] : args;

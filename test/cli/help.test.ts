@@ -29,6 +29,10 @@ describe('the language of help', () => {
   test.each([
     ['--lang ru', '--help'],
     ['--lang ru --help', '--help'],
+    ['--lang=ru', '--help'],
+    ['--lang=ru --help', '--help'],
+    ['--lang=ru help run', 'run --help'],
+    ['--lang=ru run --help', 'run --help'],
     ['-h --lang=ru', '--help'],
     ['help --lang ru', '--help'],
     ['help run --lang ru', 'run --help'],
