@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { LANGUAGES } from '../../src/model/text.js';
 import { bin, cli, ended, inFolder } from '../support/cli.js';
+import { SimulatedTerminal } from '../support/terminal.js';
 
 const make = (folder: string, ...args: string[]) => cli(['new', ...args], { cwd: folder });
 const schemaText = readFileSync(new URL('../../dist/scenario.schema.json', import.meta.url), 'utf8');
@@ -179,6 +180,17 @@ describe('on a terminal', () => {
         expect.stringContaining('interrupted; nothing was written'),
         [],
       ]);
+    });
+  });
+
+  test.each([
+    ['false', 'Scenario id'],
+    ['0', 'Scenario id'],
+    ['true', 'needs an id'],
+  ])('with CI=%s it prints "%s"', async (CI, expected) => {
+    await inFolder(async (cwd) => {
+      const terminal = new SimulatedTerminal(['new'], { cwd, env: { CI } });
+      expect(await terminal.shown(/Scenario id|needs an id/)).toContain(expected);
     });
   });
 

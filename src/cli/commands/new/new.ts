@@ -7,7 +7,7 @@ import { exitCodes } from '../../exit-codes.js';
 import { fileOutput, standardOutput } from '../../output.js';
 import { locateSchema, schemaFile } from '../../schema-location.js';
 import { writeStderr } from '../../stderr.js';
-import { languageOf } from '../../terminal/terminal.js';
+import { isInCi, languageOf } from '../../terminal/terminal.js';
 import { operationsTemplate } from './templates/operations.js';
 import { programTemplate } from './templates/program.js';
 import { TEMPLATES, type Template, type TemplateName } from './templates/template.js';
@@ -60,7 +60,8 @@ interface ScenarioChoice {
 async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<ScenarioChoice | null> {
   const { template } = flags;
   if (id !== undefined && template !== undefined) return { id, template };
-  const canPrompt = flags.input && process.stdin.isTTY === true && process.stdout.isTTY === true && !process.env.CI;
+  const canPrompt =
+    flags.input && process.stdin.isTTY === true && process.stdout.isTTY === true && !isInCi(process.env);
   if (canPrompt) {
     const { askForScenario } = await import('./new-prompts.js');
     return askForScenario(
