@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { inFolder } from '../support/cli.js';
@@ -69,5 +69,34 @@ test.each([
     await at.shown(watching);
     at.press(key);
     expect(await at.ended).toBe(1);
+  });
+});
+
+/** Touches the file until the case runs again, because the watcher may start after the first run has ended. */
+async function expectRerun(terminal: SimulatedTerminal, file: string | URL): Promise<void> {
+  await terminal.shown(watching);
+  const { length } = terminal.raw;
+  const touchAndRead = () => {
+    utimesSync(file, new Date(), new Date());
+    return terminal.raw.slice(length);
+  };
+  await expect.poll(touchAndRead, { interval: 500, timeout: 15_000 }).toContain('1 passed');
+  terminal.press('q');
+  await terminal.ended;
+}
+
+test('--watch works in a project under a hidden folder', async () => {
+  await inFolder(async (folder) => {
+    const cwd = join(folder, '.hidden', 'project');
+    mkdirSync(cwd, { recursive: true });
+    writeFileSync(join(cwd, 'a.yaml'), scenario('a', '"CREATE TABLE t(id int)"'));
+    await expectRerun(new SimulatedTerminal(['test', '.', '--watch'], { cwd }), join(cwd, 'a.yaml'));
+  });
+});
+
+test.each([[[]], [['duplicate-900']]])('--watch with the paths %j watches the lessons', async (paths) => {
+  await inFolder(async (cwd) => {
+    const terminal = new SimulatedTerminal(['test', ...paths, '--watch', '--filter', '^duplicate-900$'], { cwd });
+    await expectRerun(terminal, new URL('../../scenarios/duplicate-900.yaml', import.meta.url));
   });
 });

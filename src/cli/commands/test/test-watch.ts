@@ -1,6 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve, sep } from 'node:path';
 import { watch } from 'chokidar';
+import { platform } from '#platform';
+import { catalogue } from '../../../app/catalogue.js';
 import type { Engine } from '../../../app/engine.js';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
@@ -88,11 +90,18 @@ async function selectEntries(
 
 /** Watching whole folders also catches new scenarios and SQL files. */
 function foldersToWatch(paths: readonly string[]): string[] {
-  const folders = paths.map((path) => {
-    if (!existsSync(path)) return globBaseOf(path);
+  const lessons = catalogue().map(({ id }) => id);
+  const folders = (paths.length === 0 ? lessons : paths).map((path) => {
+    if (!existsSync(path)) return lessons.includes(path) ? platform.files.packagePath('scenarios') : globBaseOf(path);
     return statSync(path).isDirectory() ? path : dirname(path);
   });
   return [...new Set(folders.map((path) => resolve(path)))];
+}
+
+/** False for a path outside `folder`, and for hidden names and `node_modules` below it. */
+function isWatchedIn(folder: string, path: string): boolean {
+  const names = relative(folder, path).split(sep);
+  return names.every((name) => !name.startsWith('.') && name !== 'node_modules');
 }
 
 /** Collects keypresses and file changes. Those that arrive during a run wait until it ends. */
@@ -107,7 +116,7 @@ class TriggerQueue {
   constructor(folders: readonly string[]) {
     this.#watcher = watch([...folders], {
       ignoreInitial: true,
-      ignored: (path) => /[/\\](?:node_modules|\.[^/\\]+)(?:[/\\]|$)/.test(path),
+      ignored: (path) => !folders.some((folder) => isWatchedIn(folder, path)),
     });
     this.#watcher.on('all', (_, path) => {
       if (!isYaml(path) && !/\.sql$/i.test(path)) return;
