@@ -1,6 +1,7 @@
 import { ACTOR_STEPS, type ActorStep, WORLD_STEPS, type WorldStep } from '../../../model/names.js';
 import { guestName } from '../../../scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { actorWord } from '../../../scenario/steps/registry.js';
 import { findOperation, splitModifiers } from './typed-modifiers.js';
 
 export type Verb = WorldStep | ActorStep;
@@ -49,6 +50,7 @@ export const processVerbs: readonly Verb[] = [
   'recreate-slot',
 ];
 const consumerVerbs: readonly Verb[] = ['fetch', 'commit-offset', 'seek', 'join', 'leave'];
+const bareVerbs: readonly Verb[] = ACTOR_STEPS.filter((word) => actorWord(word).canStandAlone);
 
 /**
  * Translates a typed line, `[actor] verb [object][, modifiers]` or SQL, into a step. The scenario grammar validates the
@@ -72,7 +74,7 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   if (WORLD_STEPS.some((each) => each === verb))
     return step(worldStepYaml(verb, `${actor ?? ''} ${object}`.trim(), scenario));
   const name = actor ?? (consumerVerbs.includes(verb) ? guestName : 'publisher');
-  if (object === '' && ['fetch', 'join', 'leave'].includes(verb)) return step(`${name}: ${verb}`);
+  if (object === '' && bareVerbs.includes(verb)) return step(`${name}: ${verb}`);
   return step(`${name}: { ${verb}: ${operandYaml(verb, object, scenario, partitionOf(name))} }`);
 }
 
