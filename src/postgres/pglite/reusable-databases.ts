@@ -37,7 +37,8 @@ export class ReusableDatabases {
   /** Keeps the reusable databases. Returns the SQL that empties them and drops the others. */
   recycle(databases: ReadonlyMap<string, DatabaseState>): string[] {
     const all = [...databases];
-    const dropped = all.filter(([, { reusable }]) => !reusable).map(([name]) => name);
+    // If the scenario ran no statement, the kept databases that it did not take still exist.
+    const dropped = [...this.#databases, ...all.filter(([, { reusable }]) => !reusable)].map(([name]) => name);
     this.#databases = all.filter(([, { reusable }]) => reusable);
     return [...this.#truncateSql(), ...(dropped.length === 0 ? [] : [dropSchemasSql(dropped)])];
   }

@@ -179,6 +179,16 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
       ]);
     });
 
+    it('removes a database that the next scenario leaves out, even if that runs no statement', async () => {
+      for (const names of [['a', 'b'], ['a'], ['a', 'b']]) {
+        for (const name of names) {
+          const { initial } = await server().createDatabase(name, 'CREATE TABLE t(a int)');
+          expect(initial).toEqual([{ table: 't', columns: ['a'], rows: [] }]);
+        }
+        await server().reset();
+      }
+    });
+
     it('may be asked of a server that is empty', async () => {
       await server().reset();
       await server().reset();
