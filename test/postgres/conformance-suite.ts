@@ -2,6 +2,7 @@ import { afterAll, afterEach, beforeAll, describe } from 'vitest';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { describeChanges } from './conformance/changes.js';
 import { describeClock } from './conformance/clock.js';
+import { describeColumnNames } from './conformance/column-names.js';
 import { describeDatabases } from './conformance/databases.js';
 import { describeDefinitions } from './conformance/definitions.js';
 import { describeFacts } from './conformance/facts.js';
@@ -46,7 +47,7 @@ export type ServerOf = () => DatabaseServer;
 /** All that every engine has to answer, whoever runs PostgreSQL underneath. */
 const parts: readonly Part[] = [
   ...[describeTransactions, describeChanges, describeValues, describeClock, describeSessions, describeDatabases],
-  ...[describeDefinitions, describeOwnership, describeTableKinds, describeSaving, describeReset],
+  ...[describeDefinitions, describeOwnership, describeTableKinds, describeColumnNames, describeSaving, describeReset],
   ...[
     describeOpenTransactions,
     describeWaiting,

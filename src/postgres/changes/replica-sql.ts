@@ -6,7 +6,7 @@ import type { Row, SqlValue } from '../../model/sql.js';
 import { identifier, literal } from '../sql/quote.js';
 import { walPositionFunctions } from '../sql/unrepeatable.js';
 import { firstPosition } from './commit-log.js';
-import { parseRowText } from './row-text.js';
+import { parseRowText, rowTextSql } from './row-text.js';
 
 interface ReplicaTable {
   readonly target: string;
@@ -118,7 +118,7 @@ function rowCondition(table: ReplicaTable, text: string): string {
   const byKey = table.key.map((column) => `"!".${identifier(column)} = ${constant(valueIn(table, row, column))}`);
   if (byKey.length > 0) return byKey.join(' AND ');
   return `("!".tableoid, "!".ctid) = (SELECT "?".tableoid, "?".ctid FROM ${table.source} "?"
-    WHERE "?"::text = ${literal(text)} LIMIT 1)`;
+    WHERE ${rowTextSql('"?"')} = ${literal(text)} LIMIT 1)`;
 }
 
 function valueIn(table: ReplicaTable, row: Row, column: string): SqlValue {

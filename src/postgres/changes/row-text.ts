@@ -1,6 +1,11 @@
 import { Bug } from '../../base/assert.js';
 import type { SqlValue } from '../../model/sql.js';
 
+/** The SQL for a row of the table `alias` as text. Without `.*`, a column of that name would be read instead. */
+export function rowTextSql(alias: string): string {
+  return `(${alias}.*)::text`;
+}
+
 /**
  * Reads PostgreSQL's text form of a row, `(a,"b ""c""",,"")`: an empty field is null, an empty string is `""`
  * (PostgreSQL documentation, "Composite Type Input and Output Syntax").

@@ -45,7 +45,10 @@ export function newDatabaseState(definition: string, roles: DatabaseRoles, readO
   };
 }
 
-/** Rows are sorted by value, or by their text if a column type, such as json, has no ordering. */
+/**
+ * Rows are sorted by value, or by their text if a column type, such as json, has no ordering. A column named `t`
+ * shadows the alias and becomes the only sort key. That must stay, because snapshots store the order.
+ */
 export function readTables(backend: Backend, tables: readonly Table[]): TypedTable[] {
   if (tables.length === 0) return [];
   const all = tables.map(({ source }) => `SELECT * FROM ${source} t`);

@@ -1,4 +1,5 @@
 import { present } from '../../base/assert.js';
+import { rowTextSql } from '../changes/row-text.js';
 import type { SavedState } from '../ports.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { Table } from '../table.js';
@@ -39,7 +40,7 @@ export class SavedRows {
     );
     const names = [...[...this.databases.keys()].flatMap((database) => this.#sequencesOf(database)), 'inbox_sim.uuid'];
     const results = this.backend.runInternalBatch([
-      ...tables.map(({ source }) => `SELECT t::text FROM ${source} t`),
+      ...tables.map(({ source }) => `SELECT ${rowTextSql('t')} FROM ${source} t`),
       ...names.map((name) => `SELECT last_value, is_called FROM ${name}`),
     ]);
     for (const database of this.databases.keys()) {

@@ -16,7 +16,10 @@ export class TableLocked extends Error {
   override readonly name = 'TableLocked';
 }
 
-/** The fallback if a column type, such as json, has no ordering. */
+/**
+ * The fallback if a column type, such as json, has no ordering. A column named `t` shadows the alias and becomes the
+ * only sort key. That must stay, because snapshots store the order.
+ */
 const orderByText = 'ORDER BY t::text COLLATE "C"';
 
 /** Returns the tables of `schema` in creation order, after attaching the capture triggers of the schema `shared`. */

@@ -1,11 +1,9 @@
 import { present } from '../../base/assert.js';
 import type { Row, SqlValue } from '../../model/sql.js';
-import { parseRowText } from '../changes/row-text.js';
+import { parseRowText, rowTextSql } from '../changes/row-text.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { DatabaseFacts, TableFacts } from './table-facts.js';
 import type { RowLock, SavepointLevel } from './transaction-image.js';
-
-// The aliases "!" and "?" are chosen not to clash with the name of a column.
 
 /** A statement that restores rows or row locks of a parked transaction. */
 export interface RestoreStatement {
@@ -72,7 +70,7 @@ function rowCondition(table: TableFacts, text: string): string {
       table,
       table.key.map((column) => valueIn(table, row, column)),
     );
-  return `"!".ctid = (SELECT "?".ctid FROM ${table.source} "?" WHERE "?"::text = ${literal(text)}
+  return `"!".ctid = (SELECT "?".ctid FROM ${table.source} "?" WHERE ${rowTextSql('"?"')} = ${literal(text)}
     LIMIT 1 FOR UPDATE SKIP LOCKED)`;
 }
 

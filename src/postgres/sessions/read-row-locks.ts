@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { Row, SqlValue } from '../../model/sql.js';
-import { parseRowText } from '../changes/row-text.js';
+import { parseRowText, rowTextSql } from '../changes/row-text.js';
 import type { Backend } from '../pglite/backend.js';
 import { literal } from '../sql/quote.js';
 import type { OpenTransaction } from './open-transaction.js';
@@ -26,7 +26,9 @@ export function readRowLocks(
   if (tables.length === 0) return [];
   const condition = transaction.locksRows ? 'true' : `"!".xmax <> '0'::pg_catalog.xid`;
   const found = backend.script(
-    tables.map(({ source }) => `SELECT "!".ctid, "!"::text FROM ${source} "!" WHERE ${condition}`).join('; '),
+    tables
+      .map(({ source }) => `SELECT "!".ctid, ${rowTextSql('"!"')} FROM ${source} "!" WHERE ${condition}`)
+      .join('; '),
   ).results;
   return tables.flatMap((table, index) => {
     const { rows } = present(found[index], 'rows');
