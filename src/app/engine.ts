@@ -15,7 +15,7 @@ export interface EngineOptions extends LimitOptions {
 }
 
 /** The PostgreSQL that scenarios are played on: PGlite or a server. */
-export interface Engine {
+export interface PostgresEngine {
   readonly server: DatabaseServer;
   /** A server's name and version, such as `PostgreSQL 18.4`; null for PGlite. */
   readonly about: string | null;
@@ -32,7 +32,7 @@ const pgliteServers: PgliteServer[] = [];
  * Workers that play at the same time need different `worker` numbers.
  * @throws UsageError if the server cannot be used.
  */
-export function openEngine(options: EngineOptions, worker = 0): Promise<Engine> {
+export function openEngine(options: EngineOptions, worker = 0): Promise<PostgresEngine> {
   const limits = toEngineLimits(options);
   return options.postgres === undefined ? openPglite(limits, worker) : connect(options.postgres, limits);
 }
@@ -42,7 +42,7 @@ export function startPglite(limits: Partial<EngineLimits>): PgliteServer {
   return new PgliteServer({ host: platform.host, limits });
 }
 
-async function openPglite(limits: Partial<EngineLimits>, worker: number): Promise<Engine> {
+async function openPglite(limits: Partial<EngineLimits>, worker: number): Promise<PostgresEngine> {
   pgliteServers[worker] ??= startPglite(limits);
   const server = pgliteServers[worker];
   server.setLimits(limits);
@@ -50,7 +50,7 @@ async function openPglite(limits: Partial<EngineLimits>, worker: number): Promis
   return { server, about: null, warning, close: async () => {} };
 }
 
-async function connect(url: string, limits: Partial<EngineLimits>): Promise<Engine> {
+async function connect(url: string, limits: Partial<EngineLimits>): Promise<PostgresEngine> {
   // Loaded on demand: the `pg` package runs only on Node.
   const { openPostgres } = await import('../postgres/server/open-postgres.js');
   try {

@@ -34,7 +34,7 @@ export function toEngineLimits(options: LimitOptions): Partial<EngineLimits> {
   };
 }
 
-/** For exploring and playing by hand, which end by a budget or when the user quits. */
+/** Raises the timeout to 24 hours. `explore` has its own budget, and an interactive run ends when the user quits. */
 export function withoutScenarioTimeout<T extends LimitOptions>(options: T): T {
   return { ...options, scenarioTimeout: maxMilliseconds };
 }

@@ -14,7 +14,7 @@ export interface ScenarioFile {
   /** What the user typed: an id or a path. */
   readonly target: string;
   readonly path: string;
-  /** The name for messages: the path, for a lesson relative to the package. */
+  /** The path that messages show. A lesson's path is relative to the package. */
   readonly name: string;
   readonly text: string;
 }
@@ -56,7 +56,7 @@ function readText(path: string, name: string): string {
   return text;
 }
 
-/** A reader for the SQL files that a scenario names. It refuses paths and symlinks that leave the scenario's folder. */
+/** Returns a function that reads a scenario's SQL files. It refuses paths and symlinks out of the scenario's folder. */
 export function filesBeside(scenarioPath: string): ReadFile {
   return (name) => {
     try {

@@ -1,10 +1,10 @@
-/** The limits of the program. Each is a maximum unless it says otherwise. */
+/** The limits of inbox-sim. Each is a maximum unless it says otherwise. */
 export const limits = {
   /** Checked before the file is read. */
   scenarioBytes: 2 * 1024 * 1024,
   /** Checked before the YAML tree is built: the parser is recursive, and deep nesting could crash the process. */
   scenarioDepthLevels: 100,
-  /** Errors collected per scenario, and as many warnings. More than that usually share one cause. */
+  /** Per scenario, counted separately for errors and warnings. So many errors usually have one cause. */
   diagnostics: 500,
   /** Summed over all branches; shared steps count once per branch. */
   steps: 100_000,

@@ -1,10 +1,10 @@
-import { type Engine, type EngineOptions, openEngine } from '../app/engine.js';
+import { type EngineOptions, openEngine, type PostgresEngine } from '../app/engine.js';
 import { onInterrupt } from './interrupt.js';
 import { writeStderr } from './stderr.js';
 import { postponeOptimisation } from './wasm-tiering.js';
 
 /** Runs {@link openEngine} in the background, prints its warning, and cleans up a server on Ctrl-C. */
-export function startEngine(flags: EngineOptions, worker = 0): Promise<Engine> {
+export function startEngine(flags: EngineOptions, worker = 0): Promise<PostgresEngine> {
   if (flags.postgres === undefined) postponeOptimisation();
   const starting = openEngine(flags, worker).then((engine) => {
     if (engine.warning !== null) writeStderr(`${engine.warning}\n`);

@@ -1,6 +1,6 @@
 // The entry point of the model checker. `free-run` plays a scenario one move at a time, `search` builds the state graph
-// from those moves, `reply-cache` saves most queries to PostgreSQL, and `counterexample` turns a violating path into a
-// short scenario.
+// from those moves, `reply-cache` answers most queries without PostgreSQL, and `counterexample` turns a violating path
+// into a short scenario.
 
 import { limits } from '../base/limits.js';
 import type { Chooser } from '../choices/chooser.js';

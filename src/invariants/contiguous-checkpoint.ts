@@ -29,7 +29,7 @@ type Code = keyof typeof texts.evidence;
 
 /** One consumer's progress in one partition. */
 interface Prefix {
-  /** All records from the consumer's starting offset to just before this one are resolved. */
+  /** The next offset to check. All records from the consumer's starting offset up to `next - 1` are resolved. */
   next: number;
   /** Offsets with an `unknown` outcome since the consumer started. A seek past them does not resolve them. */
   readonly unknown: Record<number, true>;

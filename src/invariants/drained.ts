@@ -55,6 +55,7 @@ interface FailedAttempt {
 }
 
 export interface State {
+  /** True once the drain has begun, even if work remains. */
   drained: boolean;
   /** Records that a group has resolved, by group and record. */
   readonly resolved: Record<string, true>;

@@ -12,7 +12,7 @@ export interface ItemVersions {
   readonly written: Record<string, ItemWrite[]>;
   /** The version written, by operation id. A delayed operation appears in the trace more than once. */
   readonly byOperation: Record<string, number>;
-  /** By item: the values in its rows, across all tables, at the time of its first write. They stand for version 0. */
+  /** Version 0 of each item: the values of all rows that contained the item when it was first written. */
   readonly initialValues: Record<string, readonly SqlValue[]>;
   /** Items that have had a row deleted since their latest version. */
   readonly removed: Record<string, true>;
@@ -49,7 +49,7 @@ export function trackWrites(versions: ItemVersions, event: TraceEvent, world: Wo
   return itemWrites.length;
 }
 
-/** Operations on items depend on the rows, because the first write of an item copies the values in its rows. */
+/** Returns `rows` for an operation on an item, because `trackWrites` reads the tables to fill `initialValues`. */
 export function interestInItems(event: TraceEvent): Interest {
   if (event.kind === 'operation') return event.reads || event.writes ? 'rows' : 'event';
   return event.kind === 'process' || event.kind === 'rows-committed' ? 'event' : 'nothing';

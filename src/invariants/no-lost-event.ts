@@ -42,7 +42,7 @@ interface SourceRow {
   /** The step that last wrote or deleted the row. */
   readonly step: number;
   readonly exists: boolean;
-  /** Whether "not pending" means "published". True if the row is deleted or its table has `pendingColumns`. */
+  /** True if the row is deleted or its table has `pendingColumns`. A loss is then reported as `lost-before-publish`. */
   readonly canCountAsPublished: boolean;
 }
 

@@ -141,6 +141,7 @@ export interface WarningArgs {
   readonly 'fault-never-fires': {
     readonly operation: Operation;
     readonly fault: FaultKind;
+    /** `once` and `unit`: the step, or one unit of work, sends the operation fewer than `occurrence` times. */
     readonly why: 'once' | 'unit' | 'variant' | 'pause' | 'dead';
     readonly occurrence: number;
     /** The participant that sends the operation. */

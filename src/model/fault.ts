@@ -9,8 +9,8 @@ export type Arrival =
 /**
  * A failure of one operation, somewhere between sending the request and receiving the reply.
  *
- * A lost request or reply also ends the session. `noticed` says when the server detects that (default: at once). With
- * `connection: kept`, the client only stops waiting for the reply to its COMMIT, and the session stays open.
+ * A lost SQL request or reply also ends the session. `noticed` says when PostgreSQL detects that (default: at once).
+ * With `connection: kept`, the client only stops waiting for the reply to its COMMIT, and the session stays open.
  */
 export type Fault =
   | { readonly kind: 'crash-before' | 'crash-after' }

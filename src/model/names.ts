@@ -86,7 +86,7 @@ export const RESET_POLICIES = ['earliest', 'latest', 'none'] as const;
 export type ResetPolicy = (typeof RESET_POLICIES)[number] | `by_duration:${string}`;
 
 export const OUTCOMES = ['applied', 'already-applied', 'unknown'] as const;
-/** The consumer's verdict on handling one record. */
+/** A consumer's conclusion about one record. */
 export type Outcome = (typeof OUTCOMES)[number];
 
 export const INVARIANTS = [

@@ -1,7 +1,7 @@
 import type { Host } from '../base/host.js';
 
 /**
- * Everything that the code below `src/cli` needs from the JavaScript runtime. That code imports `platform` from
+ * Everything that code outside `src/cli` needs from the JavaScript runtime. That code imports `platform` from
  * `#platform`, which `imports` in package.json maps to the Node implementation. To build for another runtime, such as a
  * browser, implement this interface and map `#platform` to it. A browser's worker must also route
  * `WebAssembly.instantiateStreaming` through `WebAssembly.instantiate`, which is the hook for detecting lock waits.

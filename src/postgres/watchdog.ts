@@ -13,7 +13,7 @@ const pollMilliseconds = 25;
  */
 const freeMilliseconds = 5;
 
-/** A statement that uses no CPU is stopped too, but only after this many times the limit. */
+/** A statement that uses no CPU is stopped too, but only when its wall-clock time exceeds limit * this factor. */
 const waitingFactor = 10;
 
 /** Wall-clock time and the CPU time of the process, in milliseconds. */

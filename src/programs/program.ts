@@ -6,8 +6,8 @@ import type { Ports } from './ports.js';
 import type { SchemaAddition, SchemaDefinition } from './schemas.js';
 
 /**
- * The ports that a program can declare. They decide which keys its processes have in a scenario: `database`, `group`
- * with the consumer settings, `topic` with the producer settings. The other ports add no keys.
+ * The ports that a program can declare. Three of them add YAML keys to its processes: `database` adds `database`,
+ * `consumer` adds `group` and the consumer settings, and `producer` adds `topic` and the producer settings.
  */
 export type PortName = 'database' | 'consumer' | 'producer' | 'requests' | 'changes' | 'effects';
 
@@ -38,9 +38,9 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   readonly name: string;
   readonly correct: boolean;
   readonly summary: LocalText;
-  /** The invariants about its own behaviour that the variant opts in to, such as `repository-contract`. */
+  /** The opt-in invariants that this variant promises to keep, such as `repository-contract`. */
   readonly claims: readonly InvariantName[];
-  /** Invariants that no program doing this job can keep under every fault. */
+  /** Invariants that even a correct variant cannot guarantee, such as `effect-once` for billing. */
   readonly exemptFrom?: readonly InvariantName[];
   /** The knob values that select this variant. Absent for the default and for variants that differ in code. */
   readonly knobs?: KnobValues;

@@ -93,7 +93,7 @@ export interface ParticipantInfo {
   readonly database: string | null;
   /** The manually assigned partitions; null for a group member, empty if the participant does not consume. */
   readonly partitions: readonly number[] | null;
-  /** Invariants about the process itself that its variant claims to satisfy, such as the repository contract. */
+  /** The opt-in invariants that the process's variant promises to keep, such as the repository contract. */
   readonly claims: readonly InvariantName[];
 }
 
@@ -108,7 +108,7 @@ export interface WorldBegan {
 
 export interface StepBegan {
   readonly kind: 'step-began';
-  /** Counts from 1. Late arrivals and the drain follow the scenario's steps and count as the last step. */
+  /** Counts from 1. Late arrivals and the drain follow the scenario's steps as one extra step. */
   readonly step: number;
   /** The line in the scenario file; null for late arrivals and the drain. */
   readonly line: number | null;
@@ -182,7 +182,7 @@ export type OperationResult =
   | { readonly kind: 'records'; readonly records: readonly RecordRef[] }
   | { readonly kind: 'offset'; readonly topic: string; readonly partition: number; readonly offset: number }
   | { readonly kind: 'effect' }
-  /** `position` is that of the last transaction; null if there were no transactions. */
+  /** A read from a replication slot. `position` is the last transaction's log position; null if none was read. */
   | { readonly kind: 'changes'; readonly transactions: number; readonly position: number | null }
   | { readonly kind: 'position'; readonly position: number }
   | { readonly kind: 'membership'; readonly group: string };

@@ -31,7 +31,7 @@ export interface StepSkipped {
   readonly subject: string;
   /** The step that started the skipped work, if a late reply resumed that work during another step. */
   readonly of?: { readonly step: number; readonly line: number };
-  /** If an expression has no value, describes the value stored under its name. */
+  /** For `no-value`: the shape of the saved result that the expression tried to read from. */
   readonly holds?: ValueShape;
 }
 

@@ -21,7 +21,7 @@ export class WorldState {
   /** The latest state of each group that has or had members. */
   readonly memberships = new Map<string, GroupChanged>();
   readonly replicas = new Map<string, ReplicaInfo>();
-  /** The number of commits that each replica has replayed or its primary has made. The setup counts as commit 1. */
+  /** By database: the commits that a primary has made, or a replica has replayed. The setup counts as commit 1. */
   readonly commitCounts = new Map<string, number>();
   /** The calls to outside systems, in order. */
   readonly ledger: (EffectDone & { readonly step: number })[] = [];

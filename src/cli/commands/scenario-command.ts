@@ -1,4 +1,4 @@
-import type { Engine, EngineOptions } from '../../app/engine.js';
+import type { EngineOptions, PostgresEngine } from '../../app/engine.js';
 import { readScenario, type ScenarioFile } from '../../app/scenario-files.js';
 import type { Language } from '../../model/text.js';
 import { startEngine } from '../engine.js';
@@ -14,7 +14,7 @@ export interface ScenarioCommand<Flags extends ScenarioFlags> {
   readonly file: ScenarioFile;
   readonly flags: Flags;
   readonly lang: Language;
-  readonly engine: Promise<Engine>;
+  readonly engine: Promise<PostgresEngine>;
 }
 
 /** Reads the file and starts PostgreSQL, which takes longest. Call this before importing the rest of the command. */

@@ -137,7 +137,7 @@ export class Connection {
     this.lockWaits.addWaiter(this);
   }
 
-  /** Records the result of the blocked statement. Returns the continuation of its sender. */
+  /** Records the result of the blocked statement. Returns a function that resumes the statement's sender. */
   release(resumed: ResumedStatement): () => Promise<void> {
     const backend = present(this.#backend, `backend of ${this.session.name}`);
     const { statement, onRelease } = present(backend.blocked, `blocked statement of ${this.session.name}`);

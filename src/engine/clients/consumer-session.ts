@@ -51,7 +51,7 @@ export class ConsumerSession {
     this.subscribe((now) => (this.spec.partitions ? this.client.poll(now) : this.client.pollAndWait(now)));
   }
 
-  /** @throws KafkaRefusal The consumer then stays inactive until the next fetch. */
+  /** @throws KafkaRefusal if the client's poll fails. The consumer then stays inactive until the next fetch. */
   poll(): void {
     this.#hasFailed = true;
     this.client.poll(this.world.now());

@@ -61,7 +61,7 @@ function namedColumns(row: ExpectedRow): string[] {
   return isList(row) ? [] : Object.keys(row).sort();
 }
 
-/** Prints only the fields that each expected record names. Surplus records show the fields that any of them names. */
+/** Prints only the fields that each expected record names. Extra records show the fields of all expected ones. */
 export function printRecords(
   expected: readonly ExpectedRecord[],
   found: readonly Required<ExpectedRecord>[],

@@ -136,7 +136,7 @@ function toStep({
   firstPartition,
   label,
 }: Turn): ScheduledStep {
-  // When a step resumes a unit of work, `until` does not count the operation that it was paused before.
+  // When a step resumes a paused unit of work, `until` does not count the step's first operation.
   const earlier = (resumesUnit ? operations.slice(1) : operations).filter((name) => name === next).length;
   return {
     run: process,

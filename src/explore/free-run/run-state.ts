@@ -12,13 +12,13 @@ export interface SharedState {
   readonly endOffsets: Readonly<Record<string, number>>;
   /** The senders of requests in flight, in sending order. */
   readonly senders: readonly string[];
-  /** Whether a request in flight or a replication slot belongs to one participant, so that names matter. */
+  /** True if participants are not interchangeable, because one owns a request in flight or a replication slot. */
   readonly dependsOnNames: boolean;
 }
 
 export interface ParticipantSessions {
   readonly name: string;
-  /** Session names, not keys. */
+  /** Plain session names, not the keys that `sessionKey` builds. */
   readonly sessions: readonly string[];
 }
 

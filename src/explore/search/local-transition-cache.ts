@@ -13,7 +13,7 @@ export interface LocalTransition {
   readonly shared: GlobalState['shared'] | null;
   /** Whether idle processes should look for work again. */
   readonly wakesIdle: boolean;
-  /** For each invariant, the data that it records from this move. */
+  /** For each invariant, which inputs it reads to process this move. */
   readonly interests: readonly Interest[];
 }
 
@@ -28,10 +28,11 @@ export type LookupResult =
   | { readonly kind: 'refused'; readonly reason: EngineRefusal['reason'] }
   | { readonly kind: 'miss' };
 
-/** A query that names its session by index among the participant's sessions, so that others can reuse it. */
+/** A query that names its session by index among the participant's sessions, so any participant can reuse it. */
 interface RelativeQuery {
   readonly body: Omit<Query, 'session'>;
   readonly sessionIndex: number;
+  /** Tells apart sessions that are open under the same name; see `sessionKey`. */
   readonly number: number;
 }
 

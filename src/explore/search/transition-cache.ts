@@ -17,7 +17,7 @@ export interface PlayedMove {
   readonly isDatabaseOnly: boolean;
   /** Whether idle processes should look for work again. */
   readonly wakesIdle: boolean;
-  /** For each invariant, the data that it records from this move. */
+  /** For each invariant, which inputs it reads to process this move. */
   readonly interests: readonly Interest[];
   /** The queries sent; null if a reply depended on more than the server's state id. */
   readonly queries: readonly Query[] | null;
@@ -158,7 +158,7 @@ export class TransitionCache {
     return invariants;
   }
 
-  /** The transition's key for invariant `index`, with the rows or logs that it reads. Null if it ignores the move. */
+  /** A cache key: the transition plus the rows or logs that invariant `index` reads. Null if it reads nothing. */
   #invariantKey(
     { id, interests }: LocalTransition,
     index: number,

@@ -83,7 +83,7 @@ export function insertBefore(
   const count = (operation: Operation) => done.filter((name) => name === operation).length;
   const isDone = ({ operation, occurrence }: OperationOccurrence) => occurrence <= count(operation);
   const { run, until, faults = [] } = step;
-  // When a step resumes a unit of work, `until` does not count the operation that it was paused before.
+  // When a step resumes a paused unit of work, `until` does not count the step's first operation.
   const seen = (operation: Operation) => count(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
   const pause = { operation: next.operation, occurrence: seen(next.operation) + 1 };
   const remaining = until && until.occurrence - seen(until.operation) - (until.operation === next.operation ? 1 : 0);

@@ -45,7 +45,8 @@ export class Rebalancer {
     member.metadata = metadata;
     member.lastSeen = now;
     member.awaitingJoin = respond;
-    // With unchanged metadata, only the leader of a Stable group starts a rebalance: it may have seen new partitions.
+    // A member with unchanged metadata gets its last reply again. The leader of a Stable group starts a rebalance
+    // instead, because it may have seen new partitions.
     const canRepeatReply =
       group.state === 'CompletingRebalance' || (group.state === 'Stable' && group.leader !== member.memberId);
     if (canRepeatReply && !metadataChanged) this.#acceptJoin(group, member, false, now);

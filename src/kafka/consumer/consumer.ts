@@ -255,7 +255,7 @@ export class Consumer implements BackgroundClient {
     this.#autoCommit.catchUp(now);
   }
 
-  /** False during a rebalance and outside the group, when there are no partitions to look up or commit. */
+  /** Whether the consumer waits in poll and can work there: it is not frozen, rebalancing or out of its group. */
   #isActiveInPoll(): boolean {
     return this.#waitingInPoll && this.#state === 'alive' && this.#inGroup();
   }

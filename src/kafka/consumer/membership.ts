@@ -88,7 +88,8 @@ export class Membership {
   }
 
   /**
-   * Even an error about an older generation ends the membership, except while joining (`OffsetCommitResponseHandler`).
+   * UNKNOWN_MEMBER_ID and ILLEGAL_GENERATION end the membership, unless the commit was sent with an older identity and
+   * the client is already rejoining (`OffsetCommitResponseHandler`).
    * @returns the exception if it depends on the client's state, or null if the usual one for `code` applies.
    */
   handleCommitError(code: string, sender: MemberIdentity): string | null {
@@ -124,7 +125,7 @@ export class Membership {
     this.#waitingInPoll = true;
   }
 
-  /** When the client next needs a tick. A heartbeat needs one only if it would get an error. */
+  /** When the client next needs a tick. Heartbeats that would succeed need no tick. */
   nextInstant(): Instant | null {
     if (this.#frozen || this.#closed || this.#failure) return null;
     if (this.#waitingInPoll && this.#rejoinNeeded && !this.#reply.isPending) return this.cluster.now;

@@ -219,9 +219,8 @@ export class CallExecutor {
   }
 
   /**
-   * Removes and returns the session's committed changes; the admin connection cannot see uncommitted ones. There may be
-   * some even after an error, because a DO block can commit before it fails, or with a transaction open, after COMMIT
-   * AND CHAIN.
+   * Removes and returns the session's committed changes; the admin connection cannot see uncommitted ones. A failed DO
+   * block may have committed some changes. COMMIT AND CHAIN commits too, although it leaves a transaction open.
    */
   async #takeCaptured({ connection, sent }: ConnectedSession): Promise<readonly Row[]> {
     const { results, status } = sent?.reply ?? { results: [], status: 'E' };

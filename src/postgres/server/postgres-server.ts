@@ -92,7 +92,7 @@ export class PostgresServer implements DatabaseServer {
       if (!this.#hasObjects) {
         this.#hasObjects = true;
         await this.#aborter.guard(run.admin.runInternal(runSchemaSql(run.names.shared)));
-        // The dummy text 'xid' forces a read of the next transaction id, which is the scenario's first.
+        // Record the scenario's first transaction id. The call does nothing unless a text mentions ids, hence 'xid'.
         await trackTransactionIds(run, 'xid');
       }
       const initial = await defineDatabase(run, database, definition);

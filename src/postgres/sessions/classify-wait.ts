@@ -75,10 +75,10 @@ export function classifyWait(
   if (action === 'locking' && isInForeignKey) return waitForRow('KEY SHARE', true);
   if (outer.length > 0) return null;
   if (action === 'locking' && form.onConflict && relation === form.table) return waitForRow('NO KEY UPDATE');
-  // The row must have no unique index entry yet, or other sessions could wait for it. ON CONFLICT checks before it
-  // writes; a plain INSERT qualifies only at its first unique index.
-  const isFirst = form.onConflict ? relation === form.table : relation === table.uniqueIndexes[0];
-  if (action !== 'inserting index' || !isFirst) return null;
+  // Cancelling removes the new row's unique index entries, which on a server would block other sessions. So the wait
+  // must come before the first entry: in the ON CONFLICT check, or at the first unique index of a plain INSERT.
+  const hasNoIndexEntry = form.onConflict ? relation === form.table : relation === table.uniqueIndexes[0];
+  if (action !== 'inserting index' || !hasNoIndexEntry) return null;
   return { form, request: null, ctid: null, relation: null, holders: [owner], isForeignKeyCheck: false };
 }
 
@@ -118,7 +118,7 @@ function conflictingLocks({ transaction }: SessionState, { table, strength }: Ro
   return locks.filter((lock) => lock.table.name === table && rowLocksConflict(lock.strength, strength));
 }
 
-/** The sort key of a lock holder: lower if its transaction was first prepared earlier. */
+/** The sort key of a lock holder: the order in which the transactions were first prepared. */
 export function rankOf({ transaction }: SessionState): number {
   return transaction?.rank ?? Number.POSITIVE_INFINITY;
 }

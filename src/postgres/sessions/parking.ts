@@ -52,8 +52,8 @@ export class Parking {
   }
 
   /**
-   * Parks the active transaction, which belongs to `session`, and leaves the backend idle. The rows of `writeHeldRows`
-   * are prepared with it but are not in its image, so unparking drops them.
+   * Parks the active transaction, which belongs to `session`, and leaves the backend idle. It first saves an image: a
+   * copy of the transaction's rows and locks. `writeHeldRows` runs after that, so unparking drops the rows it writes.
    * @throws EngineRefusal if parking would change behaviour. `requester` names the session that needs the backend.
    */
   park(session: SessionState, status: TransactionStatus, requester: string, writeHeldRows?: () => void): void {

@@ -73,11 +73,11 @@ class RowLockScan {
   }
 
   /** The transaction's locks on one row version. `text` is the row in text form. */
-  #locksOn(tuple: LockedTuple, text: SqlValue | undefined, xmaxIsOnlyWrite: boolean): FoundLock[] {
+  #locksOn(tuple: LockedTuple, text: SqlValue | undefined, ignoreWriter: boolean): FoundLock[] {
     const { table, transaction } = this;
-    // On a row that the transaction wrote itself, only FOR UPDATE adds to the lock of the write.
+    // On a row that the transaction wrote itself, only FOR UPDATE can be stronger than the write's own lock.
     const isOwnRow = tuple.xmin >= transaction.firstXid;
-    const single = tuple.strength === null || xmaxIsOnlyWrite ? [] : [{ xid: tuple.xmax, strength: tuple.strength }];
+    const single = tuple.strength === null || ignoreWriter ? [] : [{ xid: tuple.xmax, strength: tuple.strength }];
     const lockers = tuple.strength === null ? this.#membersOf(tuple.xmax) : single;
     const isKeptByUpdate = tuple.isChanged && tuple.strength !== null;
     return lockers

@@ -279,7 +279,7 @@ export class SessionScheduler {
     };
   }
 
-  /** A session has seen transaction ids. Unparking would change them, so forbid it for all open transactions. */
+  /** A session has seen transaction ids. Unparking would change them, so no open transaction may be unparked. */
   #pinTransactionIds(): void {
     for (const { transaction } of this.services.sessions.values()) if (transaction) transaction.canOnlyEnd = true;
   }

@@ -41,7 +41,7 @@ function tableLocksConflict(one: number, other: number): boolean {
   return other >= (weakestConflict[one] ?? 0) && !(one === shareMode && other === shareMode);
 }
 
-/** The first keywords of statements that PREPARE accepts. Preparing takes the table locks without running them. */
+/** The first keywords of preparable statements. PREPARE takes a statement's table locks but runs nothing. */
 const preparable = ['select', 'insert', 'update', 'delete', 'merge', 'with', 'values', 'table'];
 const tableStatements = ['lock', 'truncate'];
 
@@ -52,7 +52,7 @@ export function probeMethodOf(text: string): 'prepare' | 'run' | null {
   return first?.text === '(' || isWord(first, ...preparable) ? 'prepare' : null;
 }
 
-/** The table locks of the session's transaction, plus that of its statement if it waits for a row. */
+/** The table locks of the session's transaction, plus the table lock held by a statement that waits for a row. */
 function locksOf({ transaction, blocked }: SessionState): readonly TableLock[] {
   const held = transaction?.tableLocks ?? [];
   const form = blocked?.form;

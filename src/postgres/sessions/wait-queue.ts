@@ -79,7 +79,7 @@ export class WaitQueue {
     }
   }
 
-  /** Retries the marked statements, oldest first, including those that a retry unblocks. */
+  /** Retries the statements with `shouldRetry` set, oldest first, including those that a retry unblocks. */
   resume(): ResumedCall[] {
     const ended: ResumedCall[] = [];
     for (;;) {
@@ -233,7 +233,7 @@ export class WaitQueue {
     return from.blocked?.waitsFor.some((next) => this.#reaches(next, to, seen)) ?? false;
   }
 
-  /** Refuses the wait unless it is for the first row: cancelling has released the locks on any earlier rows. */
+  /** Throws a refusal if the statement waits at any row but its first: cancelling has unlocked the earlier rows. */
   #findTargetRows(
     session: SessionState,
     form: RowsForm,

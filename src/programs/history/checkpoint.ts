@@ -5,11 +5,11 @@
 export interface Checkpoint {
   /** The offset at which reading began. */
   from: number;
-  /** The first unresolved offset, which is the highest offset that is safe to commit. */
+  /** The offset to commit. With the rule `contiguous`, it is the first unresolved offset. */
   next: number;
   /**
-   * The consumer commits only when `next` exceeds this. It starts at `from`, and follows each commit request, even a
-   * failed one, and each forward jump that leaves no unresolved record behind.
+   * The offset of the last commit request, even a failed one; at first, `from`. The consumer commits only when `next`
+   * exceeds it. A forward jump also sets it to `next`, unless an earlier record is unresolved.
    */
   sent: number;
   /** Offsets above `next` that are resolved and wait for earlier ones. */

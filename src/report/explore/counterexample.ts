@@ -25,7 +25,7 @@ export function summarizeSteps(
   language: Language,
 ): StepSummary[] {
   const sent = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
-  // An operation has the same number here as in the matrix.
+  // Number a repeated operation, such as a second commit, the same way as `matrix.ts` does.
   const nameOf = ({ id, actor, unit, name }: OperationDone) => {
     const program = scenario.processes.find((each) => each.name === actor)?.program ?? '';
     const same = sent.filter((each) => each.actor === actor && each.unit === unit && each.name === name);

@@ -20,7 +20,7 @@ function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): str
   return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((each) => each === name)) : all;
 }
 
-/** Describes the result. Also mentions an incomplete search, because the statistics are printed far below. */
+/** Describes the result. If the invariants hold so far, warns of an incomplete search: the statistics are far below. */
 export function verdictText(exploration: Exploration, { exploration: wording }: Wording): string {
   const { ends, complete, expected, notGuaranteed } = exploration;
   if (ends.length === 0) return wording.nothingExplored;

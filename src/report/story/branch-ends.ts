@@ -10,7 +10,7 @@ const maxValueLength = 16;
 /** Short descriptions of a run's final state, keyed by subject. */
 type Facts = ReadonlyMap<string, string>;
 
-/** For each run, the facts that distinguish its final state. If all states are equal, compares the last outcomes. */
+/** For each run, the facts that distinguish its final state. If no fact differs, compares the last outcomes. */
 export function differingEnds(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
   const updated = updatedColumns(runs);
   const stores = differences(

@@ -46,10 +46,10 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   const processByName = new Map(processes.map((process) => [process.name, process]));
   /** The first access sets the direction. If it is a read, data flows from the database, as for a relay. */
   const connect = (actor: string, database: string, reads: boolean) => {
-    const [one, other] = [`actor ${actor}`, `database ${database}`];
-    if (flows.get(one)?.has(other) || flows.get(other)?.has(one)) return;
-    if (reads) add(other, one);
-    else add(one, other);
+    const [actorNode, databaseNode] = [`actor ${actor}`, `database ${database}`];
+    if (flows.get(actorNode)?.has(databaseNode) || flows.get(databaseNode)?.has(actorNode)) return;
+    if (reads) add(databaseNode, actorNode);
+    else add(actorNode, databaseNode);
   };
   for (const step of steps) {
     if (!('actor' in step)) continue;

@@ -177,7 +177,7 @@ class EventWriter {
     return ownOperations(this.step).length > 1;
   }
 
-  /** Lines get a name prefix as soon as any participant other than the step's has acted. */
+  /** Empty while only the step's own participant acts. After another one acts, every line starts with a name. */
   #prefix(actor: string): string {
     this.#showsNames ||= actor !== this.step.began.actor;
     return this.#showsNames ? `${actor}: ` : '';

@@ -94,8 +94,8 @@ function lagTexts({ replicas, commitCounts }: WorldState, { words }: Formatter):
 }
 
 /**
- * The transactions that the step's processes left open; a `check` step lists all open transactions. Actors need no such
- * line elsewhere, because their BEGIN and COMMIT are steps.
+ * Lists the transactions that the step's processes left open. Omits those of actors, whose BEGIN and COMMIT already
+ * appear as steps. A `check` step lists every open transaction.
  */
 function openTransactionLines({ began, events }: StepEvents, world: WorldState, format: Formatter): string[] {
   const active = new Set(eventsOf(events, 'operation').flatMap(({ actor, unit }) => (unit > 0 ? [actor] : [])));

@@ -54,7 +54,7 @@ function suggestComparison(
   const running = runningVariants(scenario, override).sort(
     (one, other) => Number(one.variant.correct) - Number(other.variant.correct),
   );
-  // Branches may depend on the operations of their variants, and make no sense with another variant.
+  // A branch may rely on an operation that only its own variant sends, so another variant may not fit it.
   const canSwitchVariant = override !== null || scenario.branches.length === 1;
   for (const { program, variant } of running) {
     const { variants, defaultVariant } = programOf({ program });

@@ -20,7 +20,7 @@ export function linkSend(written: Read<typeof sentRecord>, context: ActorContext
   return record && { actor: context.actor, record, count: written.count?.value ?? 1 };
 }
 
-/** `sent` names all records queued with `as: sent`; `sent.first`, `sent.last` and `sent.0` name one. */
+/** Resolves a name of queued records. After `as: batch`, `batch` means all; `batch.last` or `batch.0` means one. */
 export function linkQueued(name: Located<string>, { actor, remembered }: ActorContext) {
   const [queue = ''] = name.value.split('.', 1);
   return remembered.has(actor, queue) ? { actor, name: name.value } : remembered.reportMissing(actor, queue, name.span);

@@ -72,7 +72,7 @@ export type StepAction = ActionOf<typeof worldWords> | ActorAction;
 
 const allWords = { ...worldWords, ...actorWords };
 
-// These look-ups erase each word's types. Pass a word only values that the same word returned.
+// These look-ups erase the types, so the compiler cannot stop you from passing one word's action to another word.
 
 export function worldWord(name: WorldStep): WorldWord<unknown, object, StepSubject> {
   return worldWords[name];

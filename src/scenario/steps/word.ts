@@ -38,7 +38,7 @@ export const RESULT_KEYS = [
 ] as const;
 export type ResultKey = (typeof RESULT_KEYS)[number];
 
-/** The result keys of every actor word, and of world words that can interrupt a request, such as `crash`. */
+/** The `expect` keys allowed on every actor step, and on steps that can interrupt a request, such as `crash`. */
 export const REQUEST_KEYS: readonly ResultKey[] = ['outcome', 'error', 'client', 'server', 'resumed'];
 
 /**

@@ -1,6 +1,6 @@
 import { distance } from 'fastest-levenshtein';
 
-/** The largest edit distance for a suggestion, as a share of the longer name's length. The limit is at least 2. */
+/** A suggestion may differ by this share of the longer name's length, or by 2 edits if that is more. */
 const maxDistanceRatio = 0.34;
 
 /** Bounds the cost if there are very many names. */

@@ -28,7 +28,7 @@ export async function play(target: string | undefined, flags: PlayFlags): Promis
   const { Sandbox } = await import('./sandbox.js');
   const { server } = await startEngine(withoutScenarioTimeout(flags));
   const output = standardOutput(process.stdout);
-  const guest = scenario.databases.find(({ replica }) => replica === null)?.name;
+  const guestDatabase = scenario.databases.find(({ replica }) => replica === null)?.name;
   const base = {
     source: file.text,
     scenario,
@@ -36,7 +36,7 @@ export async function play(target: string | undefined, flags: PlayFlags): Promis
     variant: flags.variant ?? null,
     processes: 1,
     asWritten: true,
-    guest,
+    guest: guestDatabase,
     guestGroup: scenario.branches[0]?.groups[0]?.name,
   };
   const options = { target: file.target, variant: base.variant, lang, server: null };

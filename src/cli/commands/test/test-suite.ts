@@ -1,4 +1,4 @@
-import type { Engine } from '../../../app/engine.js';
+import type { PostgresEngine } from '../../../app/engine.js';
 import { explainError } from '../../../app/error-texts.js';
 import { NothingPlayed, UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../model/text.js';
@@ -25,7 +25,7 @@ export async function runSuite(
   targets: readonly string[],
   flags: TestFlags,
   lang: Language,
-  engines: readonly Promise<Engine>[],
+  engines: readonly Promise<PostgresEngine>[],
 ): Promise<number> {
   const { entries, inputs } = await withoutSignalHandlers(() => loadSuite(targets, flags, lang));
   const outputs = openOutputs(inputs, flags, lang);

@@ -3,7 +3,7 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import { watch } from 'chokidar';
 import { platform } from '#platform';
 import { catalogue } from '../../../app/catalogue.js';
-import type { Engine } from '../../../app/engine.js';
+import type { PostgresEngine } from '../../../app/engine.js';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
 import type { Language } from '../../../model/text.js';
@@ -22,14 +22,14 @@ const debounceMilliseconds = 80;
 type Trigger = 'all' | 'not-passed' | 'update' | 'quit' | { readonly changed: ReadonlySet<string> };
 
 /**
- * Runs the suite, then reruns each scenario whose YAML or SQL file changes. Keys rerun more cases or quit. Returns the
- * exit code of the last run.
+ * Runs the suite, then reruns each scenario whose YAML or SQL file changes. The user can press a key to rerun cases,
+ * update snapshots or quit. Returns the exit code of the last run.
  */
 export async function watchSuite(
   paths: readonly string[],
   flags: TestFlags,
   lang: Language,
-  engines: readonly Promise<Engine>[],
+  engines: readonly Promise<PostgresEngine>[],
 ): Promise<number> {
   const servers = (await Promise.all(engines)).map(({ server }) => server);
   const triggers = new TriggerQueue(foldersToWatch(paths));

@@ -16,7 +16,7 @@ import type { Located, Reader } from '../../yaml/reader.js';
 import { described, integer, type Read, text } from '../../yaml/rules.js';
 import { defineWorldWord, type LinkContext, RESULT_KEYS } from '../word.js';
 
-/** Where a run stops: when the process has nothing left to do, or before it sends an operation. */
+/** Where a `run` step stops: when the process has nothing left to do, or before it sends an operation. */
 export type Until = 'idle' | { readonly operation: Operation; readonly occurrence: number };
 
 const untilRule = shorthand(
