@@ -1,14 +1,7 @@
 import { partitionKey, recordName } from '../model/record.js';
 import type { PartitionState } from '../trace/partition-state.js';
-import {
-  addEvidence,
-  type BuiltInInvariant,
-  type Findings,
-  type InvariantTexts,
-  newDictionary,
-  newFindings,
-  verdictOf,
-} from './invariant.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -1,6 +1,7 @@
 import { type LocalText, toOneLine } from '../model/text.js';
 import type { QueryAnswered } from '../trace/store-event.js';
-import { addEvidence, type EvidenceTexts, type Invariant, newFindings, verdictOf } from './invariant.js';
+import { addEvidence, newFindings, verdictOf } from './findings.js';
+import type { EvidenceTexts, Invariant } from './invariant.js';
 
 export const customEvidence = {
   'query-found-rows': ({ en = '', ru = '', row }) => ({

@@ -2,15 +2,8 @@ import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
-import {
-  addEvidence,
-  type BuiltInInvariant,
-  type Evidence,
-  type InvariantTexts,
-  newDictionary,
-  newFindings,
-  verdictOf,
-} from './invariant.js';
+import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
 
 const texts = {
   explanation: {

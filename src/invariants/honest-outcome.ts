@@ -1,12 +1,6 @@
 import { recordName } from '../model/record.js';
-import {
-  addEvidence,
-  type BuiltInInvariant,
-  type Findings,
-  type InvariantTexts,
-  newFindings,
-  verdictOf,
-} from './invariant.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -1,13 +1,7 @@
 import type { TableRows } from '../trace/table-rows.js';
 import type { WorldState } from '../trace/world-state.js';
-import {
-  addEvidence,
-  type BuiltInInvariant,
-  type Findings,
-  type InvariantTexts,
-  newFindings,
-  verdictOf,
-} from './invariant.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -4,15 +4,8 @@ import type { GroupInfo, RecordRef, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
-import {
-  addEvidence,
-  type BuiltInInvariant,
-  type Evidence,
-  type Findings,
-  newDictionary,
-  newFindings,
-  verdictOf,
-} from './invariant.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.js';
 import { texts } from './no-lost-event-texts.js';
 
 type Code = keyof typeof texts.evidence;

@@ -1,13 +1,7 @@
 import { recordName } from '../model/record.js';
 import { sourceEventOf } from '../model/sql.js';
-import {
-  addEvidence,
-  type BuiltInInvariant,
-  type InvariantTexts,
-  newDictionary,
-  newFindings,
-  verdictOf,
-} from './invariant.js';
+import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -1,4 +1,5 @@
-import { addEvidence, type BuiltInInvariant, type InvariantTexts, newFindings, verdictOf } from './invariant.js';
+import { addEvidence, newFindings, verdictOf } from './findings.js';
+import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 
 const texts = {
   explanation: {

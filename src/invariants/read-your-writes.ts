@@ -1,12 +1,5 @@
-import {
-  addEvidence,
-  type BuiltInInvariant,
-  type Findings,
-  type InvariantTexts,
-  newDictionary,
-  newFindings,
-  verdictOf,
-} from './invariant.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { readPhrase, valueNote } from './item-texts.js';
 import {
   findVersionRead,

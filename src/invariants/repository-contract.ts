@@ -1,15 +1,8 @@
 import { isSqlOperation } from '../model/names.js';
 import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
-import {
-  addEvidence,
-  type BuiltInInvariant,
-  type Findings,
-  type InvariantTexts,
-  newDictionary,
-  newFindings,
-  verdictOf,
-} from './invariant.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 
 const texts = {
   explanation: {
