@@ -1,6 +1,7 @@
 import type { Run } from '../engine/run.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import { notesText } from '../report/errors/failures.js';
+import { rebalancingNotes } from '../report/findings/rebalancing.js';
 import { wordings } from '../report/wording/wordings.js';
 import { type PlayOptions, playScenario } from '../suite/play.js';
 import { explainError } from './error-texts.js';
@@ -19,7 +20,8 @@ export async function playLoaded(
   }
 }
 
-/** PostgreSQL's messages for the errors that the scenario does not expect; empty if there are none. */
+/** PostgreSQL's messages for unexpected errors, and notes on unfinished rebalances; empty if there are none. */
 export function renderNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
-  return runs.map(({ notes }) => notesText(notes, file.name, wordings[lang])).join('');
+  const errors = runs.map(({ notes }) => notesText(notes, file.name, wordings[lang])).join('');
+  return errors + rebalancingNotes(runs, file.name, wordings[lang]);
 }

@@ -14,6 +14,8 @@ export const limits = {
   databases: 8,
   /** The `count` of a step that produces events. */
   eventsPerProduce: 100_000,
+  /** The `records` of all topics together. */
+  initialRecords: 100_000,
   recordsPerFetch: 10_000,
   /** Units of work of a process that runs until idle. */
   unitsPerStep: 1_000_000,

@@ -80,9 +80,9 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         }
         break;
       case 'offset-committed': {
-        if (event.process === null) return;
-        state.findings.exercised = true;
         const { topic, partition } = event;
+        if (event.process === null) return resolveInitial(state, event, world.partition(topic, partition));
+        state.findings.exercised = true;
         const prefix = prefixOf(state, event.process, topic, partition);
         const resolved = resolvedOf(state, event.group, topic, partition);
         const gap = findFirstUnresolved(prefix, resolved, world.partition(topic, partition), event.offset);
@@ -107,6 +107,13 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
     return kind === 'position-moved' || kind === 'concluded' || kind === 'log-truncated' ? 'event' : 'nothing';
   },
 };
+
+/** The initial records below a group's initial offset were handled before the run. */
+function resolveInitial(state: State, committed: { group: string; offset: number }, log: PartitionState): void {
+  for (let offset = 0; offset < Math.min(committed.offset, log.end); offset++) {
+    resolvedOf(state, committed.group, log.topic, log.partition)[offset] = true;
+  }
+}
 
 function prefixOf(state: State, process: string, topic: string, partition: number): Prefix {
   const key = partitionKey(process, topic, partition);

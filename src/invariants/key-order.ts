@@ -25,7 +25,7 @@ const texts = {
 type Code = keyof typeof texts.evidence;
 
 export interface State {
-  readonly findings: Findings<Code>;
+  findings: Findings<Code>;
   /** Each event's rank in creation order. An event is created by its source row or by the first attempt to send it. */
   readonly ranks: Record<string, number>;
   /** The highest-ranked event that has arrived, by destination (the log or a group), topic and key. */
@@ -63,6 +63,8 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
       case 'record-appended': {
         const { topic, key } = event.record;
         if (event.event !== null && key !== null) judgeArrival(state, world, event.event, topic, key, null);
+        // The initial records define the order, so they cannot violate it.
+        if (event.initial) state.findings = newFindings();
         break;
       }
       case 'concluded':

@@ -26,29 +26,34 @@ type Code = keyof typeof texts.evidence;
 export interface State {
   /** Every event that has ever had a committed row in a `source` table. */
   readonly sourceEvents: Record<string, true>;
+  /** The events that are in Kafka before the first step. Their rows may be long deleted, so they are not judged. */
+  readonly initialEvents: Record<string, true>;
 }
 
 /** Compares the log with the source rows only at the verdict, so a row may be committed after its record is sent. */
 export const noPhantomEvent: BuiltInInvariant<State, Code> = {
   name: 'no-phantom-event',
   texts,
-  initial: () => ({ sourceEvents: newDictionary() }),
+  initial: () => ({ sourceEvents: newDictionary(), initialEvents: newDictionary() }),
   step: (state, event, world) => {
+    if (event.kind === 'record-appended' && event.initial && event.event !== null)
+      state.initialEvents[event.event] = true;
     if (event.kind !== 'rows-committed') return;
     for (const { table, after } of event.changes) {
       const id = sourceEventOf(world.table(event.database, table).info, after);
       if (id !== null) state.sourceEvents[id] = true;
     }
   },
-  interest: ({ kind }) => (kind === 'rows-committed' ? 'event' : 'nothing'),
-  verdict: ({ sourceEvents }, world) => {
+  interest: (event) =>
+    event.kind === 'rows-committed' || (event.kind === 'record-appended' && event.initial) ? 'event' : 'nothing',
+  verdict: ({ sourceEvents, initialEvents }, world) => {
     const findings = newFindings<Code>();
     const sources = world.tablesOf('source');
     if (sources.length === 0) return verdictOf(findings);
     const tables = sources.map(({ database, table }) => `${database}.${table.info.name}`).join(', ');
     for (const partitions of world.partitions.values()) {
       for (const { record, event, step } of partitions.flatMap(({ records }) => records)) {
-        if (event === null) continue;
+        if (event === null || initialEvents[event]) continue;
         findings.exercised = true;
         if (sourceEvents[event]) continue;
         addEvidence(findings, {

@@ -103,7 +103,7 @@ export interface ErrorArgs {
   };
   readonly 'fault-not-in-step': { readonly operation: string; readonly known: readonly string[] };
   readonly 'reserved-name': { readonly name: string };
-  readonly 'wrong-expression': { readonly found: string; readonly why: 'syntax' | 'event' | 'invariant' };
+  readonly 'wrong-expression': { readonly found: string; readonly why: 'syntax' | 'event' | 'records' | 'invariant' };
   readonly 'quoted-expression': { readonly found: string };
   /** A parameter such as `$2` has no value. `given` counts the values; it is null if the statement cannot take any. */
   readonly 'missing-parameter': { readonly parameter: string; readonly given: number | null };

@@ -1,7 +1,7 @@
 import { isoInstant } from '../base/time.js';
 import { isJson, type Payload } from './grammar/values.js';
 import type { RecordTemplate } from './link/record.js';
-import type { EventSpec } from './setup.js';
+import type { EventSpec, InitialRecord } from './setup.js';
 import { templateText, type ValueTemplate } from './template.js';
 
 /** Prints a record as the name of its event plus the fields that differ. Without an event, prints its fields. */
@@ -23,6 +23,19 @@ export function recordText(record: RecordTemplate, events: readonly EventSpec[])
   const texts = parts.map(([part, text]) => `${part}: ${text ?? 'NULL'}`);
   if (name === null) return `{${texts.join(', ')}}`;
   return texts.length === 0 ? name : `${name} {${texts.join(', ')}}`;
+}
+
+/** Prints one of a topic's `records` as {@link recordText} does. */
+export function initialRecordText(record: InitialRecord, events: readonly EventSpec[]): string {
+  const literal = (value: string | number | null) => (value === null ? null : [String(value)]);
+  const template: RecordTemplate = {
+    ...record,
+    partition: literal(record.partition),
+    key: literal(record.key),
+    value: literal(record.value),
+    headers: record.headers.map(([name, value]) => [name, literal(value)]),
+  };
+  return recordText(template, events) + (record.count > 1 ? ` x ${record.count}` : '');
 }
 
 /** The fields of an event as text; null if a field is not set. */

@@ -1,6 +1,6 @@
 import type { Instant } from '../base/time.js';
 import type { ResetPolicy } from '../model/names.js';
-import type { Headers } from '../model/record.js';
+import type { Headers, NewRecord } from '../model/record.js';
 import type { RoleBinding, Row } from '../model/sql.js';
 import type { LocalText } from '../model/text.js';
 import type { KnobValues } from '../programs/knob.js';
@@ -51,6 +51,16 @@ export interface TopicSpec {
   readonly name: string;
   readonly partitions: number;
   readonly config: ConfigValues;
+  /** The records before the first step, oldest first. */
+  readonly records?: readonly InitialRecord[];
+}
+
+export interface InitialRecord extends NewRecord {
+  /** The name of the scenario's event; null for an inline record. */
+  readonly event: string | null;
+  readonly count: number;
+  /** The record's CreateTime; null for the start of the scenario. */
+  readonly timestamp: Instant | null;
 }
 
 export interface EventSpec {
@@ -76,6 +86,8 @@ export interface ConsumerSpec {
   readonly group: string;
   /** The manually assigned partitions; null if the consumer subscribes and the group assigns them. */
   readonly partitions: readonly number[] | null;
+  /** Set if the consumer also assigns itself the partitions that the topic gains. */
+  readonly discoversPartitions?: true;
   readonly config: ConfigValues;
 }
 

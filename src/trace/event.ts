@@ -8,6 +8,7 @@ import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event
 import type {
   AssignmentChanged,
   CommitRefused,
+  FetchObstacle,
   GroupChanged,
   MemberRemoved,
   MembershipLost,
@@ -178,8 +179,8 @@ export type OperationResult =
       readonly columns: readonly string[];
       readonly rows: readonly (readonly SqlValue[])[];
     }
-  | { readonly kind: 'record'; readonly record: RecordRef | null }
-  | { readonly kind: 'records'; readonly records: readonly RecordRef[] }
+  | { readonly kind: 'record'; readonly record: RecordRef | null; readonly obstacle?: FetchObstacle }
+  | { readonly kind: 'records'; readonly records: readonly RecordRef[]; readonly obstacle?: FetchObstacle }
   | { readonly kind: 'offset'; readonly topic: string; readonly partition: number; readonly offset: number }
   | { readonly kind: 'effect' }
   /** A read from a replication slot. `position` is the last transaction's log position; null if none was read. */
@@ -290,4 +291,6 @@ export interface Expectation {
   readonly expected: readonly string[];
   readonly found: readonly string[];
   readonly met: boolean;
+  /** The group of an `assignment` expectation, if it was rebalancing. */
+  readonly rebalancing?: string;
 }

@@ -10,7 +10,7 @@ export interface PositionMoved {
   readonly cause: 'committed' | 'reset' | 'seek';
 }
 
-/** A member received an assignment, possibly an empty one, or gave up its partitions. */
+/** A consumer received an assignment, possibly an empty one, discovered partitions, or gave up its partitions. */
 export interface AssignmentChanged {
   readonly kind: 'assignment-changed';
   readonly process: string;
@@ -19,8 +19,13 @@ export interface AssignmentChanged {
   /** The complete assignment after the change. */
   readonly partitions: readonly number[];
   /** `lost` means that the member was already out of the group and could no longer commit. */
-  readonly cause: 'assigned' | 'revoked' | 'lost';
+  readonly cause: 'assigned' | 'discovered' | 'revoked' | 'lost';
 }
+
+/** Why a fetch returned nothing. The client cannot see it; only the report for people shows it. */
+export type FetchObstacle =
+  | { readonly kind: 'rebalance'; readonly group: string }
+  | { readonly kind: 'replication'; readonly topic: string; readonly partition: number; readonly offset: number };
 
 export interface GroupMember {
   readonly memberId: string;
@@ -39,6 +44,10 @@ export interface GroupChanged {
   readonly state: string;
   readonly generation: number;
   readonly members: readonly GroupMember[];
+}
+
+export function isRebalancing(group: GroupChanged | undefined): boolean {
+  return group?.state === 'PreparingRebalance' || group?.state === 'CompletingRebalance';
 }
 
 export interface MemberRemoved {

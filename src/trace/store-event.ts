@@ -23,6 +23,8 @@ export interface RecordQueued {
 
 export interface RecordAppended {
   readonly kind: 'record-appended';
+  /** Set if the topic holds the record before the first step. */
+  readonly initial?: true;
   readonly record: LogRecord;
   readonly event: string | null;
 }

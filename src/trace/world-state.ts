@@ -25,7 +25,7 @@ export class WorldState {
   readonly commitCounts = new Map<string, number>();
   /** The calls to outside systems, in order. */
   readonly ledger: (EffectDone & { readonly step: number })[] = [];
-  /** The partitions of each group member, by participant name. */
+  /** The partitions that each consumer got from its group or discovered, by participant name. */
   readonly #assigned = new Map<string, readonly number[]>();
   readonly #committed = new Map<string, number>();
   /** By consumer, then by partition. */
@@ -185,7 +185,7 @@ export class WorldState {
 
   /** The consumer's partitions, whether assigned manually or by its group. */
   partitionsOf(process: string): readonly number[] {
-    return this.processes.get(process)?.partitions ?? this.#assigned.get(process) ?? [];
+    return this.#assigned.get(process) ?? this.processes.get(process)?.partitions ?? [];
   }
 
   /**

@@ -70,7 +70,7 @@ const cases: Case[] = [
     'wrong-type',
     'topics: {t: {partitions: 2}}',
     'topics: {t: 2}',
-    '5:13 error wrong-type: expected a mapping with partitions, config; found "2"',
+    '5:13 error wrong-type: expected a mapping with partitions, config, records; found "2"',
   ],
   [
     'wrong-type',
@@ -525,7 +525,7 @@ const cases: Case[] = [
     'unknown-key',
     'database: history}',
     'database: history, strategy: flag}',
-    '11:54 error unknown-key: unknown key "strategy"; available: program, variant, database, group, partitions, subscribe, consumer, on-unknown',
+    '11:54 error unknown-key: unknown key "strategy"; available: program, variant, database, group, partitions, subscribe, discover-partitions, consumer, on-unknown',
   ],
   [
     'missing-key',
@@ -611,7 +611,7 @@ test('a frame shows the line with a caret under the place, tabs and control char
  11 |   p: {program: "a\\tb",  x: 1, group: g, database: history}
     |                ^^^^^^
 
-x.yaml:11:24 error unknown-key: unknown key "\\u{7}x"; available: program, variant, database, group, partitions, subscribe, consumer, topic, producer, on-unknown, strategy, batch, interval, mark, event-id, write, remembers
+x.yaml:11:24 error unknown-key: unknown key "\\u{7}x"; available: program, variant, database, group, partitions, subscribe, discover-partitions, consumer, topic, producer, on-unknown, strategy, batch, interval, mark, event-id, write, remembers
  11 |   p: {program: "a\\tb",  x: 1, group: g, database: history}
     |                        ^^
 

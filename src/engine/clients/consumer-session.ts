@@ -46,9 +46,10 @@ export class ConsumerSession {
     this.recordEvents();
   }
 
-  /** Subscribes and polls. A group member joins its group and waits for an assignment. */
+  /** Subscribes and polls. A consumer whose partitions can change then waits in poll, to learn of the changes. */
   start(): void {
-    this.subscribe((now) => (this.spec.partitions ? this.client.poll(now) : this.client.pollAndWait(now)));
+    const isFixed = this.spec.partitions !== null && !this.spec.discoversPartitions;
+    this.subscribe((now) => (isFixed ? this.client.poll(now) : this.client.pollAndWait(now)));
   }
 
   /** @throws KafkaRefusal if the client's poll fails. The consumer then stays inactive until the next fetch. */
@@ -130,7 +131,8 @@ export class ConsumerSession {
     // Participants commit offsets explicitly unless the scenario enables auto-commit.
     const config = { 'client.id': owner, 'enable.auto.commit': false, ...spec.config };
     const { name, topic, reset } = group;
-    return new Consumer(world.cluster, { group: name, topic, partitions: spec.partitions, reset, config });
+    const { partitions, discoversPartitions } = spec;
+    return new Consumer(world.cluster, { group: name, topic, partitions, discoversPartitions, reset, config });
   }
 
   /** Records the client's events up to and including the last one of `lastKind`. The rest stay pending. */
@@ -154,6 +156,9 @@ export class ConsumerSession {
           break;
         case 'partitions-assigned':
           recorder.emit({ kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned' });
+          break;
+        case 'partitions-discovered':
+          recorder.emit({ kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'discovered' });
           break;
         case 'partitions-revoked':
           // An eager rebalance always revokes all partitions (rule G6).

@@ -1,6 +1,7 @@
 import type { Instant } from '../../base/time.js';
 import { findIdempotenceConflict } from '../../kafka/config/client-config.js';
 import { type EnqueuedRecord, Producer } from '../../kafka/producer/producer.js';
+import { numberedRecord } from '../../model/numbered-record.js';
 import { eventIdOf, type NewRecord } from '../../model/record.js';
 import type { RecordTemplate } from '../../scenario/link/record.js';
 import type { ConfigValues } from '../../scenario/setup.js';
@@ -43,7 +44,7 @@ export class ProducerSession {
       value: evaluatePayload(value, scope),
       headers: headers.map(([name, header]) => [name, evaluate(header, scope)] as const),
     };
-    return { record: count === 1 ? record : withNumberSuffix(record, number), timestamp };
+    return { record: numberedRecord(record, number, count), timestamp };
   }
 
   /**
@@ -80,14 +81,4 @@ export class ProducerSession {
       error: { code: error, constraint: null, position: null },
     });
   }
-}
-
-/** Appends `-number` to the key and the event id, so that the records differ and spread over the partitions. */
-function withNumberSuffix(record: NewRecord, number: number): NewRecord {
-  const id = eventIdOf(record.value);
-  const value =
-    record.value === null || id === null
-      ? record.value
-      : JSON.stringify({ ...(JSON.parse(record.value) as object), event_id: `${id}-${number}` });
-  return { ...record, key: record.key === null ? null : `${record.key}-${number}`, value };
 }

@@ -9,6 +9,7 @@ import {
   type StateExpectation,
 } from '../../scenario/expectation.js';
 import type { Expectation } from '../../trace/event.js';
+import { isRebalancing } from '../../trace/group-event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import type { Recorder } from '../recorder.js';
 import { printNames, printRecords, printRows } from './comparison-text.js';
@@ -65,7 +66,9 @@ export class ExpectationChecker {
     for (const { line, group, members } of assignment) {
       const found = [...world.assignment(group)].map(([name, partitions]) => printAssigned(name, partitions));
       const expected = Object.entries(members).map(([name, partitions]) => printAssigned(name, partitions));
-      this.compare(line, `members of ${group}`, expected.sort(), found.sort());
+      const comparison = { line, subject: `members of ${group}`, expected: expected.sort(), found: found.sort() };
+      const cause = isRebalancing(world.memberships.get(group)) ? { rebalancing: group } : {};
+      if (this.#checksAll) this.#emit({ ...comparison, ...cause });
     }
     for (const { line, database, lsn: expected } of lsn) {
       const position = world.commitCounts.get(database);

@@ -5,6 +5,7 @@ import { KafkaRefusal } from '../../kafka/errors.js';
 import { eventIdOf, type LogRecord } from '../../model/record.js';
 import { type ConsumedRecord, KafkaError } from '../../programs/ports.js';
 import type { RecordRef } from '../../trace/event.js';
+import type { FetchObstacle } from '../../trace/group-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { failureOf, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type NoReply, type ServerCall, type ServerResult, successResult } from './server-call.js';
@@ -45,7 +46,7 @@ export class FetchCall extends KafkaCall {
     world.recordKafkaEvents();
     if (ready.length === 0) {
       client.waitInPoll();
-      return this.#resultFor([]);
+      return this.#resultFor([], this.#findObstacle());
     }
     const partitions = ready.toSorted(
       (one, other) => Number(other === firstPartition) - Number(one === firstPartition),
@@ -72,10 +73,27 @@ export class FetchCall extends KafkaCall {
     return injectedFailure(code, pollException('fetch', code), this.#resultFor([]));
   }
 
-  #resultFor(records: readonly RecordRef[]): ServerResult {
+  /** Null if the consumer has simply read everything. */
+  #findObstacle(): FetchObstacle | null {
+    const { client, group } = this.consumer;
+    const { name, topic } = group;
+    const state = client.membershipState;
+    if (state === 'joining' || state === 'syncing') return { kind: 'rebalance', group: name };
+    for (const partition of this.partition === null ? client.assignment() : [this.partition]) {
+      const offset = client.position(partition);
+      if (offset !== null && offset < this.world.cluster.partition(topic, partition).end)
+        return { kind: 'replication', topic, partition, offset };
+    }
+    return null;
+  }
+
+  #resultFor(records: readonly RecordRef[], obstacle: FetchObstacle | null = null): ServerResult {
+    const why = obstacle ? { obstacle } : {};
     const read = () => records.flatMap(({ partition }) => this.consumer.client.read(partition) ?? []);
-    if (this.shape === 'many') return successResult({ kind: 'records', records }, read);
-    return successResult({ kind: 'record', record: records[0] ?? null }, () => this.#toConsumedRecord(read()[0]));
+    if (this.shape === 'many') return successResult({ kind: 'records', records, ...why }, read);
+    return successResult({ kind: 'record', record: records[0] ?? null, ...why }, () =>
+      this.#toConsumedRecord(read()[0]),
+    );
   }
 
   #toConsumedRecord(record: LogRecord | undefined): ConsumedRecord | null {

@@ -21,6 +21,7 @@ import { takeClusterEvents } from './cluster-events.js';
 import { compareTables } from './compare-tables.js';
 import { createDatabase } from './databases.js';
 import { InFlight } from './in-flight.js';
+import { appendInitialRecords } from './initial-records.js';
 import { LockWaits } from './lock-waits.js';
 import { Replication } from './replication.js';
 import { Slots } from './slots.js';
@@ -258,6 +259,7 @@ export class World implements ProcessWorld {
         created.map(({ info }) => info),
       ),
     );
+    appendInitialRecords(this, scenario.topics);
     for (const { rows } of created) if (rows.changes.length > 0) recorder.emit(rows);
     this.#commitInitialOffsets(branch);
     const groupOf = (name: string | undefined): GroupSpec | null =>

@@ -3,6 +3,8 @@ export type PositionCause = 'committed' | 'reset' | 'seek';
 
 /** A change inside a consumer. The engine turns these into trace events. */
 export type ConsumerEvent =
+  /** `partitions` is the whole assignment, old partitions included. */
+  | { readonly kind: 'partitions-discovered'; readonly partitions: readonly number[] }
   | {
       readonly kind: 'position-moved';
       readonly partition: number;

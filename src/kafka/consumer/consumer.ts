@@ -18,6 +18,7 @@ export interface ConsumerOptions {
   readonly topic: string;
   /** Manually assigned partitions (`assign`); null subscribes to the topic as a group member. */
   readonly partitions: readonly number[] | null;
+  readonly discoversPartitions?: boolean | undefined;
   /** `auto.offset.reset`. */
   readonly reset: ResetPolicy;
   readonly config?: ConsumerOverrides;
@@ -49,6 +50,7 @@ export class Consumer implements BackgroundClient {
     const { group, topic, partitions } = options;
     const reset = parseOffsetReset(options.reset);
     this.#positions = new Positions(cluster, { group, topic, reset }, (event) => void this.#events.push(event));
+    if (options.discoversPartitions) this.#positions.discoverEvery(this.config['metadata.max.age.ms']);
     this.#autoCommit = new AutoCommit(this.config, {
       positions: () => this.#positions.list(),
       committed: (partition) => cluster.committed(group, topic, partition),

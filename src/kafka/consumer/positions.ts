@@ -2,6 +2,7 @@ import type { Instant } from '../../base/time.js';
 import type { LogRecord } from '../../model/record.js';
 import type { Cluster } from '../broker/cluster.js';
 import { KafkaRefusal } from '../errors.js';
+import { TopicMetadata } from '../topic-metadata.js';
 import type { ConsumerEvent, PositionCause } from './consumer-event.js';
 import type { ParsedReset } from './offset-reset.js';
 
@@ -22,6 +23,8 @@ export class Positions {
   readonly #failedLookups = new Map<number, Instant>();
   /** The partition that the last record came from; the next fetch begins with the one after it. */
   #lastRead = -1;
+  /** Null unless the consumer discovers partitions. */
+  #metadata: TopicMetadata | null = null;
 
   constructor(
     readonly cluster: Cluster,
@@ -55,7 +58,13 @@ export class Positions {
   /** Assigns before the first poll, so that a report can show where the consumer would start. */
   assignProvisionally(partitions: readonly number[], now: Instant): void {
     this.assign(partitions, now);
-    this.#provisional = partitions;
+    this.#discover(now);
+    this.#provisional = this.#assigned;
+  }
+
+  /** Extends a manual assignment to each partition that a metadata refresh shows (rule L11). */
+  discoverEvery(milliseconds: number): void {
+    this.#metadata = new TopicMetadata(this.cluster, this.source.topic, milliseconds);
   }
 
   clear(): void {
@@ -70,6 +79,7 @@ export class Positions {
     const provisional = this.#provisional;
     this.#provisional = [];
     for (const partition of provisional) this.#initPosition(partition, now);
+    this.#discover(now);
   }
 
   /** See `Consumer.readyPartitions`. */
@@ -121,22 +131,33 @@ export class Positions {
     this.#move(partition, offset, 'seek');
   }
 
-  /** When a consumer waiting in poll next retries a failed lookup; null if the retry would fail too. */
+  /** When a consumer waiting in poll next discovers a partition or retries a lookup with success; null if never. */
   nextInstant(now: Instant): Instant | null {
     const found = [...this.#failedLookups].flatMap(([partition, since]) => {
       const at = since + Math.max(1, Math.ceil((now - since) / requestTimeout)) * requestTimeout;
       return this.#offsetForReset(partition, at) === null ? [] : [at];
     });
+    if (this.#metadata?.isOutdated()) found.push(this.#metadata.nextRefresh(now));
     return found.length === 0 ? null : Math.min(...found);
   }
 
-  /** Accounts for the lookups that the consumer retried while it waited in poll until `now`. */
+  /** Accounts for the refreshes and lookups that the consumer made while it waited in poll until `now`. */
   catchUp(now: Instant): void {
+    this.#discover(now);
     for (const [partition, since] of this.#failedLookups) {
       const last = since + Math.floor((now - since) / requestTimeout) * requestTimeout;
       if (last === now && last > since) this.#resetPosition(partition, now);
       else this.#failedLookups.set(partition, last);
     }
+  }
+
+  /** The old partitions keep their positions, as with a second call of Java's `assign`. */
+  #discover(now: Instant): void {
+    const known = this.#assigned.length;
+    if (!this.#metadata?.refreshIfExpired(now) || this.#metadata.partitions === known) return;
+    this.#assigned = Array.from({ length: this.#metadata.partitions }, (_, partition) => partition);
+    this.emit({ kind: 'partitions-discovered', partitions: this.#assigned });
+    for (const partition of this.#assigned.slice(known)) this.#initPosition(partition, now);
   }
 
   #retryLookupIfDue(partition: number, now: Instant): void {

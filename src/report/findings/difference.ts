@@ -4,6 +4,7 @@ import type { Expectation } from '../../trace/event.js';
 import type { ShownCounts } from '../report.js';
 import type { TraceWords } from '../stored-words/words.js';
 import { lineDifference } from './line-difference.js';
+import { rebalancingText } from './rebalancing.js';
 
 /** Describes an unmet expectation: a sentence if each side has at most one line, otherwise a diff. */
 export function differenceLines(
@@ -12,6 +13,8 @@ export function differenceLines(
   shown: ShownCounts = limits.report,
 ): string[] {
   const { line } = expectation;
+  const rebalancing = rebalancingText(expectation, wording);
+  if (rebalancing !== null) return [wording.line(line, rebalancing)];
   const expected = expectation.expected.map(formatNulls);
   const found = expectation.found.map(formatNulls);
   if (expected.length <= 1 && found.length <= 1) {
@@ -26,7 +29,10 @@ export function differenceLines(
 /** Describes an unmet expectation on one line. Long values are truncated. */
 export function summarizeUnmet(expectation: Expectation, wording: TraceWords, { unmetChars }: ShownCounts): string {
   const short = (lines: readonly string[]) => joinAndTruncate(lines.map(formatNulls), unmetChars);
-  return unmetText(expectation, short(expectation.expected), short(expectation.found), wording);
+  return (
+    rebalancingText(expectation, wording) ??
+    unmetText(expectation, short(expectation.expected), short(expectation.found), wording)
+  );
 }
 
 function unmetText({ subject, expected: [only] }: Expectation, expected: string, found: string, wording: TraceWords) {

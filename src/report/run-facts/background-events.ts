@@ -32,7 +32,8 @@ export function backgroundEventText(event: TraceEvent, { background }: ReportWor
     case 'membership-lost':
       return background.membershipLost(event.process, event.group, event.cause);
     case 'assignment-changed': {
-      if (event.cause !== 'assigned') return background.partitionsReleased(event.process, event.cause);
+      if (event.cause === 'revoked' || event.cause === 'lost')
+        return background.partitionsReleased(event.process, event.cause);
       return background.assigned(event.process, event.partitions.map((each) => `${event.topic}-${each}`).join(', '));
     }
     case 'log-start-moved':

@@ -3,7 +3,7 @@ import { present } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
 import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
-import type { GroupChanged, PositionMoved } from '../../trace/group-event.js';
+import type { FetchObstacle, GroupChanged, PositionMoved } from '../../trace/group-event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf } from '../../trace/steps.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
@@ -33,6 +33,10 @@ export function isEmptyPoll(event: TraceEvent): boolean {
   return (
     event.kind === 'operation' && event.name === 'fetch' && event.client === 'ok' && fetchedRecords(event).length === 0
   );
+}
+
+export function fetchObstacleOf(event: TraceEvent): FetchObstacle | undefined {
+  return event.kind === 'operation' && event.result && 'obstacle' in event.result ? event.result.obstacle : undefined;
 }
 
 /** Whether the group changes again before the clock advances. */

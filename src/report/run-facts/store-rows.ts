@@ -40,7 +40,7 @@ export function changedRow({ kind, before, after }: RowChange): StoreRow {
 /** The last `limit` records of a partition. */
 export function logRows({ records }: PartitionState, step: number, limit: number): StoreRow[] {
   return records.slice(-limit).map(({ record: { offset, key, value }, step: appended }) => ({
-    sign: appended === step ? '+' : '',
+    sign: appended === step && step > 0 ? '+' : '',
     values: [String(offset), key, eventIdOf(value) ?? value],
   }));
 }

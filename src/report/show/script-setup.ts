@@ -5,7 +5,7 @@ import { schemaOf } from '../../engine/world/databases.js';
 import type { Language } from '../../model/text.js';
 import { knobText } from '../../programs/knob.js';
 import { programOf } from '../../programs/registry.js';
-import { eventParts } from '../../scenario/record-text.js';
+import { eventParts, initialRecordText } from '../../scenario/record-text.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ActorSpec, ConfigValues, ConsumerSpec, DatabaseSpec, ProcessSpec } from '../../scenario/setup.js';
 import { excerpt } from '../text/excerpt.js';
@@ -35,9 +35,10 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
     [script.databases, databases.map((database) => databaseEntry(database, processes, wording))],
     [
       script.topics,
-      topics.map(({ name, partitions, config }) =>
-        entry(joinParts([`${name}: ${script.partitions(partitions)}`, ...settings('', config)])),
-      ),
+      topics.map(({ name, partitions, config, records = [] }) => ({
+        text: joinParts([`${name}: ${script.partitions(partitions)}`, ...settings('', config)]),
+        details: records.map((record) => `${script.record} ${initialRecordText(record, events)}`),
+      })),
     ],
     [script.broker, Object.keys(broker).length === 0 ? [] : [entry(settings('', broker).join(', '))]],
     [
@@ -165,9 +166,17 @@ function actorText({ name, sessions, consumer, producer, memory }: ActorSpec, wo
   return `${name}: ${joinParts(parts)}`;
 }
 
-function consumerParts({ group, partitions, config }: ConsumerSpec, { script }: Wording): string[] {
+function consumerParts(
+  { group, partitions, discoversPartitions, config }: ConsumerSpec,
+  { script }: Wording,
+): string[] {
   const assignment = partitions === null ? script.subscribes : `partitions [${partitions.join(', ')}]`;
-  return [`group ${group}`, assignment, ...settings('consumer ', config)];
+  return [
+    `group ${group}`,
+    assignment,
+    ...(discoversPartitions ? ['discover-partitions'] : []),
+    ...settings('consumer ', config),
+  ];
 }
 
 function settings(prefix: string, config: ConfigValues): string[] {

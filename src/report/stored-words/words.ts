@@ -27,6 +27,8 @@ export type TraceWords = Pick<
   | 'unmet'
   | 'unmetRows'
 > & {
+  /** Stored output lacks this text, and prints the plain difference instead. */
+  readonly unmetInRebalance?: Wording['unmetInRebalance'];
   readonly subjects: Pick<SubjectWording, 'lag' | 'lsn' | 'members' | 'offset'>;
   readonly failure: Pick<Wording['failure'], 'raise' | 'stopped'>;
 };

@@ -8,6 +8,7 @@ import type { OperationDone, OperationResult, RecordRef } from '../../trace/even
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { statementFrame } from '../errors/statement-frame.js';
+import { fetchObstacleOf } from '../run-facts/step-facts.js';
 import { wrap } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
@@ -60,7 +61,7 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
         fetchedRecords(operation),
         (record) => format.words.recordAt(record.event, position(record)),
         format,
-      ) || reply.nothingNew
+      ) || emptyFetchText(operation, world, format)
     );
   }
   switch (result?.kind) {
@@ -79,6 +80,18 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
     default:
       return '';
   }
+}
+
+function emptyFetchText(operation: OperationDone, world: WorldState, format: Formatter): string {
+  const { words } = format;
+  const { reply } = format.wording;
+  const obstacle = fetchObstacleOf(operation);
+  if (!obstacle) return reply.nothingNew;
+  const why =
+    obstacle.kind === 'rebalance'
+      ? words.rebalancing(obstacle.group)
+      : words.awaitsReplication(reply.offset(obstacle.offset) + partitionNote(obstacle, world, format));
+  return `${reply.nothingNew} (${why})`;
 }
 
 function sentRecordPosition(record: RecordRef, world: WorldState, format: Formatter): string {

@@ -9,6 +9,7 @@ import { backgroundEventText } from '../run-facts/background-events.js';
 import {
   checkpointStatus,
   createUnitLookup,
+  fetchObstacleOf,
   hiddenUnitsText,
   isEmptyPoll,
   isTransientState,
@@ -42,7 +43,9 @@ export function stepEventLines(
 ): string[] {
   const { began } = step;
   const untilIdle = began.action === 'drain' || (began.subject.until === 'idle' && ownOperations(step).length > 1);
-  const events = step.events.filter((event) => !(untilIdle && isEmptyPoll(event) && 'fault' in event && !event.fault));
+  const events = step.events.filter(
+    (event) => !(untilIdle && isEmptyPoll(event) && 'fault' in event && !event.fault && !fetchObstacleOf(event)),
+  );
   const unitOf = createUnitLookup(events);
   const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
   const writer = new EventWriter(step, inHeading, world, format);

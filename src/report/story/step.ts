@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { fetchObstacleOf } from '../run-facts/step-facts.js';
 import { widthOf } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
@@ -74,7 +75,7 @@ function resultOf(step: StepEvents, world: WorldState, format: Formatter): Headi
   const [operation, ...others] = ownOperations(step);
   const fetch = headingFetch(step);
   if (fetch) {
-    events.push(fetch);
+    if (!fetchObstacleOf(fetch)) events.push(fetch);
     parts.push(...fetchedRecords(fetch).map((record) => partitionNote(record, world, format).trim()));
   } else if (action !== 'run' && operation && others.length === 0) {
     events.push(operation);

@@ -2,6 +2,7 @@ import { limits } from '../../base/limits.js';
 import { isoInstant } from '../../base/time.js';
 import type { TableInfo } from '../../model/sql.js';
 import type { StepEnded, TraceEvent } from '../../trace/event.js';
+import { isRebalancing } from '../../trace/group-event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -56,7 +57,9 @@ export function storeLines(
     ...(isCheck || lines.length > 0 || events.some(mayHaveWritten)
       ? labelledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format)
       : []),
-    ...(isCheck ? labelledList('Kafka', kafkaFacts(world, format), format) : []),
+    ...(isCheck
+      ? labelledList('Kafka', [...kafkaFacts(world, format), ...rebalancingFacts(world, format)], format)
+      : []),
     ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
   ];
   return [...lines, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
@@ -72,6 +75,17 @@ function labelledList(label: string, all: readonly string[], { wording, columns 
   const omitted = all.length - shownCounts.rows;
   const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
   return first === undefined ? [] : packItems([`${label}: ${first}`, ...rest], ',', indent, columns);
+}
+
+/** The topics and offsets before the first step; empty unless a topic has `records`. */
+export function initialKafkaLines(world: WorldState, format: Formatter): string[] {
+  const isEmpty = [...world.partitions.values()].flat().every(({ end }) => end === 0);
+  if (isEmpty || format.options.tables === 'none') return [];
+  return labelledList(format.words.initialKafka, kafkaFacts(world, format), format).map(format.paint.quiet);
+}
+
+function rebalancingFacts({ memberships }: WorldState, { words }: Formatter): string[] {
+  return [...memberships.values()].filter(isRebalancing).map(({ group }) => words.rebalancing(group));
 }
 
 function kafkaFacts(world: WorldState, { words }: Formatter): string[] {

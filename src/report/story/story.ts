@@ -14,7 +14,7 @@ import { block, Formatter, indent, type TextOptions } from './formatter.js';
 import { isImmediateSuccess } from './operation.js';
 import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
-import { storeLines } from './stores.js';
+import { initialKafkaLines, storeLines } from './stores.js';
 import { suggestionsFor } from './suggestions.js';
 import { databasesOf } from './tables.js';
 import { invariantLines, reasonLines } from './verdicts.js';
@@ -39,6 +39,8 @@ export class Story {
   #hasFailed = false;
   /** Whether the previous step was only a heading. Such steps get no empty line between them. */
   #wasHeadingOnly = false;
+  /** Taken when the first step begins, and printed above it. */
+  #initialKafka: string[] = [];
   readonly #shared = new SharedSteps();
   /** The databases that the current branch uses; null in a scenario without branches. */
   #databases: ReadonlySet<string> | null = null;
@@ -104,6 +106,7 @@ export class Story {
     this.#hasFailed ||=
       (event.kind === 'expectation' && !event.met) || event.kind === 'step-skipped' || event.kind === 'run-stopped';
     const step = this.#steps.add(event);
+    if (event.kind === 'step-began' && event.step === 1) this.#initialKafka = initialKafkaLines(world, this.format);
     if (!step || isIdleDrain(step)) return emptyStep;
     if (!this.#hidesNarration) return this.#stepText(step, world);
     const { quiz, ...began } = step.began;
@@ -133,7 +136,8 @@ export class Story {
     const omitsEmptyLine = ask || (isHeadingOnly && this.#wasHeadingOnly);
     const text = block(lines).slice(omitsEmptyLine ? 1 : 0);
     this.#wasHeadingOnly = isHeadingOnly;
-    return [block(folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : []), block(question), text];
+    const shared = folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : [];
+    return [block([...this.#initialKafka.splice(0), ...shared]), block(question), text];
   }
 
   /** The verdicts of a run's invariants. */

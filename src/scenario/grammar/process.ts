@@ -14,6 +14,12 @@ export const consumerFields = {
   group: optional(name),
   partitions: optional(list(partition)),
   subscribe: optional(trueOrFalse),
+  'discover-partitions': optional(
+    described(
+      'Makes a consumer without "subscribe" read added partitions too, within metadata.max.age.ms or at a restart.',
+      trueOrFalse,
+    ),
+  ),
   consumer: optional(config),
 };
 
@@ -35,6 +41,7 @@ export interface ReadProcess {
   readonly group?: Located<string> | undefined;
   readonly partitions?: readonly Located<number>[] | undefined;
   readonly subscribe?: Located<boolean> | undefined;
+  readonly 'discover-partitions'?: Located<boolean> | undefined;
   readonly consumer?: Read<typeof config> | undefined;
   readonly topic?: Located<string> | undefined;
   readonly producer?: Read<typeof config> | undefined;

@@ -1,6 +1,6 @@
 import { limits } from '../../base/limits.js';
 import { entries, list, mapping, optional, shorthand } from '../yaml/collections.js';
-import { instant, integer, text } from '../yaml/rules.js';
+import { described, instant, integer, text } from '../yaml/rules.js';
 import { payload, value } from './values.js';
 
 /** The fields of a record, in a step or in an event. */
@@ -13,7 +13,13 @@ export const recordFields = {
   timestamp: optional(instant),
 };
 
-export const sentRecord = shorthand(
-  'event',
-  mapping({ event: optional(text), count: optional(integer(1, limits.eventsPerProduce)), ...recordFields }),
+const eventFields = { event: optional(text), count: optional(integer(1, limits.eventsPerProduce)) };
+
+export const sentRecord = shorthand('event', mapping({ ...eventFields, ...recordFields }));
+
+const { topic: _, ...fieldsWithoutTopic } = recordFields;
+
+export const initialRecords = described(
+  'The records that the topic holds before the first step, oldest first: event names, or records as in "produce".',
+  list(shorthand('event', mapping({ ...eventFields, ...fieldsWithoutTopic }))),
 );

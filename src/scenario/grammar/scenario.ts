@@ -21,7 +21,7 @@ import { config } from './config.js';
 import { row, stateExpectation } from './expectation.js';
 import { actorName, databaseName, name, offset, partitionKey, rememberedName, topicName } from './names.js';
 import { consumerFields, process } from './process.js';
-import { recordFields } from './record.js';
+import { initialRecords, recordFields } from './record.js';
 import { steps } from './step.js';
 
 // The grammar checks only the shape of a scenario. `src/scenario/link` resolves the names afterwards.
@@ -110,7 +110,14 @@ export const scenario = mapping({
   teaches: optional(localText),
   databases: optional(entries(databaseName, database)),
   topics: optional(
-    entries(topicName, mapping({ partitions: required(integer(1, limits.partitions)), config: optional(config) })),
+    entries(
+      topicName,
+      mapping({
+        partitions: required(integer(1, limits.partitions)),
+        config: optional(config),
+        records: optional(initialRecords),
+      }),
+    ),
   ),
   broker: optional(config),
   events: optional(

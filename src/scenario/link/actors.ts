@@ -29,8 +29,9 @@ function linkActor({ name, value }: ReadActor, symbols: SymbolTable): ActorSpec 
   }
   const consumerSpec = value.group ? linkConsumer({ ...value, group: value.group }, symbols) : null;
   if (consumerSpec === undefined) return reader.markBroken(name.value);
-  if (!value.group && (value.subscribe || value.partitions || value.consumer)) {
-    const stray = value.subscribe ?? value.partitions?.[0] ?? value.consumer?.[0]?.name ?? name;
+  if (!value.group && (value.subscribe || value['discover-partitions'] || value.partitions || value.consumer)) {
+    const stray =
+      value.subscribe ?? value['discover-partitions'] ?? value.partitions?.[0] ?? value.consumer?.[0]?.name ?? name;
     reader.report('missing-key', stray.span, { keys: ['group'] });
   }
   for (const entry of value.memory ?? []) {
@@ -45,11 +46,13 @@ function linkActor({ name, value }: ReadActor, symbols: SymbolTable): ActorSpec 
   };
 }
 
-type ReadConsumer = Pick<ReadProcess, 'partitions' | 'subscribe' | 'consumer'> & { readonly group: Located<string> };
+type ReadConsumer = Pick<ReadProcess, 'partitions' | 'subscribe' | 'discover-partitions' | 'consumer'> & {
+  readonly group: Located<string>;
+};
 
 /** Without `partitions` or `subscribe`, the consumer assigns itself all partitions of the topic. */
 export function linkConsumer(
-  { group: name, partitions, subscribe, consumer }: ReadConsumer,
+  { group: name, partitions, subscribe, 'discover-partitions': discovers, consumer }: ReadConsumer,
   symbols: SymbolTable,
 ): ConsumerSpec | undefined {
   const { reader } = symbols;
@@ -67,10 +70,12 @@ export function linkConsumer(
   if (isSubscriber && partitions) {
     reader.wrongValue(partitions[0]?.span ?? subscribe.span, 'partitions-without-subscribe');
   }
+  if (discovers?.value && (isSubscriber || partitions)) reader.wrongValue(discovers.span, 'discovery-alone');
   const all = Array.from({ length: symbols.partitionCount(group.topic) }, (_, index) => index);
   return {
     group: group.name,
     partitions: isSubscriber ? null : (partitions?.map((partition) => partition.value) ?? all),
+    ...(discovers?.value ? { discoversPartitions: true } : {}),
     config: isSubscriber ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
   };
 }

@@ -20,8 +20,10 @@ export interface RecordTemplate {
   readonly event: string | null;
 }
 
+type RecordContext = Pick<ActorContext, 'symbols' | 'reader' | 'span' | 'checkReferences'>;
+
 /** A field written in the step overrides the same field of the event. */
-export function linkRecord(written: Read<typeof sentRecord>, context: ActorContext): RecordTemplate | undefined {
+export function linkRecord(written: Read<typeof sentRecord>, context: RecordContext): RecordTemplate | undefined {
   const { symbols, reader, span } = context;
   const event = written.event ? symbols.event(written.event) : undefined;
   if (written.event && !event) return undefined;
@@ -53,7 +55,7 @@ export function linkRecord(written: Read<typeof sentRecord>, context: ActorConte
   };
 }
 
-function checkPayload(payload: Payload, span: Span, context: ActorContext): void {
+function checkPayload(payload: Payload, span: Span, context: RecordContext): void {
   if (payload === null) return;
   const parts = isJson(payload) ? payload.json : [{ template: payload }];
   for (const part of parts) if (typeof part !== 'string') context.checkReferences(part.template, span);

@@ -17,6 +17,7 @@ import { linkActors } from './actors.js';
 import { linkConfig } from './config.js';
 import { linkDatabases, type ReadFile } from './databases.js';
 import { linkState } from './expectation.js';
+import { withInitialRecords } from './initial-records.js';
 import { linkProcesses, withAddedTables } from './processes.js';
 import { linkStatement } from './statement.js';
 import { StepLinker } from './steps.js';
@@ -48,6 +49,7 @@ export class Linker {
     symbols.broker = linkConfig('broker', read.broker, reader);
     const { databases, files } = linkDatabases(read, symbols, this.readFile);
     symbols.events = (read.events ?? []).flatMap((entry) => this.#linkEvent(entry) ?? []);
+    symbols.topics = withInitialRecords(read, symbols);
     symbols.groups = (read.groups ?? []).flatMap((entry) => this.#linkGroup(entry) ?? []);
     symbols.processes = linkProcesses(read, symbols);
     symbols.databases = symbols.databases.map((database) => withAddedTables(database, symbols.processes));

@@ -18,10 +18,10 @@ export function findSubscriber(context: ActorContext): ConsumerSpec | undefined 
 /** Reports a partition that the consumer does not read. The partitions of a subscriber are known only at run time. */
 export function checkAssigned(
   partition: Located<number> | undefined,
-  { partitions }: ConsumerSpec,
+  { partitions, discoversPartitions }: ConsumerSpec,
   reader: Reader,
 ): boolean {
-  if (!partition || partitions === null || partitions.includes(partition.value)) return true;
+  if (!partition || partitions === null || discoversPartitions || partitions.includes(partition.value)) return true;
   reader.report('unknown-name', partition.span, {
     what: 'assigned-partition',
     name: String(partition.value),
@@ -31,6 +31,6 @@ export function checkAssigned(
   return false;
 }
 
-export function onlyPartitionOf({ partitions }: ConsumerSpec): number | undefined {
-  return partitions?.length === 1 ? partitions[0] : undefined;
+export function onlyPartitionOf({ partitions, discoversPartitions }: ConsumerSpec): number | undefined {
+  return partitions?.length === 1 && !discoversPartitions ? partitions[0] : undefined;
 }

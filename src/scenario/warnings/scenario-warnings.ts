@@ -1,3 +1,4 @@
+import { eventIdOf } from '../../model/record.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
 import { eventOf } from '../grammar/values.js';
@@ -35,6 +36,11 @@ function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ReadSc
   const produced = new Set(all.flatMap(({ step }) => ('record' in step && step.record.event) || []));
   // An inline record may carry the same event id.
   const producedIds = new Set(all.flatMap(({ step }) => ('record' in step && eventOf(step.record.value)) || []));
+  for (const { event, value } of scenario.topics.flatMap(({ records }) => records ?? [])) {
+    const id = eventIdOf(value);
+    if (event !== null) produced.add(event);
+    if (id !== null) producedIds.add(id);
+  }
   for (const { name, value } of read.events ?? []) {
     const id = eventOf(value.value.payload);
     if (!produced.has(name.value) && (id === null || !producedIds.has(id)))

@@ -91,7 +91,7 @@ function groups({ groups, memberships }: FinalDocument): string[] {
   });
 }
 
-const causes = { assigned: 'given', revoked: 'gives up', lost: 'has lost' } as const;
+const causes = { assigned: 'given', discovered: 'given', revoked: 'gives up', lost: 'has lost' } as const;
 
 /** What each member was given and gave up, in order. */
 function assignments(trace: readonly TraceEvent[]): string[] {

@@ -60,6 +60,11 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'some-lag': 'a lag above 0, such as 500ms, or manual',
   lsn: 'an LSN such as 0/2',
   'lsn-of-replica': 'a replica or its primary: other databases have no simulated LSN',
+  'discovery-alone':
+    '"discover-partitions" without "partitions" or "subscribe": a list is fixed, and a member gets new partitions from its group',
+  'earlier-timestamp':
+    'an earlier timestamp: the broker rejects a record that is more than message.timestamp.after.max.ms ahead of the virtual clock',
+  'smaller-record': 'a record that fits into the segment.bytes of its topic',
   'partitions-without-subscribe': '"partitions" or "subscribe", not both: the group assigns partitions to its members',
 };
 
@@ -92,6 +97,8 @@ function describeExpected(expected: Expected): string {
       return `a value for ${expected.columns.join(', ')} as well: this row is too short; write null for a missing value`;
     case 'at-most-databases':
       return `at most ${expected.count} databases`;
+    case 'at-most-records':
+      return `at most ${expected.count} records across all topics`;
     case 'at-most-steps':
       return `at most ${expected.count} steps across all branches`;
     case 'at-most-days':

@@ -52,6 +52,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
       : `this step never sends "${operation}"; its operations are ${known.join(', ')}`,
   'reserved-name': ({ name }) => `"${name}" is a reserved word; choose another name`,
   'wrong-expression': ({ found, why }) => {
+    if (why === 'records') return 'expressions are not allowed in "records"; use literal values';
     if (why === 'event') return 'expressions are not allowed in an event; use literal values';
     if (why === 'invariant') return 'expressions are not allowed in an invariant; use literal values';
     return `"${found}" is not a valid expression; write ${'${name}'} or ${'${name.first.column}'}, or escape it as ${'$${'}`;

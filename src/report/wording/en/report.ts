@@ -135,6 +135,8 @@ export const en = {
     'not-as-announced': 'The run did not end as the scenario says.',
     inconclusive: 'The run is inconclusive.',
   } satisfies Record<RunVerdict, string>,
+  unmetInRebalance: (group: string, expected: string, owners: string) =>
+    `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,
   unmetRows: (line: number, subject: string) => `line ${line}: ${subject} (- expected, + found):`,
   line: (line: number, what: string) => `line ${line}: ${what}`,
   subjects,
@@ -177,6 +179,7 @@ export const en = {
     processes: 'processes',
     knobs: 'knobs (a key of the process; * marks the default)',
     actors: 'actors',
+    record: 'record',
     subscribes: 'subscribes',
     customInvariants: 'invariants of its own',
     steps: 'steps',

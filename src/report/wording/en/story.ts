@@ -78,6 +78,9 @@ export const story = {
   inKafka: (records: number) => `${pluralize(records, 'record')} in Kafka`,
   committed: (offset: number | null) => (offset === null ? 'no offset committed' : `group at offset ${offset}`),
   ledgerColumns: ['effect', 'event', 'done by'],
+  initialKafka: 'Kafka at the start',
+  rebalancing: (group: string) => `group ${group} is still rebalancing`,
+  awaitsReplication: (record: string) => `${record} is not replicated yet`,
   groupAt: (group: string, offset: number | null) =>
     `group ${group} ${offset === null ? 'has no offset' : `at offset ${offset}`}`,
   lags: (replica: string, commits: number) => `${replica} is ${pluralize(commits, 'commit')} behind`,

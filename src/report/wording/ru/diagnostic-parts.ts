@@ -59,6 +59,11 @@ const plain = {
   'some-lag': 'отставание больше 0, например 500ms, или manual',
   lsn: 'LSN, например 0/2',
   'lsn-of-replica': 'реплика или её основная база: у остальных баз LSN не симулируется',
+  'discovery-alone':
+    '"discover-partitions" без "partitions" и "subscribe": список партиций не меняется, а при подписке новые партиции назначает группа',
+  'earlier-timestamp':
+    'более ранний timestamp: брокер не примет запись, которая опережает виртуальные часы больше чем на message.timestamp.after.max.ms',
+  'smaller-record': 'запись не больше segment.bytes этого топика',
   'partitions-without-subscribe': 'либо "partitions", либо "subscribe": при подписке partitions назначает группа',
 } satisfies typeof en.parts.plain;
 
@@ -91,6 +96,8 @@ function describeExpected(expected: Expected): string {
       return `значение и для ${expected.columns.join(', ')}: строка слишком короткая; если значения нет, напишите null`;
     case 'at-most-databases':
       return `не больше ${expected.count} баз`;
+    case 'at-most-records':
+      return `не больше ${expected.count} записей в сумме по всем топикам`;
     case 'at-most-steps':
       return `не больше ${expected.count} шагов в сумме по всем веткам`;
     case 'at-most-days':

@@ -113,6 +113,8 @@ export const ru = {
     'not-as-announced': 'Запуск разошёлся со сценарием.',
     inconclusive: 'Вывод сделать нельзя.',
   },
+  unmetInRebalance: (group, expected, owners) =>
+    `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
   unmetRows: (line, subject) => `строка ${line}: ${subject} (- ожидалось, + получено):`,
   line: (line, what) => `строка ${line}: ${what}`,
   subjects,
@@ -152,6 +154,7 @@ export const ru = {
     processes: 'процессы',
     knobs: 'настройки программ (ключи процесса; * — по умолчанию)',
     actors: 'акторы',
+    record: 'запись',
     subscribes: 'subscribe',
     customInvariants: 'свои инварианты',
     steps: 'шаги',

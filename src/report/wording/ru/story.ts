@@ -77,6 +77,9 @@ export const story = {
   inKafka: (count) => `${records(count)} в Kafka`,
   committed: (offset) => (offset === null ? 'offset не закоммичен' : `группа на offset ${offset}`),
   ledgerColumns: ['эффект', 'событие', 'кто'],
+  initialKafka: 'Kafka до первого шага',
+  rebalancing: (group) => `в группе ${group} ещё идёт ребаланс`,
+  awaitsReplication: (record) => `запись с ${record} ещё не дошла до реплики`,
   groupAt: (group, offset) => `группа ${group} ${offset === null ? 'без offset' : `на offset ${offset}`}`,
   lags: (replica, commits) => `${replica} отстаёт на ${pluralize(commits, 'коммит', 'коммита', 'коммитов')}`,
   openTransaction: (session, tables) =>
