@@ -1,13 +1,13 @@
-import type { Program, ProgramVariant } from '../programs/program.js';
 import { programs } from '../programs/registry.js';
 import { visible } from '../report/text/visible.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { ownVariants, type VariantInfo } from '../scenario/variants.js';
 import { nearest } from '../scenario/yaml/nearest.js';
 import { variantsOf } from '../suite/cases.js';
 import { UsageError } from './errors.js';
 import { words } from './words.js';
 
-/** @throws UsageError if a variant is given and no program of the scenario has it. */
+/** @throws UsageError if a variant is given and neither the scenario nor one of its programs has it. */
 export function checkVariant(scenario: Scenario, variant: string | undefined): void {
   if (variant === undefined) return;
   const known = variantsOf(scenario);
@@ -16,29 +16,33 @@ export function checkVariant(scenario: Scenario, variant: string | undefined): v
   throw new UsageError(words().noVariant(visible(variant), near.join(', '), known.join(', ')));
 }
 
-/** @throws UsageError unless the names are two different variants of one program that the scenario runs. */
+/** @throws UsageError unless the names are two different variants of the scenario, or of one program that it runs. */
 export function findVariantPair(
   scenario: Scenario,
   [left, right]: readonly [string, string],
-): [ProgramVariant, ProgramVariant] {
+): [VariantInfo, VariantInfo] {
+  const own = { variants: ownVariants(scenario) };
   const used = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
-  if (used.length === 0) throw new UsageError(words().nothingToCompare(scenario.id));
+  if (used.length + own.variants.length === 0) throw new UsageError(words().nothingToCompare(scenario.id));
   for (const name of [left, right]) {
     const elsewhere = programs.find((program) => !used.includes(program) && findVariant(program, name));
-    if (elsewhere && !used.some((program) => findVariant(program, name))) {
+    if (elsewhere && used.length > 0 && ![own, ...used].some((program) => findVariant(program, name))) {
       const names = used.map((program) => program.name).join(', ');
       throw new UsageError(words().variantOfOtherProgram(visible(name), elsewhere.name, names));
     }
     checkVariant(scenario, name);
   }
   if (left === right) throw new UsageError(words().variantTwice(visible(left)));
-  for (const program of used) {
+  for (const program of [own, ...used]) {
     const [one, other] = [findVariant(program, left), findVariant(program, right)];
     if (one && other) return [one, other];
   }
   throw new UsageError(words().variantsOfDifferentPrograms(visible(left), visible(right)));
 }
 
-function findVariant({ variants }: Program, wanted: string): ProgramVariant | undefined {
+function findVariant(
+  { variants }: { readonly variants: readonly VariantInfo[] },
+  wanted: string,
+): VariantInfo | undefined {
   return variants.find(({ name }) => name === wanted);
 }

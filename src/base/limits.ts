@@ -8,6 +8,8 @@ export const limits = {
   diagnostics: 500,
   /** Summed over all branches; shared steps count once per branch. */
   steps: 100_000,
+  /** Under `variants`, included files too. */
+  variants: 50,
   /** Answers to a quiz question: the user picks one with a single digit. */
   answers: 9,
   /** Per scenario. */

@@ -1,10 +1,10 @@
 import { dirname, join } from 'node:path';
 import type { LoadedScenario } from '../app/load.js';
 
-/** The paths of the scenario and its SQL files. No output may overwrite them. */
+/** The paths of the scenario and its SQL and included files. No output may overwrite them. */
 export function inputPathsOf({ file, scenario }: Pick<LoadedScenario, 'file' | 'scenario'>): string[] {
   const sqlFiles = scenario.databases.flatMap(({ schema }) =>
     schema.kind === 'custom' && schema.from !== null ? [schema.from] : [],
   );
-  return [file.path, ...sqlFiles.map((name) => join(dirname(file.path), name))];
+  return [file.path, ...[...sqlFiles, ...(scenario.includes ?? [])].map((name) => join(dirname(file.path), name))];
 }

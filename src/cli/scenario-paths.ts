@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { catalogue } from '../app/catalogue.js';
 import { UsageError } from '../app/errors.js';
+import { readScenario } from '../app/scenario-files.js';
 import { fileErrorText, words } from '../app/words.js';
 import { visible } from '../report/text/visible.js';
+import { hasOnlyDefinitions } from '../scenario/expand/definitions.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing
@@ -18,7 +20,18 @@ export function expandTargets(targets: readonly string[]): string[] {
     const realPath = existsSync(path) ? realpathSync(path) : path;
     if (!files.has(realPath)) files.set(realPath, path);
   }
-  return [...files.values()];
+  const scenarios = [...files.values()].filter((path) => !isFileToInclude(path));
+  if (scenarios.length === 0) throw new UsageError(words().onlyDefinitions(visible(targets.join(', '))));
+  return scenarios;
+}
+
+function isFileToInclude(path: string): boolean {
+  try {
+    return hasOnlyDefinitions(readScenario(path).text);
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
 }
 
 function expandTarget(path: string): string[] {

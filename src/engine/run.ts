@@ -4,6 +4,7 @@ import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/po
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { expectedViolationsFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+import { branchInVariant, writtenVariant } from '../scenario/variants.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
@@ -60,14 +61,18 @@ export interface RunOptions {
  */
 export async function runBranch(
   scenario: Scenario,
-  branch: BranchSpec,
+  written: BranchSpec,
   server: DatabaseServer,
   { variant, visit, onEvent, onStatement }: RunOptions = {},
 ): Promise<Run> {
+  const branch = branchInVariant(written, variant);
   const recorder = new Recorder(branch, onEvent, onStatement);
   const world = await World.create({ scenario, branch, variant, server, recorder });
-  const defaultVariant = scenario.processes[0]?.variant;
-  const player = new Player(world, new ExpectationChecker(recorder, variant, defaultVariant, branch.end.violates));
+  const defaultVariant = writtenVariant(scenario, variant);
+  const player = new Player(
+    world,
+    new ExpectationChecker(recorder, variant, defaultVariant, branch.end.violates, branch !== written),
+  );
   const end = await playToTheEnd(scenario, branch, world, player, visit);
   const complete = end !== 'stopped';
   if (complete) {

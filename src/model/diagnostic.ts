@@ -174,7 +174,10 @@ export type DiagnosticCode = keyof DiagnosticArgs;
 /** An error or a warning about a scenario. The messages are in `src/report/wording`. */
 export type Diagnostic<C extends DiagnosticCode = DiagnosticCode> = {
   readonly [K in C]: { readonly code: K; readonly args: DiagnosticArgs[K]; readonly span: Span };
-}[C];
+}[C] & {
+  /** The place of a problem in an included file. `span` is then the file's name under `include`. */
+  readonly included?: { readonly file: string; readonly text: string; readonly span: Span };
+};
 
 const errors: Readonly<Record<keyof ErrorArgs, true>> = {
   'yaml-syntax': true,

@@ -1,7 +1,8 @@
 import type { Node } from 'yaml';
 import { platform } from '#platform';
 import { type Diagnostic, isWarning } from '../model/diagnostic.js';
-import { scenario as scenarioRule } from './grammar/scenario.js';
+import { locateInFile, readDefinitions } from './expand/definitions.js';
+import { readExpanded } from './expand/scenario.js';
 import type { ReadFile } from './link/databases.js';
 import { Linker } from './link/scenario.js';
 import type { Scenario } from './scenario.js';
@@ -13,13 +14,17 @@ import { parseYaml } from './yaml/syntax.js';
 
 export type LoadResult =
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly warnings: readonly Diagnostic[] }
-  | { readonly kind: 'diagnostics'; readonly diagnostics: readonly Diagnostic[] };
+  | {
+      readonly kind: 'diagnostics';
+      readonly diagnostics: readonly Diagnostic[];
+      readonly includes?: readonly string[];
+    };
 
 const noFiles: ReadFile = () => ({ problem: 'not-available' });
 
 /**
  * Parses, reads and links a scenario. Does not throw on a bad one, but returns all its diagnostics in source order.
- * `readFile` supplies the SQL files that the scenario names.
+ * `readFile` supplies the SQL and YAML files that the scenario names.
  */
 export function loadScenario(source: string, readFile: ReadFile = noFiles): LoadResult {
   const text = normalizeSource(source);
@@ -33,15 +38,19 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
     return { kind: 'diagnostics', diagnostics: [{ code: 'empty', args: {}, span: { start: 0, end: 0 } }] };
   }
   const reader = new Reader(text, (offset) => lines.linePos(offset).line);
-  const read = scenarioRule.read(document.contents, reader);
-  const hashOf = (files: readonly string[]) => platform.sha256([text, ...files].join('\0'));
-  const scenario = read && new Linker(read, reader, readFile).link(hashOf);
+  const definitions = readDefinitions(document.contents, reader, readFile);
+  const expanded = readExpanded(document.contents, definitions, reader);
+  const hashOf = (files: readonly string[]) => platform.sha256([reader.text, ...files].join('\0'));
+  const scenario = expanded && new Linker(expanded, reader, readFile).link(hashOf);
   const isValid = scenario && reader.diagnostics.every(({ code }) => isWarning(code));
-  if (isValid) addWarnings(scenario, read, reader);
+  if (isValid) addWarnings(scenario, expanded, reader);
   for (const each of lost) if (!isAlreadyReported(each, reader)) reader.diagnostics.push(each);
   if (!isValid) reportOddCharacters(text, reader);
-  const sorted = sortAndDeduplicate(reader.diagnostics);
-  return isValid ? { kind: 'scenario', scenario, warnings: sorted } : { kind: 'diagnostics', diagnostics: sorted };
+  const sorted = sortAndDeduplicate(reader.diagnostics).map((each) => locateInFile(each, definitions.files));
+  const includes = definitions.files.length > 0 ? { includes: definitions.files.map(({ name }) => name.value) } : {};
+  return isValid
+    ? { kind: 'scenario', scenario: { ...scenario, ...includes }, warnings: sorted }
+    : { kind: 'diagnostics', diagnostics: sorted, ...includes };
 }
 
 /** A `#` that cuts a quoted SQL string already has an error and needs no warning. */

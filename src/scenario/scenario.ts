@@ -1,3 +1,4 @@
+import type { Node } from 'yaml';
 import type { Fault } from '../model/fault.js';
 import type { InvariantName, Operation, Outcome } from '../model/names.js';
 import type { LocalText, Quiz } from '../model/text.js';
@@ -18,7 +19,7 @@ import type { Template, ValueTemplate } from './template.js';
 /** A loaded, valid scenario: every name in it is resolved. Line numbers start at 1. */
 export interface Scenario {
   readonly id: string;
-  /** SHA-256 of the text with line ends as LF, and of the SQL files that it names. */
+  /** SHA-256 of the text with line ends as LF, and of the files that it names. */
   readonly hash: string;
   readonly title: LocalText;
   readonly teaches: LocalText | null;
@@ -31,6 +32,10 @@ export interface Scenario {
   readonly broker: ConfigValues;
   /** A scenario without `branches` has one unnamed branch. Each branch is played in a fresh world. */
   readonly branches: readonly BranchSpec[];
+  /** The included files, relative to the scenario. */
+  readonly includes?: readonly string[];
+  /** The scenario's own variants, each with the names of the definitions that it replaces. */
+  readonly variants?: readonly { readonly name: string; readonly replaces: readonly string[] }[];
 }
 
 export interface BranchSpec {
@@ -42,6 +47,10 @@ export interface BranchSpec {
   readonly customInvariants: readonly CustomInvariantSpec[];
   readonly steps: readonly Step[];
   readonly end: StateExpectation;
+  /** The YAML of `steps`, if the scenario has definitions. Its source then has other steps than these. */
+  readonly stepNodes?: readonly Node[];
+  /** This branch in each of the scenario's own variants. */
+  readonly byVariant?: ReadonlyMap<string, BranchSpec>;
 }
 
 export interface PlannedFault {

@@ -1,4 +1,5 @@
 import { config } from './grammar/config.js';
+import { definedStep } from './grammar/definitions.js';
 import { record, row, stateExpectation, stepExpectation, violates } from './grammar/expectation.js';
 import { faultSchema, longForm, operationFaultsSchema } from './grammar/fault.js';
 import { binding, branch, scenario } from './grammar/scenario.js';
@@ -14,6 +15,8 @@ const definitions: Readonly<Record<string, JsonSchema>> = {
   localText: localText.schema,
   step: step.schema,
   steps: steps.schema,
+  definedStep: definedStep.schema,
+  actorAction: step.schema.additionalProperties as JsonSchema,
   record: stepWord('produce').grammar.schema,
   branch: branch.schema,
   fault: faultSchema,

@@ -1,7 +1,8 @@
 import { programOf, programs } from '../programs/registry.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { ownVariants } from '../scenario/variants.js';
 
-/** One test of a suite: a scenario, as written or with another variant of its program. */
+/** One test of a suite: a scenario, as written or with another variant. */
 export interface SuiteCase {
   /** The scenario's id and the variant, if any: `duplicate-900`, `duplicate-900.no-inbox`. */
   readonly name: string;
@@ -17,16 +18,17 @@ export function declaredCases(scenario: Scenario): SuiteCase[] {
   return [caseOf(scenario, null), ...others.map((variant) => caseOf(scenario, variant))];
 }
 
-/** Null if none of the scenario's programs has the variant. */
+/** Null if neither the scenario nor one of its programs has the variant. */
 export function caseOfVariant(scenario: Scenario, variant: string): SuiteCase | null {
   if (!variantsOf(scenario).includes(variant)) return null;
   return caseOf(scenario, isConfiguredVariant(scenario, variant) ? null : variant);
 }
 
-export function variantsOf({ processes }: Scenario): string[] {
-  return programs
-    .filter(({ name }) => processes.some(({ program }) => program === name))
-    .flatMap(({ variants }) => variants.map(({ name }) => name));
+export function variantsOf(scenario: Scenario): string[] {
+  const ofPrograms = programs
+    .filter(({ name }) => scenario.processes.some(({ program }) => program === name))
+    .flatMap(({ variants }) => variants);
+  return [...ownVariants(scenario), ...ofPrograms].map(({ name }) => name);
 }
 
 /** Unlike {@link caseOfVariant}, this does not check that the variant exists. */
@@ -35,7 +37,8 @@ export function caseOf(scenario: Scenario, variant: string | null): SuiteCase {
 }
 
 /** Whether every process that can run the variant already does. */
-function isConfiguredVariant({ processes }: Scenario, variant: string): boolean {
+function isConfiguredVariant({ processes, variants }: Scenario, variant: string): boolean {
+  if (variants?.some(({ name }) => name === variant)) return false;
   return processes
     .filter((process) => programOf(process).variants.some(({ name }) => name === variant))
     .every((process) => process.variant === variant);

@@ -30,6 +30,8 @@ export class ExpectationChecker {
     readonly variant: string | undefined,
     defaultVariant: string | undefined,
     finalViolations: ExpectedViolations | null,
+    /** Whether the variant has other steps than the scenario as written. */
+    readonly hasOwnSteps = false,
   ) {
     this.#checksAll = variant === defaultVariant || !this.#namesVariant(finalViolations);
     this.#finalViolations = finalViolations;
@@ -38,6 +40,13 @@ export class ExpectationChecker {
   /** Does nothing for a variant that is checked only against `violates`. */
   compare(line: number, subject: string, expected: readonly string[], found: readonly string[]): void {
     if (this.#checksAll) this.#emit({ line, subject, expected, found });
+  }
+
+  /** A wrong variant may well fail, but invalid SQL (class 42) in its own steps is a mistake in the scenario. */
+  unexpectedError(line: number, code: string): void {
+    if (this.#checksAll || (this.hasOwnSteps && code.startsWith('42'))) {
+      this.#emit({ line, subject: 'error', expected: ['-'], found: [code] });
+    }
   }
 
   checkState({ tables, offsets, lag, log, assignment, lsn, ledger, violates }: StateExpectation): void {

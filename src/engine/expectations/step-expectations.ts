@@ -77,7 +77,7 @@ function checkExpectedErrors(
 /** An actor's operation must succeed unless the step expects an error or injects a fault. */
 function checkUnexpectedErrors(checker: ExpectationChecker, step: Step, operations: readonly OperationDone[]): void {
   for (const { error } of unexpectedErrors(step, operations)) {
-    checker.compare(step.line, 'error', ['-'], [error?.code ?? '-']);
+    checker.unexpectedError(step.line, error?.code ?? '-');
   }
 }
 

@@ -9,6 +9,7 @@ import type { DatabaseServer } from '../../postgres/ports.js';
 import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { branchInVariant } from '../../scenario/variants.js';
 import { FreeRun } from './free-run.js';
 import { type Script, scriptOf } from './script.js';
 
@@ -22,11 +23,12 @@ export interface RunSetup {
 }
 
 /** The selected branch of the original scenario. */
-export function branchOf({ scenario, branch }: BaseScenario): BranchSpec {
-  return present(
+export function branchOf({ scenario, branch, variant }: BaseScenario): BranchSpec {
+  const written = present(
     scenario.branches.find(({ name }) => name === branch),
     `branch ${branch}`,
   );
+  return branchInVariant(written, variant);
 }
 
 /** Whether some process runs a variant that is wrong on purpose. */

@@ -69,9 +69,15 @@ function compareBranch(scenario: Scenario, runs: Both<Run>, lang: Language): Com
   const { branch } = runs.left;
   // The drain and late arrivals may occur in one run only, so they are matched by action, not by number.
   const key = ({ began }: StepEvents) => `${began.line === null ? '' : began.step} ${began.action}`;
-  const steps = align(stepsOf(runs.left.trace), stepsOf(runs.right.trace), (one, other) =>
-    key(one) === key(other) ? 'same' : 'other',
-  ).map((pair, index) => compareStep(pair, index + 1, scenario, branch, lang));
+  const similarity = (one: StepEvents, other: StepEvents): Similarity => {
+    if (branch === runs.right.branch) return key(one) === key(other) ? 'same' : 'other';
+    // The scenario's own variants have different steps, so their numbers do not match.
+    if (one.began.line !== other.began.line || one.began.action !== other.began.action) return 'other';
+    return one.began.subject.text === other.began.subject.text ? 'same' : 'alike';
+  };
+  const steps = align(stepsOf(runs.left.trace), stepsOf(runs.right.trace), similarity).map((pair, index) =>
+    compareStep(pair, index + 1, scenario, pair.left ? branch : runs.right.branch, lang),
+  );
   return {
     branch,
     runs,
@@ -93,7 +99,7 @@ function compareStep(
   const facts = (step: StepEvents | null) => (step ? stepFacts(step, wording, limits.report.records) : []);
   const heading = (step: StepEvents | null) => step && stepHeading(step, wording, lang);
   const headings = { left: heading(left), right: heading(right) };
-  const written = branch.steps[number - 1];
+  const written = branch.steps[((left ?? right)?.began.step ?? number) - 1];
   // A heading may include a result, such as the record read. If the headings differ, show the step as written.
   const isSame = headings.left === headings.right || !written;
   const pairs = align(facts(left), facts(right), similarityOf);

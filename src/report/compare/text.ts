@@ -21,6 +21,8 @@ interface Context {
   readonly paint: Paint;
   readonly columns: number;
   readonly names: { readonly left: string; readonly right: string };
+  /** The text for a step that only the other side has. */
+  readonly missingStep: string;
 }
 
 const signs = { same: '=', different: '≠' } as const;
@@ -39,6 +41,7 @@ export function renderComparison(comparison: Comparison, { columns, color }: Com
     paint: paintFor(color),
     columns: Math.max(limits.minimumColumns, columns),
     names: { left: variants.left.name, right: variants.right.name },
+    missingStep: scenario.variants ? wording.comparison.notInVariant : wording.comparison.notReached,
   };
   const { paint } = context;
   const lines = [
@@ -84,8 +87,7 @@ function stepLines(step: ComparedStep, isFirst: boolean, context: Context): stri
   const paintHeading = step.differs ? paint.heading : paint.quiet;
   const heading = [number + first.trimStart(), ...rest].map(paintHeading);
   if (!step.differs) return heading;
-  const { notReached } = wording.comparison;
-  const missing = (side: 'left' | 'right') => (step.steps[side] ? null : { label: '', text: notReached });
+  const missing = (side: 'left' | 'right') => (step.steps[side] ? null : { label: '', text: context.missingStep });
   const [left, right] = [missing('left'), missing('right')];
   return [
     ...(isFirst ? ['', ...paragraph(wording.comparison.firstDifference, gutter, columns).map(paint.warning)] : ['']),

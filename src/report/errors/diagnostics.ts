@@ -5,6 +5,7 @@ import { hanging } from '../text/layout.js';
 import { blankUnsafe, visible } from '../text/visible.js';
 import { type DiagnosticWording, en } from '../wording/en/diagnostics.js';
 import { ru } from '../wording/ru/diagnostics.js';
+import { placeOf } from './diagnostic-place.js';
 import { LineIndex } from './line-index.js';
 
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };
@@ -50,13 +51,14 @@ export function diagnosticBlocks(
   const wording = diagnosticWordings[language];
   const lineIndex = new LineIndex(text);
   const blocks = diagnostics.slice(0, limits.shownDiagnostics).map((diagnostic) => {
-    const { code, span } = diagnostic;
-    const { line, column } = lineIndex.at(span.start);
+    const { code } = diagnostic;
+    const { file: path, lines, span } = placeOf(diagnostic, file, lineIndex);
+    const { line, column } = lines.at(span.start);
     const kind = isWarning(code) ? wording.warning : wording.error;
-    const sentence = `${visible(file)}:${line}:${column} ${kind} ${code}: ${diagnosticSentence(diagnostic, language)}`;
+    const sentence = `${visible(path)}:${line}:${column} ${kind} ${code}: ${diagnosticSentence(diagnostic, language)}`;
     return [
       ...(layout.wraps ? hanging(sentence, 0, layout.columns) : [sentence]),
-      ...spanFrame(lineIndex, span, layout.columns),
+      ...spanFrame(lines, span, layout.columns),
     ].join('\n');
   });
   const omitted = diagnostics.length - blocks.length;

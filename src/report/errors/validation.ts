@@ -1,5 +1,6 @@
 import { type Diagnostic, isWarning } from '../../model/diagnostic.js';
 import type { Language } from '../../model/text.js';
+import { includedPrefix } from './diagnostic-place.js';
 import {
   type DiagnosticLayout,
   diagnosticBlocks,
@@ -89,7 +90,7 @@ function fileDocument(validated: ValidatedFile, language: Language): FileDocumen
         column: start.column,
         endLine: end.line,
         endColumn: end.column,
-        message: diagnosticSentence(diagnostic, language),
+        message: includedPrefix(diagnostic) + diagnosticSentence(diagnostic, language),
       };
     }),
   };

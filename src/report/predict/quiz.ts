@@ -34,6 +34,7 @@ export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
   const { scenario, options, format } = story;
   const isAsWritten =
     overriddenProcesses(scenario, options.variant).size === 0 &&
+    !scenario.variants?.some(({ name }) => name === options.variant) &&
     runs.every(({ verdict }) => verdict !== 'not-as-announced');
   const written = runs.map((run) => writtenQuestions(run, format));
   const all = isAsWritten && written.flat().length > 0 ? written : generatedQuestions(story, runs);

@@ -1,6 +1,7 @@
 import { variantOf } from '../../engine/participants/variant.js';
 import type { ProgramVariant } from '../../programs/program.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { defaultVariantName } from '../../scenario/variants.js';
 
 export interface RunningVariant {
   readonly program: string;
@@ -22,7 +23,7 @@ export function runningVariants({ processes }: Scenario, override: string | null
 
 /** Whether the scenario runs this variant by default or lists it under `violates`. */
 export function hasExpectationsFor({ processes, branches }: Scenario, variant: string): boolean {
-  if (processes.some((process) => process.variant === variant)) return true;
+  if (variant === defaultVariantName || processes.some((process) => process.variant === variant)) return true;
   return branches.some(({ end }) => Object.hasOwn(end.violates?.byVariant ?? {}, variant));
 }
 

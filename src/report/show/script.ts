@@ -4,6 +4,7 @@ import { knobText } from '../../programs/knob.js';
 import { programs } from '../../programs/registry.js';
 import { expectedViolationsFor } from '../../scenario/expectation.js';
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
+import { ownVariants } from '../../scenario/variants.js';
 import { excerpt } from '../text/excerpt.js';
 import { padEnd, paragraph } from '../text/layout.js';
 import { wordings } from '../wording/wordings.js';
@@ -14,7 +15,10 @@ import { stepText } from './step-text.js';
 /** The output of `show`: a scenario's setup and steps, without running it. */
 export function renderScript(scenario: Scenario, language: Language, columns: number): string {
   const wording = wordings[language];
-  const variants = [...variantLines(scenario, language, columns), ...knobLines(scenario, language, columns)];
+  const own = ownVariants(scenario).flatMap(({ name, summary }, index) =>
+    labelledLines(`${index === 0 ? ' * ' : '   '}${name}`, summary[language], columns),
+  );
+  const variants = [...own, ...variantLines(scenario, language, columns), ...knobLines(scenario, language, columns)];
   const lines = [
     ...paragraph(`${scenario.id} · ${scenario.title[language]}`, 0, columns),
     ...(scenario.teaches ? paragraph(scenario.teaches[language], 0, columns) : []),

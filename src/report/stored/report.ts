@@ -57,7 +57,16 @@ function headerLines({ scenario, variant: override }: SuiteCase): string[] {
 
 function branchLines({ branches }: Scenario, branch: BranchSpec): string[] {
   if (branch.name === null) return [];
-  return [line(0, wording.branch(branch.title?.en ?? branch.name, branches.indexOf(branch) + 1, branches.length))];
+  return [
+    line(
+      0,
+      wording.branch(
+        branch.title?.en ?? branch.name,
+        branches.findIndex(({ name }) => name === branch.name) + 1,
+        branches.length,
+      ),
+    ),
+  ];
 }
 
 /** The drain of a world without processes. */

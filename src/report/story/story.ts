@@ -1,5 +1,6 @@
 import type { Run } from '../../engine/run.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { ownVariants } from '../../scenario/variants.js';
 import { overallVerdict } from '../../suite/play.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
@@ -71,6 +72,8 @@ export class Story {
       .map(({ variant, processes }) =>
         format.words.variant(processes.join(', '), variant.name, variant.correct, variant.summary[options.lang]),
       );
+    const own = ownVariants(scenario).find(({ name }) => name === options.variant);
+    if (own) variants.push(format.words.variant(scenario.id, own.name, own.correct, own.summary[options.lang]));
     const notes = [...variants, ...(options.server ? [format.wording.atEnd.playedOn(options.server)] : [])];
     const title = format.prose(`${scenario.id} · ${scenario.title[options.lang]}`, 0).map(format.paint.heading);
     return `${[...title, ...this.dataFlow(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;
@@ -102,6 +105,7 @@ export class Story {
   /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
   addEvent(event: TraceEvent, world: WorldState): StepText {
     if (event.kind === 'world-began') this.#hidesNarration = this.#hasFailed = this.#wasHeadingOnly = false;
+    this.#hidesNarration ||= this.scenario.variants?.some(({ name }) => name === this.options.variant) === true;
     this.#hidesNarration ||= event.kind === 'operation' && this.#overridden.has(event.actor);
     this.#hasFailed ||=
       (event.kind === 'expectation' && !event.met) || event.kind === 'step-skipped' || event.kind === 'run-stopped';

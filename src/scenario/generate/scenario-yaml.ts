@@ -7,6 +7,7 @@ import type { Scenario } from '../scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import { normalizeSource } from '../yaml/normalize-source.js';
 import { parseYaml } from '../yaml/syntax.js';
+import { expandedSteps } from './expanded-steps.js';
 import type { Schedule } from './schedule.js';
 import { mapOf, stepNode } from './step-node.js';
 
@@ -82,7 +83,10 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
     if (key === 'processes') setProcesses(mapOf(node), base, script.without.processes ?? [], document);
     if (isSeq(node) || (isMap(node) && node.items.length > 0)) put(key, node);
   }
-  const originalSteps = [...itemsOf(root.get('steps')), ...itemsOf(branch.get('steps'))];
+  const originalSteps = expandedSteps(base.scenario, base.branch, base.variant) ?? [
+    ...itemsOf(root.get('steps')),
+    ...itemsOf(branch.get('steps')),
+  ];
   const steps = new YAMLSeq();
   steps.items = script.steps.map((step) => stepNode(step, originalSteps, document, base.asWritten));
   put('steps', steps);

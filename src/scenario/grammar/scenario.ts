@@ -18,6 +18,7 @@ import {
 import type { Located } from '../yaml/reader.js';
 import { described, duration, integer, matching, type Read, type Rule, sqlValue, text } from '../yaml/rules.js';
 import { config } from './config.js';
+import { definitionFields } from './definitions.js';
 import { row, stateExpectation } from './expectation.js';
 import { actorName, databaseName, name, offset, partitionKey, rememberedName, topicName } from './names.js';
 import { consumerFields, process } from './process.js';
@@ -127,6 +128,7 @@ export const scenario = mapping({
   processes: optional(entries(actorName, process)),
   actors: optional(entries(actorName, actor)),
   invariants: optional(invariants),
+  ...definitionFields,
   steps: optional(steps),
   branches: optional(entries(name, branch)),
   end: optional(stateExpectation),

@@ -19,6 +19,7 @@ import { stepExpectation } from './expectation.js';
 import { faultSchema } from './fault.js';
 import { readsItem, writesItem } from './item.js';
 import { partition, rememberedName } from './names.js';
+import { use } from './use.js';
 import { template, value } from './values.js';
 
 /** Keeps the YAML node. The linker reads it with `readFaults` once it knows the step's operations. */
@@ -58,6 +59,7 @@ export type ReadAction = (
 ) & { readonly key: Located<string>; readonly span: Span };
 
 export interface ReadStep {
+  readonly node: Node;
   readonly span: Span;
   /** Undefined if the action is missing, invalid or not the only one. */
   readonly action: ReadAction | undefined;
@@ -70,10 +72,19 @@ export interface ReadStep {
 export const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
 
 /** Operations that may be written as a bare word: `C1: fetch`. None of these words alone is SQL. */
-const bareWords = ACTOR_STEPS.filter((word) => actorWord(word).canStandAlone);
+export const bareWords = ACTOR_STEPS.filter((word) => actorWord(word).canStandAlone);
 
 /** SQL statements of a single word. */
-const oneWordStatements = ['BEGIN', 'COMMIT', 'END', 'ROLLBACK', 'ABORT', 'ANALYZE', 'CHECKPOINT', 'VACUUM'] as const;
+export const oneWordStatements = [
+  'BEGIN',
+  'COMMIT',
+  'END',
+  'ROLLBACK',
+  'ABORT',
+  'ANALYZE',
+  'CHECKPOINT',
+  'VACUUM',
+] as const;
 
 /** For editors: SQL or a bare operation. Any other single word suggests a misspelt key, as in `rum: history`. */
 const sqlSchema: JsonSchema = {
@@ -104,6 +115,7 @@ export const step: Rule<ReadStep> = {
     }
     const [first] = actions;
     return {
+      node,
       span: spanOf(node),
       action: first && actions.length === 1 ? readAction(first.key, valueNode(first.pair), reader) : undefined,
       actions: actions.map(({ key }) => key),
@@ -140,13 +152,19 @@ function stepSchema(): JsonSchema {
   const schemas = (words: readonly (WorldStep | ActorStep)[]) =>
     Object.fromEntries(words.map((word) => [word, stepWord(word).grammar.schema]));
   const modifiers = Object.fromEntries(Object.entries(modifierRules).map(([name, { schema }]) => [name, schema]));
+  // These keys are not reserved, so an actor with an operation may have such a name too.
+  const useKeys = Object.entries(use.fields).map(([key, { rule }]) => [
+    key,
+    { description: rule.schema.description, anyOf: [text.schema, { type: 'object' }] },
+  ]);
   return {
     type: 'object',
-    properties: { ...schemas(WORLD_STEPS), ...modifiers },
+    properties: { ...schemas(WORLD_STEPS), ...modifiers, ...Object.fromEntries(useKeys) },
     additionalProperties: {
       description: 'An actor with one SQL statement, or with one operation.',
       oneOf: [
         sqlSchema,
+        use.schema,
         {
           type: 'object',
           properties: schemas(operationWords),

@@ -154,7 +154,9 @@ function linkViolations(read: NonNullable<ReadState['violates']>, symbols: Symbo
     symbols.checkVariant(name);
     byVariant.set(name.value, linkNames(value));
   }
-  const scenarioVariant = symbols.processes[0]?.variant;
+  const scenarioVariant = [symbols.ownVariants[0], symbols.processes[0]?.variant].find(
+    (name) => name !== undefined && byVariant.has(name),
+  );
   return {
     line: symbols.reader.lineAt(read.span.start),
     byDefault: read.forAllVariants

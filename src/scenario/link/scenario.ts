@@ -4,12 +4,15 @@ import { INVARIANTS, type InvariantName, RESERVED_WORDS, type ResetPolicy } from
 import type { Headers } from '../../model/record.js';
 import { withoutPublic } from '../../postgres/sql/adapted-sql.js';
 import { isQuery } from '../../postgres/sql/statement.js';
+import { programOf } from '../../programs/registry.js';
+import type { ExpandedScenario } from '../expand/scenario.js';
 import { emptyStateExpectation } from '../expectation.js';
 import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
 import { constantPayload, type Payload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import type { ActorSpec, CustomInvariantSpec, EventSpec, GroupSpec } from '../setup.js';
+import { defaultVariantName } from '../variants.js';
 import { type Entry, toLocalText } from '../yaml/collections.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import { unsignedInteger } from '../yaml/rules.js';
@@ -29,12 +32,15 @@ type ReadGroup = NonNullable<ReadBranch['groups']>[number]['value'];
 /** Turns the grammar's output into a `Scenario`: resolves names and applies defaults. Errors go to `reader`. */
 export class Linker {
   readonly symbols: SymbolTable;
+  readonly read: ReadScenario;
+  #stepCount = 0;
 
   constructor(
-    readonly read: ReadScenario,
+    readonly expanded: ExpandedScenario,
     readonly reader: Reader,
     readonly readFile: ReadFile,
   ) {
+    this.read = expanded.read;
     this.symbols = new SymbolTable(reader);
   }
 
@@ -66,37 +72,56 @@ export class Linker {
       processes: symbols.processes,
       actors: symbols.actors,
       broker: symbols.broker,
-      branches: this.#linkBranches(),
+      ...this.#linkVariants(),
     };
   }
 
-  #linkBranches(): BranchSpec[] {
-    const { read } = this;
+  #linkVariants(): Pick<Scenario, 'branches' | 'variants'> {
+    const { variants } = this.expanded;
+    if (variants.length === 0) return { branches: this.#linkBranches(this.read) };
+    const taken = this.symbols.processes.flatMap((process) => programOf(process).variants.map(({ name }) => name));
+    for (const { name } of variants.filter((variant) => taken.includes(variant.name.value))) {
+      this.reader.report('duplicate-name', name.span, { what: 'variant', name: name.value });
+    }
+    this.symbols.ownVariants = [defaultVariantName, ...variants.map(({ name }) => name.value)];
+    const written = this.#linkBranches(this.read);
+    const linked = variants.map(({ name, read }) => [name.value, this.#linkBranches(read)] as const);
+    return {
+      branches: written.map((branch, index) => ({
+        ...branch,
+        byVariant: new Map(linked.map(([name, branches]) => [name, branches[index] ?? branch])),
+      })),
+      variants: variants.map(({ name, replaces }) => ({ name: name.value, replaces })),
+    };
+  }
+
+  #linkBranches(read: ReadScenario): BranchSpec[] {
     const main = { title: undefined, groups: undefined, invariants: undefined, steps: undefined, end: undefined };
-    if (!read.branches || read.branches.length === 0) return [this.#linkBranch(null, main)];
-    let steps = 0;
+    if (!read.branches || read.branches.length === 0) return [this.#linkBranch(read, null, main)];
     return read.branches.flatMap(({ name, value }) => {
-      steps += (read.steps?.length ?? 0) + (value.steps?.length ?? 0) + 1;
-      if (steps <= limits.steps) return [this.#linkBranch(name.value, value)];
+      this.#stepCount += (read.steps?.length ?? 0) + (value.steps?.length ?? 0) + 1;
+      if (this.#stepCount <= limits.steps) return [this.#linkBranch(read, name.value, value)];
       this.reader.wrongValue(name.span, { is: 'at-most-steps', count: limits.steps });
       return [];
     });
   }
 
-  #linkBranch(name: string | null, branch: Omit<ReadBranch, 'span'>): BranchSpec {
-    const { read, symbols } = this;
+  #linkBranch(read: ReadScenario, name: string | null, branch: Omit<ReadBranch, 'span'>): BranchSpec {
+    const { symbols } = this;
     const end = branch.end ?? read.end;
     const groups = this.#overrideGroups(branch.groups ?? []);
     const invariants = this.#linkInvariants([...(read.invariants ?? []), ...(branch.invariants ?? [])]);
     // Partitions added in one branch must not carry over to the next.
     symbols.forgetAddedPartitions();
-    const steps = new StepLinker(symbols).link([...(read.steps ?? []), ...(branch.steps ?? [])]);
+    const written = [...(read.steps ?? []), ...(branch.steps ?? [])];
+    const steps = new StepLinker(symbols).link(written);
     return {
       name,
       title: branch.title ? toLocalText(branch.title) : null,
       groups,
       ...invariants,
       steps,
+      ...(this.expanded.hasDefinitions ? { stepNodes: written.map(({ node }) => node) } : {}),
       end: end ? linkState(end, symbols) : emptyStateExpectation,
     };
   }
@@ -165,8 +190,11 @@ export class Linker {
 
   /** The names that produce or enqueue in some step but have no definition. */
   #findImplicitProducers(): string[] {
-    const { read, symbols } = this;
-    const all: ReadStep[] = [...(read.steps ?? []), ...(read.branches ?? []).flatMap(({ value }) => value.steps ?? [])];
+    const { expanded, symbols } = this;
+    const all: ReadStep[] = [expanded, ...expanded.variants].flatMap(({ read }) => [
+      ...(read.steps ?? []),
+      ...(read.branches ?? []).flatMap(({ value }) => value.steps ?? []),
+    ]);
     const names = all.flatMap(({ action }) =>
       action?.kind === 'actor' && (action.word === 'produce' || action.word === 'enqueue') ? [action.key.value] : [],
     );

@@ -62,6 +62,7 @@ export class StepLinker {
   }
 
   #linkStep(step: ReadStep, index: number): Step | undefined {
+    this.#reader.stepOffset = step.span.start;
     const linked = this.#buildStep(step, index);
     // Mark the name as broken, to avoid follow-up errors.
     if (!linked && step.modifiers.as) this.#remembered.markBroken(step.modifiers.as.read.value);

@@ -27,6 +27,8 @@ export class SymbolTable {
   databases: readonly DatabaseSymbol[] = [];
   events: readonly EventSpec[] = [];
   groups: readonly GroupSpec[] = [];
+  /** The scenario's own variants, the default first. */
+  ownVariants: readonly string[] = [];
   processes: readonly ProcessSpec[] = [];
   actors: readonly ActorSpec[] = [];
   invariants: readonly string[] = [];
@@ -148,8 +150,8 @@ export class SymbolTable {
       (process) => programs.find((program) => program.name === process.program)?.variants ?? [],
     );
     // The processes may be missing because of an earlier error.
-    if (variants.length === 0 && this.reader.diagnostics.length > 0) return;
-    this.#find('variant', name, variants);
+    if (variants.length + this.ownVariants.length === 0 && this.reader.diagnostics.length > 0) return;
+    this.#find('variant', name, [...this.ownVariants.map((own) => ({ name: own })), ...variants]);
   }
 
   /** Reports each entry whose name is also in `others`. */

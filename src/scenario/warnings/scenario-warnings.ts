@@ -1,15 +1,20 @@
 import { eventIdOf } from '../../model/record.js';
+import type { ExpandedScenario } from '../expand/scenario.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
 import { eventOf } from '../grammar/values.js';
 import type { BranchSpec, Scenario, Step } from '../scenario.js';
+import { branchInVariant } from '../variants.js';
 import type { ReadText } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
 
 /** Warns of things that are legal but probably mistakes. The scenario must have no errors. */
-export function addWarnings(scenario: Scenario, read: ReadScenario, reader: Reader): void {
-  const branches = branchSteps(scenario, read);
+export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScenario, reader: Reader): void {
+  const branches = [
+    ...branchSteps(scenario, read),
+    ...variants.flatMap((variant) => branchSteps(scenario, variant.read, variant.name.value)),
+  ];
   for (const steps of branches) addStepWarnings(steps, scenario.processes, reader);
   const all = branches.flat();
   warnOfUnused(all, scenario, read, reader);
@@ -20,12 +25,12 @@ export function addWarnings(scenario: Scenario, read: ReadScenario, reader: Read
 }
 
 /** The steps of each branch, shared ones first. Without errors every step was linked, so the indexes match. */
-function branchSteps({ branches }: Scenario, read: ReadScenario): StepPair[][] {
+function branchSteps({ branches }: Scenario, read: ReadScenario, variant?: string): StepPair[][] {
   const ownSteps = new Map(read.branches?.map(({ name, value }) => [name.value, value.steps]));
   return branches.map((branch) => {
     const own = (branch.name === null ? undefined : ownSteps.get(branch.name)) ?? [];
     const written = [...(read.steps ?? []), ...own];
-    return branch.steps.flatMap((step, index): StepPair[] => {
+    return branchInVariant(branch, variant).steps.flatMap((step, index): StepPair[] => {
       const readStep = written[index];
       return readStep ? [{ read: readStep, step }] : [];
     });

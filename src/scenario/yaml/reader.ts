@@ -23,10 +23,28 @@ export class Reader {
   /** Names whose definition has an error. References to them cause no further errors. */
   readonly #broken = new Set<string>();
 
+  /** The offset of the step that is being linked. */
+  stepOffset = 0;
+  readonly #scenarioLength: number;
+
   constructor(
-    readonly text: string,
-    readonly lineAt: (offset: number) => number,
-  ) {}
+    /** The scenario, followed by the files that it includes. Spans refer to this text. */
+    public text: string,
+    readonly scenarioLineAt: (offset: number) => number,
+  ) {
+    this.#scenarioLength = text.length;
+  }
+
+  /** Adds the text of an included file and returns its offset. */
+  append(text: string): number {
+    this.text += `\n${text}`;
+    return this.text.length - text.length;
+  }
+
+  /** Always a line of the scenario. Included text has the line of the step that uses it. */
+  lineAt(offset: number): number {
+    return this.scenarioLineAt(offset > this.#scenarioLength ? this.stepOffset : offset);
+  }
 
   report<C extends DiagnosticCode>(code: C, span: Span, args: DiagnosticArgs[C]): undefined {
     const kind = isWarning(code) ? 'warnings' : 'errors';

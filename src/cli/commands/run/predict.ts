@@ -108,7 +108,10 @@ class QuizSession {
     const { format } = story;
     const { branches } = story.scenario;
     if (story.beginBranch(run.branch) !== '') {
-      const heading = format.wording.prediction.branch(branches.indexOf(run.branch) + 1, branches.length);
+      const heading = format.wording.prediction.branch(
+        branches.findIndex(({ name }) => name === run.branch.name) + 1,
+        branches.length,
+      );
       this.#pager.add(block(format.prose(heading, 0).map(format.paint.heading)));
     }
     const byStep = new Map(questions.map((question) => [question.step, question]));

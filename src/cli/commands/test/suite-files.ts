@@ -6,6 +6,7 @@ import { words } from '../../../app/words.js';
 import { limits } from '../../../base/limits.js';
 import { isWarning } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
+import { includedPrefix } from '../../../report/errors/diagnostic-place.js';
 import { diagnosticSentence, spanFrame } from '../../../report/errors/diagnostics.js';
 import { LineIndex } from '../../../report/errors/line-index.js';
 import type { CaseResult, Finding } from '../../../report/reporters/result.js';
@@ -84,11 +85,12 @@ function loadSuiteFile(
         (diagnostic): Finding => ({
           code: 'diagnostic',
           line: lineIndex.at(diagnostic.span.start).line,
-          text: `${diagnostic.code}: ${diagnosticSentence(diagnostic, lang)}`,
+          text: `${includedPrefix(diagnostic)}${diagnostic.code}: ${diagnosticSentence(diagnostic, lang)}`,
           frame: spanFrame(lineIndex, diagnostic.span, limits.frameColumns),
         }),
       );
-    return invalidFile(file, path, ...findings);
+    const inputs = [path, ...(loaded.includes ?? []).map((each) => resolve(path, '..', each))];
+    return { inputs, entries: invalidFile(file, path, ...findings).entries.map((entry) => ({ ...entry, inputs })) };
   }
   const { scenario } = loaded;
   const other = fileById.get(scenario.id);

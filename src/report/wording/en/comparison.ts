@@ -5,6 +5,7 @@ export const comparison = {
   noDifference: 'Both variants do the same in every step.',
   sameFinalState: 'The final state is the same.',
   finalState: 'final state',
+  notInVariant: 'not run',
   notReached: 'not reached',
   furtherRows: (count: number) => `... ${count} more`,
   /** For a branch without invariants. */

@@ -1,3 +1,4 @@
+import { limits } from '../../../base/limits.js';
 import type { FileProblem, ImpossibleFault, OddCharacter, YamlProblem } from '../../../model/diagnostic.js';
 import type { Expected, Found, NameKind, PlainExpectation } from '../../../model/expected.js';
 import type { NotSimulated, SettingConflict } from '../../../model/kafka-setting.js';
@@ -44,6 +45,13 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'connection-kept': '"connection: kept" only with lost-reply on a commit, and without "noticed"',
   'noticed-beside-lost': '"noticed" only with lost-request or lost-reply: no other fault closes a connection silently',
   step: 'a step, such as "run: history" (with the colon)',
+  'no-cycle': 'a definition that does not use itself',
+  'smaller-expansion': `at most ${limits.scenarioBytes / 2 ** 20} MiB and ${limits.steps} steps with all definitions and variants written out`,
+  'fewer-variants': `at most ${limits.variants} variants`,
+  'some-replacement': 'a variant that replaces at least one definition',
+  'actor-before-do': 'an actor to run this definition, as in C1: {do: handle}',
+  'range-beside-do': '"from" and "until" next to "do", as in C1: {do: handle, until: commit}',
+  'later-step': 'a later step, because nothing runs before this one',
   'sql-statement': 'an SQL statement, not an empty string',
   'invariant-query': 'a query that starts with SELECT, WITH, VALUES or TABLE: an invariant must be read-only',
   'event-or-topic': 'exactly one of "event" and "topic"',
@@ -171,6 +179,8 @@ export const parts = {
     fault: 'fault',
     outcome: 'outcome',
     'knob-value': 'value',
+    definition: 'definition',
+    step: 'step',
     'end-of-run': 'stop point',
     'broker-change': 'broker change',
     'broker-error': 'broker error',

@@ -5,6 +5,7 @@ export const comparison = {
   noDifference: 'Оба варианта делают на каждом шаге одно и то же.',
   sameFinalState: 'Итоговое состояние одинаковое.',
   finalState: 'итоговое состояние',
+  notInVariant: 'не выполняется',
   notReached: 'не дошёл',
   furtherRows: (count) => `... ещё ${count}`,
   noInvariants: 'Инварианты здесь не проверяются.',

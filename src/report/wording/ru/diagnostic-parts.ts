@@ -1,3 +1,4 @@
+import { limits } from '../../../base/limits.js';
 import type { Expected } from '../../../model/expected.js';
 import { codePoint } from '../../text/code-point.js';
 import type * as en from '../en/diagnostic-parts.js';
@@ -43,6 +44,13 @@ const plain = {
   'noticed-beside-lost':
     '"noticed" только вместе с lost-request или lost-reply: только эти сбои незаметно рвут соединение',
   step: 'шаг, например "run: history" (с двоеточием)',
+  'no-cycle': 'определение, которое не ссылается само на себя',
+  'smaller-expansion': `не больше ${limits.scenarioBytes / 2 ** 20} МиБ и ${limits.steps} шагов после подстановки всех определений и вариантов`,
+  'fewer-variants': `не больше ${limits.variants} вариантов`,
+  'some-replacement': 'вариант, который заменяет хотя бы одно определение',
+  'actor-before-do': 'актор, который выполнит это определение, например C1: {do: handle}',
+  'range-beside-do': '"from" или "until" в одних скобках с "do", например C1: {do: handle, until: commit}',
+  'later-step': 'более поздний шаг: перед этим выполнять нечего',
   'sql-statement': 'SQL-запрос, а не пустая строка',
   'invariant-query': 'запрос, который начинается с SELECT, WITH, VALUES или TABLE: инвариант не должен менять данные',
   'event-or-topic': 'ровно один из ключей "event" и "topic"',
@@ -154,6 +162,8 @@ export const parts = {
     fault: 'сбоя',
     outcome: 'результата обработки',
     'knob-value': 'значения',
+    definition: 'определения',
+    step: 'шага',
     'end-of-run': 'точки остановки',
     'broker-change': 'изменения брокера',
     'broker-error': 'ошибки брокера',

@@ -1,0 +1,105 @@
+import { type Node, visit } from 'yaml';
+import { limits } from '../../base/limits.js';
+import type { Diagnostic, Span } from '../../model/diagnostic.js';
+import { definitionFields, includedFile } from '../grammar/definitions.js';
+import type { ReadFile } from '../link/databases.js';
+import type { Entry } from '../yaml/collections.js';
+import { normalizeSource } from '../yaml/normalize-source.js';
+import { type Located, pairsOf, type Reader } from '../yaml/reader.js';
+import type { Read, Rule } from '../yaml/rules.js';
+import { parseYaml } from '../yaml/syntax.js';
+import { childOf, textOf } from './nodes.js';
+
+export interface IncludedFile {
+  readonly name: Located<string>;
+  readonly text: string;
+  /** Where the file starts in the reader's text. */
+  readonly offset: number;
+}
+
+export interface Definitions {
+  readonly define: readonly Entry<Node[]>[];
+  readonly variants: readonly Entry<Entry<Node[]>[]>[];
+  readonly files: readonly IncludedFile[];
+}
+
+/** Collects the definitions and variants of a scenario and of the files that it includes. */
+export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile): Definitions {
+  const own = <T>(key: string, { rule }: { readonly rule: Rule<T[]> }): T[] => {
+    const node = childOf(root, key);
+    return (node && rule.read(node, reader)) ?? [];
+  };
+  const files: IncludedFile[] = [];
+  const included: Read<typeof includedFile>[] = [];
+  for (const name of own('include', definitionFields.include)) {
+    if (files.some((file) => file.name.value === name.value)) continue;
+    const found = readFile(name.value);
+    if (!('text' in found)) {
+      const problem = 'problem' in found ? found.problem : 'unreadable';
+      reader.report('schema-file', name.span, { file: name.value, problem });
+    }
+    const text = 'text' in found ? normalizeSource(found.text) : '';
+    if (reader.text.length + text.length > limits.scenarioBytes) {
+      reader.wrongValue(name.span, 'smaller-expansion');
+      break;
+    }
+    // A missing file is listed too, so that `--watch` notices when it appears.
+    const file = { name, text, offset: reader.append(text) };
+    files.push(file);
+    const read = readIncluded(file, reader);
+    if (read) included.push(read);
+    if (reader.errorCount > 0) break;
+  }
+  const define = included.flatMap((file) => file.define ?? []);
+  const variants = included.flatMap((file) => file.variants ?? []);
+  return {
+    define: merge('definition', define, own('define', definitionFields.define), reader),
+    variants: merge('variant', variants, own('variants', definitionFields.variants), reader),
+    files,
+  };
+}
+
+function readIncluded({ text, offset }: IncludedFile, reader: Reader): Read<typeof includedFile> | undefined {
+  const { document, diagnostics, lost } = parseYaml(text);
+  for (const { code, span, args } of [...diagnostics, ...lost]) reader.report(code, shift(span, offset), args);
+  if (!document?.contents) return undefined;
+  visit(document, {
+    Node: (_, node) => {
+      if (node.range) node.range = [node.range[0] + offset, node.range[1] + offset, node.range[2] + offset];
+    },
+  });
+  return includedFile.read(document.contents, reader);
+}
+
+/** The scenario may replace an included entry. Two included files must not have the same name. */
+function merge<T>(what: 'definition' | 'variant', included: Entry<T>[], own: Entry<T>[], reader: Reader): Entry<T>[] {
+  const byName = new Map<string, Entry<T>>();
+  for (const entry of included) {
+    const { value: name, span } = entry.name;
+    if (byName.has(name)) reader.report('duplicate-name', span, { what, name });
+    byName.set(name, entry);
+  }
+  for (const entry of own) byName.set(entry.name.value, entry);
+  return [...byName.values()];
+}
+
+function shift({ start, end }: Span, offset: number): Span {
+  return { start: start + offset, end: end + offset };
+}
+
+/** Converts a position in the reader's text to a position in the included file, if it lies in one. */
+export function locateInFile(diagnostic: Diagnostic, files: readonly IncludedFile[]): Diagnostic {
+  const file = files.findLast(({ offset }) => offset <= diagnostic.span.start);
+  if (!file) return diagnostic;
+  const included = { file: file.name.value, text: file.text, span: shift(diagnostic.span, -file.offset) };
+  return { ...diagnostic, span: file.name.span, included };
+}
+
+/** Whether the text is a file to include rather than a scenario. */
+export function hasOnlyDefinitions(source: string): boolean {
+  // Saves parsing each scenario twice.
+  if (/^id:/m.test(source)) return false;
+  const root = parseYaml(normalizeSource(source)).document?.contents;
+  const keys = root ? pairsOf(root).map(({ key }) => textOf(key)) : [];
+  return keys.length > 0 && keys.every((key) => Object.hasOwn(definitionFields, key));
+}

@@ -1,0 +1,21 @@
+import { isMap, type Node, YAMLSeq } from 'yaml';
+import { expectedViolationsFor } from '../expectation.js';
+import type { Scenario } from '../scenario.js';
+import { branchInVariant } from '../variants.js';
+
+/**
+ * The steps of a branch as YAML that needs no definitions, variants or included files. Undefined if the scenario has
+ * no definitions.
+ */
+export function expandedSteps(scenario: Scenario, name: string | null, variant: string | null): Node[] | undefined {
+  const written = scenario.branches.find((branch) => branch.name === name);
+  const branch = written && branchInVariant(written, variant);
+  return branch?.stepNodes?.map((node, index) => {
+    const step = branch.steps[index];
+    if (step?.action !== 'check' || !step.state.violates) return node;
+    const copy = node.clone() as Node;
+    const items = [...expectedViolationsFor(step.state.violates, variant ?? undefined)];
+    if (isMap(copy)) copy.setIn(['check', 'violates'], Object.assign(new YAMLSeq(), { items }));
+    return copy;
+  });
+}
