@@ -174,6 +174,7 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
       .argument('[paths...]', help.test.paths)
       .option('-u, --update', help.test.update)
       .option('--prune', help.test.prune)
+      .addOption(new Option('--no-snapshots', help.test.noSnapshots).conflicts(['update', 'prune']))
       .option('--filter <pattern>', help.test.filter, parseFilter)
       .option('--variant <name>', help.test.variant)
       .option('--bail', help.test.bail)
@@ -186,7 +187,7 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
     .addOption(languageOption())
     .addHelpText('after', exitCodesHelp('run'))
     .action(async (paths: string[], flags: TestFlags) =>
-      setExitCode(await (await import('./commands/test/test.js')).test(paths, flags)),
+      setExitCode(await (await import('./commands/test/test.js')).test({ ...flags, paths })),
     );
 }
 

@@ -1,16 +1,17 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { catalogue } from '../app/catalogue.js';
 import { UsageError } from '../app/errors.js';
-import { readScenario } from '../app/scenario-files.js';
+import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
 import { fileErrorText, words } from '../app/words.js';
 import { visible } from '../report/text/visible.js';
 import { hasOnlyDefinitions } from '../scenario/expand/definitions.js';
+import { nearest } from '../scenario/yaml/nearest.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing
- * file, passes through for `readScenario` to handle. With no targets, returns the ids of all lessons.
+ * file, passes through for `readTarget` to handle. With no targets, returns the ids of all lessons.
  * @throws UsageError if a folder or a pattern has no scenarios.
  */
 export function expandTargets(targets: readonly string[]): string[] {
@@ -40,6 +41,33 @@ function expandTarget(path: string): string[] {
   const found = globSync(path, { ignore: '**/node_modules/**', expandDirectories: false });
   if (found.length === 0) throw new UsageError(words().nothingMatches(visible(path)));
   return found.sort();
+}
+
+/** Reads a result of {@link expandTargets}. A missing target may be a mistyped folder. @throws UsageError */
+export function readTarget(target: string): ScenarioFile {
+  const lessons = catalogue().map(({ id }) => id);
+  if (isYaml(target) || existsSync(target) || lessons.includes(target)) return readScenario(target);
+  const similar = similarPaths(target);
+  if (similar.length > 0 || /[/\\]/.test(target)) {
+    throw new UsageError(words().noScenarioFolder(visible(target), visible(similar.join(', '))));
+  }
+  if (nearest(target, lessons).length > 0) return readScenario(target);
+  throw new UsageError(words().noFolderOrLesson(visible(target)));
+}
+
+/** Existing folders and scenarios with nearly this path. The typo may be in any part of it. */
+function similarPaths(path: string): string[] {
+  if (existsSync(path)) return [path];
+  if (dirname(path) === path) return [];
+  return similarPaths(dirname(path)).flatMap((parent) => {
+    try {
+      const entries = readdirSync(parent, { withFileTypes: true });
+      const names = entries.filter((entry) => !entry.isFile() || isYaml(entry.name)).map(({ name }) => name);
+      return nearest(basename(path), names.sort()).map((name) => join(parent, name));
+    } catch {
+      return [];
+    }
+  });
 }
 
 /** The part of a glob pattern before its first wildcard segment. For a plain path, the parent folder. */

@@ -9,6 +9,8 @@ export interface SnapshotFile {
 
 /** How to handle a missing or different snapshot. */
 export type SnapshotPolicy =
+  /** Neither read nor write. */
+  | 'ignore'
   /** Never write. For CI, where new snapshots would go unreviewed. */
   | 'compare'
   /** Write missing snapshots. */
@@ -17,7 +19,7 @@ export type SnapshotPolicy =
   | 'update';
 
 export type SnapshotResult =
-  | { readonly kind: 'matched' | 'written' | 'updated' | 'missing' }
+  | { readonly kind: 'matched' | 'written' | 'updated' | 'missing' | 'ignored' }
   | { readonly kind: 'differs'; readonly stored: string }
   /** The file has merge conflict markers, starting at `line`. */
   | { readonly kind: 'conflict'; readonly line: number }
@@ -32,6 +34,7 @@ export async function compareSnapshot(
   policy: SnapshotPolicy,
   isAsExpected: boolean,
 ): Promise<SnapshotResult> {
+  if (policy === 'ignore') return { kind: 'ignored' };
   const mayUpdate = policy === 'update' && isAsExpected;
   const found = file.read();
   if (found === null) {

@@ -90,8 +90,7 @@ not passed
 ✗ a · failed
   a.yaml:7
    7 |   - A: "INSERT INTO t VALUES (2)"
-    __snapshots__/a.txt does not match (- stored, + this run). If this run is
-      right, "inbox-sim test -u" stores it.
+    __snapshots__/a.txt does not match (- stored, + this run):
       a · a
       a
 
@@ -105,6 +104,8 @@ not passed
     +    + 2
 
       As announced: what the scenario promises is what happened.
+    If this run is right, update the snapshots:
+    $ inbox-sim test a.yaml -u
 
 1 case: 1 failed
 `);
@@ -302,7 +303,7 @@ describe('what goes wrong', () => {
     });
   });
 
-  test('several workers give the same bytes as one', async () => {
+  test('several workers give the same bytes as one, except for times', async () => {
     const ids = ['a', 'b', 'c', 'd', 'e', 'f'];
     const files = Object.fromEntries(
       ids.map((id) => [`${id}.yaml`, tiny(id, id === 'd' ? '{count: 2}' : '{count: 1}')]),
@@ -310,7 +311,8 @@ describe('what goes wrong', () => {
     await suite(files, async (run) => {
       await run('.');
       const one = await run('.', '--reporter', 'json');
-      expect(await run('.', '--reporter', 'json', '--workers', '2')).toEqual(one);
+      const untimed = (end: Ended) => ({ ...end, out: end.out.replace(/"durationMs": \d+/g, '') });
+      expect(untimed(await run('.', '--reporter', 'json', '--workers', '2'))).toEqual(untimed(one));
       expect(JSON.parse(one.out)).toMatchObject({ totals: { passed: 5, failed: 1 } });
     });
   });
@@ -381,7 +383,10 @@ describe('reporters', () => {
       ['--reporter', 'tap:./a.yaml'],
       './a.yaml is part of the scenario and would be overwritten; choose another output file',
     ],
-    [['--reporter', 'junit:no/folder/x.xml'], 'no/folder/x.xml cannot be written: there is no such file or folder'],
+    [['--reporter', 'junit:a.yaml/x.xml'], 'a.yaml/x.xml cannot be written: a part of the path is not a folder'],
+    [['--reporter', 'junit:reports/'], 'reports/ is a folder; --reporter needs the name of a file'],
+    [['--reporter', 'junit:x', '--reporter', 'tap:./x'], 'Two reporters cannot write to the same file.'],
+    [['--no-snapshots', '-u'], '--no-snapshots'],
   ])('%j is a usage error', async (args, message) => {
     await suite({ 'a.yaml': tiny('a') }, async (run) => {
       const { code, out, err } = await run('a.yaml', ...args);

@@ -29,9 +29,9 @@ steps:
     const args = ['test', 'commands.yaml', '--reporter', 'github', '--reporter', 'default'];
     const lines = (await cli(args, { cwd })).out.split('\n');
     expect(lines.filter((line) => /^\s*::/.test(line))).toEqual([
-      expect.stringMatching(/^::error file=commands\.yaml,.*::bad: .*first line ::error::second line \(a=1\)$/),
-      expect.stringMatching(/^::error file=commands\.yaml,line=9,.*found P0001$/),
-      expect.stringMatching(/^::error file=commands\.yaml,line=9,.*: one ::error::two$/),
+      expect.stringMatching(
+        /^::error file=commands\.yaml,line=9,.*: one ::error::two%0A.*found P0001%0A {2}bad: .*first line ::error::second line \(a=1\)$/,
+      ),
     ]);
   });
 });

@@ -14,8 +14,15 @@ import { wordings } from '../../src/report/wording/wordings.js';
 const evil = 'a "b" <c> & ::error:: 50% # \u001b[31m \ufffe';
 
 const results: readonly CaseResult[] = [
-  { name: 'one', file: 'lessons/one.yaml', status: 'passed', snapshot: 'matched', findings: [] },
-  { name: 'one.no-inbox', file: 'lessons/one.yaml', status: 'passed', snapshot: 'written', findings: [] },
+  { name: 'one', file: 'lessons/one.yaml', status: 'passed', snapshot: 'matched', durationMs: 1200, findings: [] },
+  {
+    name: 'one.no-inbox',
+    file: 'lessons/one.yaml',
+    status: 'passed',
+    snapshot: 'written',
+    durationMs: 34,
+    findings: [],
+  },
   {
     name: 'two',
     file: 'lessons/two.yaml',
@@ -110,6 +117,7 @@ test('JUnit', () => {
     failures: '1',
     errors: '2',
     skipped: '1',
+    time: '1.234',
     testsuite: null,
   });
   expect(testsuites.testsuite).toEqual([
@@ -119,9 +127,10 @@ test('JUnit', () => {
       failures: '0',
       errors: '0',
       skipped: '0',
+      time: '1.234',
       testcase: [
-        { name: 'one', classname: 'lessons/one.yaml', file: 'lessons/one.yaml' },
-        { name: 'one.no-inbox', classname: 'lessons/one.yaml', file: 'lessons/one.yaml' },
+        { name: 'one', time: '1.200', classname: 'lessons/one.yaml', file: 'lessons/one.yaml' },
+        { name: 'one.no-inbox', time: '0.034', classname: 'lessons/one.yaml', file: 'lessons/one.yaml' },
       ],
     },
     {
@@ -130,9 +139,11 @@ test('JUnit', () => {
       failures: '1',
       errors: '0',
       skipped: '0',
+      time: '0.000',
       testcase: [
         {
           name: 'two',
+          time: '0.000',
           classname: 'lessons/two.yaml',
           file: 'lessons/two.yaml',
           line: '7',
@@ -151,9 +162,11 @@ test('JUnit', () => {
       failures: '0',
       errors: '1',
       skipped: '0',
+      time: '0.000',
       testcase: [
         {
           name: 'three',
+          time: '0.000',
           classname: 'lessons/three, or: four.yaml',
           file: 'lessons/three, or: four.yaml',
           line: '3',
@@ -171,9 +184,11 @@ test('JUnit', () => {
       failures: '0',
       errors: '1',
       skipped: '0',
+      time: '0.000',
       testcase: [
         {
           name: 'five.yaml',
+          time: '0.000',
           classname: 'five.yaml',
           file: 'five.yaml',
           line: '1',
@@ -191,7 +206,8 @@ test('JUnit', () => {
       failures: '0',
       errors: '0',
       skipped: '1',
-      testcase: [{ name: 'six', classname: 'six.yaml', file: 'six.yaml', skipped: '' }],
+      time: '0.000',
+      testcase: [{ name: 'six', time: '0.000', classname: 'six.yaml', file: 'six.yaml', skipped: '' }],
     },
   ]);
 });
@@ -277,7 +293,9 @@ test('JSON', () => {
     version: 1,
     totals: { bug: 0, invalid: 1, failed: 1, inconclusive: 1, passed: 2, notRun: 1 },
     endedBy: 'interrupted',
+    durationMs: 1234,
     cases: results.map(({ findings, ...rest }) => ({
+      durationMs: 0,
       ...rest,
       findings: findings.map(({ frame: _, ...each }) => each),
     })),

@@ -1,6 +1,5 @@
 import { UsageError } from '../../app/errors.js';
 import { parseFile } from '../../app/load.js';
-import { readScenario } from '../../app/scenario-files.js';
 import {
   isValid,
   renderValidation,
@@ -13,7 +12,7 @@ import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
-import { expandTargets } from '../scenario-paths.js';
+import { expandTargets, readTarget } from '../scenario-paths.js';
 import { diagnosticLayoutOf, languageOf } from '../terminal/terminal.js';
 
 export interface ValidateFlags {
@@ -39,7 +38,7 @@ export async function validate(paths: readonly string[], flags: ValidateFlags): 
 
 function validateFile(target: string): ValidatedFile {
   try {
-    const { path, name, text } = readScenario(target);
+    const { path, name, text } = readTarget(target);
     const loaded = parseFile({ path, text });
     const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
     return { file: name, text: normalizeSource(text), diagnostics, problem: null };

@@ -1,7 +1,7 @@
 /** Snapshots use this file too, so a change here can change stored output. */
 import { hasChecks, type Run } from '../../engine/run.js';
 import type { ProblemDocument } from '../../trace/document.js';
-import type { Expectation, StepBegan } from '../../trace/event.js';
+import type { Expectation, StepBegan, TraceEvent } from '../../trace/event.js';
 import { stopText } from '../errors/failures.js';
 import type { ShownCounts } from '../report.js';
 import type { ReportWords, TraceWords } from '../stored-words/words.js';
@@ -10,6 +10,8 @@ import { differenceLines, summarizeUnmet } from './difference.js';
 export interface Problem extends ProblemDocument {
   /** Set for an unmet expectation of a step. A report prints it at the step and summarizes it at the end. */
   readonly unmetInStep: UnmetInStep | null;
+  /** The trace event that shows the problem. */
+  readonly event?: TraceEvent;
 }
 
 interface UnmetInStep {
@@ -33,19 +35,19 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
     } else if (event.kind === 'expectation' && !event.met) {
       const text = differenceLines(event, wording, shown).join('\n');
       const unmetInStep = withinStep ? { step: stepOf(event, startedSteps), expectation: event } : null;
-      problems.push({ code: 'expectation', line: event.line, text, unmetInStep });
+      problems.push({ code: 'expectation', line: event.line, text, unmetInStep, event });
     } else if (event.kind === 'fault-unfired') {
       const { line, operation, fault, occurrence } = event;
       const text = wording.unfired(line, event.step, operation, fault, occurrence);
-      problems.push({ code: 'fault-unfired', line, text, unmetInStep: null });
+      problems.push({ code: 'fault-unfired', line, text, unmetInStep: null, event });
     } else if (event.kind === 'step-skipped') {
       const line = event.of?.line ?? step?.line ?? null;
       const text = wording.skippedStep(String(line ?? '-'), event.of?.step ?? step?.step ?? 0, event.why);
-      problems.push({ code: 'step-skipped', line, text, unmetInStep: null });
+      problems.push({ code: 'step-skipped', line, text, unmetInStep: null, event });
     } else if (event.kind === 'run-stopped') {
       const { line } = event;
       const text = wording.stoppedStep(String(line ?? '-'), event.step, stopText(event, wording));
-      problems.push({ code: 'stopped', line, text, unmetInStep: null });
+      problems.push({ code: 'stopped', line, text, unmetInStep: null, event });
     }
   }
   if (!hasChecks(trace, invariants) && !problems.some(({ code }) => code === 'stopped')) {

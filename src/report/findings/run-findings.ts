@@ -37,7 +37,11 @@ export function runFindings(
   });
 }
 
-function invariantFindings(run: Run, wording: ReportWords, shown: ShownCounts): RunFinding[] {
+export function invariantFindings(
+  run: Pick<Run, 'trace' | 'invariants'>,
+  wording: ReportWords,
+  shown: ShownCounts,
+): RunFinding[] {
   // A stopped run is already reported as a problem. Its unexercised invariants say nothing about the scenario.
   const isStopped = run.trace.some(({ kind }) => kind === 'run-stopped');
   return run.invariants.flatMap((invariant): RunFinding[] => {
@@ -61,7 +65,7 @@ export function notExercisedReason({ name }: CheckedInvariant, { atEnd }: Report
 
 function violation(
   { name, evidence, furtherEvidence }: CheckedInvariant,
-  { trace }: Run,
+  { trace }: Pick<Run, 'trace'>,
   wording: ReportWords,
   shown: ShownCounts,
 ): RunFinding {

@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { DiagnosticLayout } from '../errors/diagnostics.js';
+import { type Cause, groupByCause } from '../findings/causes.js';
 import type { TextOptions } from '../story/formatter.js';
 import { differenceLine, hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
@@ -56,7 +57,7 @@ interface Layout {
 function endLines(summary: SuiteSummary, layout: Layout): string[] {
   const { wording, paint, columns } = layout;
   const { suite } = wording;
-  const { results, notRun, endedBy, obsolete, pruned } = summary;
+  const { results, notRun, endedBy, obsolete, pruned, pruneCommand } = summary;
   const failures = results.filter(({ status }) => status !== 'passed');
   const counts = statusCounts(results);
   const [written, updated] = (['written', 'updated'] as const).map(
@@ -70,6 +71,7 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
     ...(obsolete.length > 0
       ? ['', ...paragraph((pruned ? suite.pruned : suite.obsolete)(obsolete.length), 0, columns), ...names]
       : []),
+    ...(pruneCommand ? [paint.code(`$ ${pruneCommand}`)] : []),
     '',
     ...paragraph(suite.totals(counts, notRun.length), 0, columns).map(colour),
     ...(written + updated > 0 ? [suite.snapshots(written, updated)] : []),
@@ -83,24 +85,37 @@ function failureLines(result: CaseResult, layout: Layout): string[] {
   const heading = `${signs[status]} ${visible(name)} · ${wording.suite.status[status]}`;
   return [
     ...paragraph(heading, 0, columns).map(colourOf(status, paint)),
-    ...findings.flatMap((finding) => findingLines(finding, file, layout)),
+    ...groupByCause(findings).flatMap((cause) => causeLines(cause, file, layout)),
   ];
 }
 
-/** The location, the source line and the message. */
-function findingLines({ line, text, frame }: Finding, file: string, layout: Layout): string[] {
-  const { paint, columns, differenceColumns } = layout;
-  const [first = '', ...rest] = text.split('\n');
+/** The location, the source line, the message and its consequences. */
+function causeLines({ finding, consequences }: Cause<Finding>, file: string, layout: Layout): string[] {
+  const { line, text, frame } = finding;
+  const { wording, paint, columns } = layout;
   const location = line === null ? visible(file) : `${visible(file)}:${line}`;
-  const paintBySign = { '-': paint.removed, '+': paint.added, ' ': paint.quiet };
   return [
     // Never wrap the location, so that it stays clickable in a terminal.
     `  ${location}`,
     ...frame.map((each) => paint.quiet(`  ${each}`.trimEnd())),
-    ...hanging(first, 4, columns),
+    ...messageLines(text, 4, layout),
+    ...(consequences.length > 0 ? paragraph(wording.suite.consequences, 4, columns).map(paint.quiet) : []),
+    ...consequences.flatMap((each) => messageLines(each, 6, layout)),
+  ];
+}
+
+function messageLines(text: string, indent: number, { paint, columns, differenceColumns }: Layout): string[] {
+  const [first = '', ...rest] = text.split('\n');
+  const paintBySign = { '-': paint.removed, '+': paint.added, ' ': paint.quiet };
+  return [
+    ...hanging(first, indent, columns),
     ...rest.flatMap((each) => {
+      // Never wrap a command, so that the user can copy it.
+      if (each.startsWith('$ ')) return [paint.code(' '.repeat(indent) + visible(each))];
       const [sign = ''] = /^[-+ ](?= )/.exec(each) ?? [];
-      const lines = differenceLine(each, 4, sign === '' ? columns : differenceColumns).map((part) => part.trimEnd());
+      const lines = differenceLine(each, indent, sign === '' ? columns : differenceColumns).map((part) =>
+        part.trimEnd(),
+      );
       return sign === '' ? lines : lines.map(paintBySign[sign as keyof typeof paintBySign]);
     }),
   ];

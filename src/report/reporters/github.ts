@@ -1,31 +1,46 @@
+import { causeText, groupByCause, postgresFirst } from '../findings/causes.js';
 import { visibleLines } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
 import type { SuiteReporter } from './reporter.js';
+import type { CaseResult } from './result.js';
 
 /**
  * GitHub Actions annotations: workflow commands that mark the failing line of the scenario
  * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
+ * GitHub shows only ten errors of a step, so there is one for each cause, and PostgreSQL's errors come first.
+ * `toRepositoryPath` makes a file's name relative to the root of the repository.
  */
-export function githubReporter({ suite }: Wording): SuiteReporter {
+export function githubReporter(wording: Wording, toRepositoryPath = (file: string) => file): SuiteReporter {
+  const { suite } = wording;
   return {
     begin: () => '',
-    caseEnded: ({ name, file, status, findings }) =>
-      status === 'passed'
-        ? ''
-        : findings
-            .map(({ line, text }) => {
-              const title = `${name}: ${suite.status[status]}`;
-              return formatCommand('error', { file, line: line === null ? null : String(line), title }, text);
-            })
-            .join(''),
-    end: ({ obsolete, pruned, endedBy, notRun }) => {
-      const warnings = pruned ? [] : obsolete.map((file) => formatCommand('warning', { file }, suite.isObsolete));
+    caseEnded: () => '',
+    end: ({ results, obsolete, pruned, pruneCommand, endedBy, notRun }) => {
+      const errors = causesOf(results).map((cause) => {
+        const { line, result } = cause.finding;
+        const names = new Set(cause.findings.map((finding) => finding.result.name));
+        const title = `${[...names].join(', ')}: ${suite.status[result.status]}`;
+        const place = { file: toRepositoryPath(result.file), line: line === null ? null : String(line) };
+        return formatCommand('error', { ...place, title }, causeText(cause, wording));
+      });
+      const unused = suite.isObsolete + (pruneCommand ? `\n$ ${pruneCommand}` : '');
       return [
-        ...warnings,
+        ...errors,
+        ...(pruned ? [] : obsolete.map((file) => formatCommand('warning', { file: toRepositoryPath(file) }, unused))),
         ...(endedBy ? [formatCommand('warning', {}, suite.notRun[endedBy](notRun.length))] : []),
       ].join('');
     },
   };
+}
+
+function causesOf(results: readonly CaseResult[]) {
+  const findings = results
+    .filter(({ status }) => status !== 'passed')
+    .flatMap((result) => result.findings.map((finding) => ({ ...finding, result })));
+  const files = new Set(findings.map(({ result }) => result.file));
+  return [...files]
+    .flatMap((file) => groupByCause(findings.filter(({ result }) => result.file === file)))
+    .sort(postgresFirst);
 }
 
 function formatCommand(

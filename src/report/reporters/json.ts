@@ -1,5 +1,5 @@
 import { escapedJson } from '../text/escaped-json.js';
-import { type SuiteReporter, type SuiteSummary, statusCounts } from './reporter.js';
+import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
 
 /** Prints one JSON object at the end. Increase `version` when an existing key changes or is removed. */
 export function jsonReporter(): SuiteReporter {
@@ -16,11 +16,13 @@ function suiteDocument({ results, notRun, endedBy, obsolete, pruned }: SuiteSumm
     version: 1,
     totals: { ...statusCounts(results), notRun: notRun.length },
     endedBy,
-    cases: results.map(({ name, file, status, snapshot, findings }) => ({
+    durationMs: totalDurationMs(results),
+    cases: results.map(({ name, file, status, snapshot, durationMs = 0, findings }) => ({
       name,
       file,
       status,
       snapshot,
+      durationMs,
       findings: findings.map(({ code, line, text }) => ({ code, line, text })),
     })),
     notRun: notRun.map(({ name, file }) => ({ name, file })),

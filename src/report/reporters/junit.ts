@@ -1,11 +1,11 @@
 import { visibleLines } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
-import { type SuiteReporter, type SuiteSummary, statusCounts } from './reporter.js';
+import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
 import type { CaseResult } from './result.js';
 
 /**
  * JUnit XML in the Ant format that CI servers read, with one suite per file. A failed case is a `failure`; a case that
- * cannot be judged (inconclusive, invalid, a bug) is an `error`. Timings are omitted to keep the output stable.
+ * cannot be judged (inconclusive, invalid, a bug) is an `error`.
  */
 export function junitReporter({ suite }: Wording): SuiteReporter {
   return {
@@ -33,7 +33,9 @@ function suiteOf(file: string, summary: SuiteSummary, words: StatusWords): strin
   const notRun = summary.notRun.filter((each) => each.file === file);
   return element('testsuite', { name: file, ...countsOf({ results, notRun }) }, [
     ...results.map((result) => caseOf(result, words)),
-    ...notRun.map(({ name }) => element('testcase', { name, classname: file, file }, [element('skipped', {}, [])])),
+    ...notRun.map(({ name }) =>
+      element('testcase', { name, classname: file, file, time: seconds(0) }, [element('skipped', {}, [])]),
+    ),
   ]);
 }
 
@@ -44,11 +46,16 @@ function countsOf({ results, notRun }: Pick<SuiteSummary, 'results' | 'notRun'>)
     failures: String(failed),
     errors: String(inconclusive + invalid + bug),
     skipped: String(notRun.length),
+    time: seconds(totalDurationMs(results)),
   };
 }
 
-function caseOf({ name, file, status, findings }: CaseResult, words: StatusWords): string {
-  const attributes = { name, classname: file, file };
+function seconds(milliseconds: number): string {
+  return (milliseconds / 1000).toFixed(3);
+}
+
+function caseOf({ name, file, status, durationMs = 0, findings }: CaseResult, words: StatusWords): string {
+  const attributes = { name, classname: file, file, time: seconds(durationMs) };
   if (status === 'passed') return element('testcase', attributes, []);
   const kind = status === 'failed' ? 'failure' : 'error';
   const lines = findings.flatMap(({ line, text, frame }) => [

@@ -19,6 +19,8 @@ export interface SuiteSummary {
   readonly obsolete: readonly string[];
   /** Whether the obsolete files were removed. */
   readonly pruned: boolean;
+  /** The shell command that removes the obsolete files; absent if none are left. */
+  readonly pruneCommand?: string;
 }
 
 export const SUITE_REPORTERS = ['default', 'junit', 'tap', 'github', 'json'] as const;
@@ -33,4 +35,9 @@ export function statusCounts(results: readonly CaseResult[]): Record<CaseStatus,
 /** The most severe status; `passed` if there are no results. */
 export function worstStatus(results: readonly CaseResult[]): CaseStatus {
   return CASE_STATUSES.find((status) => results.some((result) => result.status === status)) ?? 'passed';
+}
+
+/** The sum over the cases. With several workers, it exceeds the elapsed time. */
+export function totalDurationMs(results: readonly CaseResult[]): number {
+  return results.reduce((sum, { durationMs = 0 }) => sum + durationMs, 0);
 }

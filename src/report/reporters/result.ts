@@ -1,12 +1,11 @@
 import { limits } from '../../base/limits.js';
-import type { Run } from '../../engine/run.js';
-import { toOneLine } from '../../model/text.js';
 import type { SuiteCase } from '../../suite/cases.js';
 import { overallVerdict } from '../../suite/play.js';
 import type { PlayedCase } from '../../suite/play-case.js';
 import type { SnapshotResult } from '../../suite/snapshot.js';
+import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
 import { lineDifference } from '../findings/line-difference.js';
-import { type RunFinding, runFindings } from '../findings/run-findings.js';
+import type { RunFinding } from '../findings/run-findings.js';
 import { scenarioLine } from '../stored/snapshot.js';
 import type { Wording } from '../wording/wordings.js';
 import type { CaseStatus } from './status.js';
@@ -18,17 +17,14 @@ export interface CaseResult {
   /** The scenario's file as the user named it, with `/` between folders. */
   readonly file: string;
   readonly status: CaseStatus;
-  /** Null if the case failed before its snapshot was compared. */
+  /** Null if no snapshot was compared: the case failed before that, or snapshots are off. */
   readonly snapshot: SnapshotResult['kind'] | null;
   readonly findings: readonly Finding[];
+  /** Wall-clock time; absent if nothing ran. */
+  readonly durationMs?: number;
 }
 
-export interface Finding {
-  readonly code: FindingCode;
-  /** The line of the scenario, from 1; null if the finding has no location. */
-  readonly line: number | null;
-  /** A one-line message, optionally followed by a diff. */
-  readonly text: string;
+export interface Finding extends LinkedFinding<FindingCode> {
   /** The source line, optionally with a caret below it. */
   readonly frame: readonly string[];
 }
@@ -50,6 +46,8 @@ export interface CaseSource {
   readonly file: string;
   /** The name of the snapshot file. */
   readonly snapshot: string;
+  /** The shell command that stores the snapshot. */
+  readonly updateCommand: string;
   /** Renders a source line of the scenario. */
   readonly frame: (line: number) => readonly string[];
 }
@@ -57,19 +55,19 @@ export interface CaseSource {
 export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wording): CaseResult {
   const { suiteCase, file, frame } = source;
   const { runs, snapshot, mismatch } = played;
-  const findings: Omit<Finding, 'frame'>[] = [...runFindings(runs, wording), ...notesOf(runs, wording)];
+  const findings: Omit<Finding, 'frame'>[] = linkedFindings(runs, wording);
   if (mismatch) {
     const text = [wording.suite.repeatDiffers(mismatch.run), `- ${mismatch.first}`, `+ ${mismatch.other}`].join('\n');
     const line = mismatch.line === null ? null : scenarioLine(suiteCase, runs, mismatch.line);
-    findings.push({ code: 'unlike-runs', line, text });
+    findings.push({ code: 'unlike-runs', line, text, causeKey: `unlike-runs ${line}` });
   }
-  const snapshotProblem = snapshotFinding(source, played, wording);
+  const snapshotProblem = snapshotFinding(source, played, findings[0], wording);
   if (snapshotProblem) findings.push(snapshotProblem);
   return {
     name: suiteCase.name,
     file,
     status: statusOf(played),
-    snapshot: snapshot.kind,
+    snapshot: snapshot.kind === 'ignored' ? null : snapshot.kind,
     findings: findings.map((finding) => ({ ...finding, frame: finding.line === null ? [] : frame(finding.line) })),
   };
 }
@@ -82,36 +80,45 @@ function statusOf({ runs, snapshot, mismatch }: PlayedCase): CaseStatus {
   return verdict === 'inconclusive' ? 'inconclusive' : 'passed';
 }
 
-/** PostgreSQL's messages for errors that the scenario does not expect. */
-function notesOf(runs: readonly Run[], { failure }: Wording): Omit<Finding, 'frame'>[] {
-  return runs.flatMap(({ notes }) =>
-    notes.map(({ step, line, message }) => ({
-      code: 'postgres',
-      line,
-      text: `${failure.stepLabel(step)}: ${toOneLine(failure.postgresSays(message))}`,
-    })),
-  );
-}
-
 function snapshotFinding(
-  { suiteCase, snapshot: name }: CaseSource,
-  { runs, text, snapshot }: PlayedCase,
+  { suiteCase, snapshot: name, updateCommand }: CaseSource,
+  { runs, text, snapshot, mismatch }: PlayedCase,
+  cause: LinkedFinding | undefined,
   wording: Wording,
 ): Omit<Finding, 'frame'> | null {
-  const { differs, missing, conflict, unreadable, unwritable } = wording.suite;
-  const toFinding = (sentence: string) => ({ code: 'snapshot', line: null, text: sentence }) as const;
+  const { differs, missing, conflict, unreadable, unwritable, differsToo, toUpdate } = wording.suite;
+  // -u stores only a run that ends as expected.
+  const canUpdate = overallVerdict(runs) === 'as-announced' && !mismatch;
+  const advice = canUpdate ? [toUpdate, `$ ${updateCommand}`] : [];
+  const toFinding = (sentence: string, ...rest: string[]) =>
+    ({
+      code: 'snapshot',
+      line: null,
+      text: [sentence, ...rest].join('\n'),
+      causeKey: `snapshot ${snapshot.kind}`,
+      brief: sentence,
+    }) as const;
   switch (snapshot.kind) {
     case 'differs': {
       const [stored, found] = [linesOf(snapshot.stored), linesOf(text)];
       const first = found.findIndex((line, index) => line !== stored[index]);
-      const lines = [differs(name), ...lineDifference(stored, found, wording, limits.report)];
+      const lines = [differs(name), ...lineDifference(stored, found, wording, limits.report), ...advice];
       const number = first < 0 ? found.length : first + 1;
-      return { code: 'snapshot', line: scenarioLine(suiteCase, runs, number), text: lines.join('\n') };
+      const line = scenarioLine(suiteCase, runs, number);
+      // After an SQL error, the diff would only bury PostgreSQL's message.
+      const brief = cause?.code === 'postgres' && !canUpdate ? { brief: differsToo(name) } : {};
+      return {
+        code: 'snapshot',
+        line,
+        text: lines.join('\n'),
+        causeKey: cause?.causeKey ?? `snapshot ${line}`,
+        ...brief,
+      };
     }
     case 'missing':
-      return toFinding(missing(name));
+      return toFinding(missing(name), `$ ${updateCommand}`);
     case 'conflict':
-      return toFinding(conflict(name, snapshot.line));
+      return toFinding(conflict(name, snapshot.line), ...advice);
     case 'unreadable':
       return toFinding(unreadable(name, snapshot.reason));
     case 'unwritable':
@@ -119,6 +126,7 @@ function snapshotFinding(
     case 'matched':
     case 'written':
     case 'updated':
+    case 'ignored':
     case 'none':
       return null;
   }

@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
 import { fileErrorText, words } from '../../../app/words.js';
@@ -97,10 +97,15 @@ function listFolder(folder: string): string[] {
   }
 }
 
+/** Whether a snapshot is, or could be, stored at this absolute path. */
+export function isSnapshotPath(path: string): boolean {
+  return (basename(dirname(path)) === folderName && path.endsWith(extension)) || isSnapshot(path);
+}
+
 function isSnapshot(path: string): boolean {
   const [, id] = /([^/\\.]+)(?:\.[^/\\.]+)?\.txt$/.exec(path) ?? [];
   try {
-    return id !== undefined && readFileSync(path, 'utf8').startsWith(`${id} · `);
+    return id !== undefined && statSync(path).isFile() && readFileSync(path, 'utf8').startsWith(`${id} · `);
   } catch {
     return false;
   }

@@ -1,7 +1,6 @@
 import { isAbsolute, relative, resolve } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
-import { readScenario } from '../../../app/scenario-files.js';
 import { words } from '../../../app/words.js';
 import { limits } from '../../../base/limits.js';
 import { isWarning } from '../../../model/diagnostic.js';
@@ -15,6 +14,7 @@ import { wordings } from '../../../report/wording/wordings.js';
 import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
 import { caseOfVariant, declaredCases, type SuiteCase } from '../../../suite/cases.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
+import { readTarget } from '../../scenario-paths.js';
 
 export interface SuiteFile {
   /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */
@@ -62,9 +62,9 @@ function loadSuiteFile(
   fileById: Map<string, string>,
   lang: Language,
 ): Suite {
-  let scenarioFile: ReturnType<typeof readScenario>;
+  let scenarioFile: ReturnType<typeof readTarget>;
   try {
-    scenarioFile = readScenario(target);
+    scenarioFile = readTarget(target);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return invalidFile(displayPathOf(target), target, {

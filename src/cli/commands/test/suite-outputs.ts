@@ -7,8 +7,10 @@ import type { SuiteReporter } from '../../../report/reporters/reporter.js';
 import { tapReporter } from '../../../report/reporters/tap.js';
 import { escapeCiCommands } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
-import { fileOutput, type Output, standardOutput } from '../../output.js';
+import { type Output, standardOutput } from '../../output.js';
 import { displayOf } from '../../terminal/terminal.js';
+import { openReportFile } from './report-files.js';
+import { toRepositoryPath } from './repository-path.js';
 import type { ReporterTarget } from './test-flags.js';
 
 /** Forwards each call to all reporters, and writes their text to their outputs. */
@@ -28,7 +30,7 @@ export function openSuiteOutputs(
   const standard = standardOutput(process.stdout, (text) => text);
   const opened: Output[] = [standard];
   const pairs = targets.map((target): [SuiteReporter, Output] => {
-    const output = target.file === null ? standard : fileOutput(target.file, inputs);
+    const output = target.file === null ? standard : openReportFile(target.file, inputs);
     opened.push(output);
     const reporter = createReporter(target, lang);
     return [target.reporter === 'github' ? reporter : withEscapedCommands(reporter), output];
@@ -75,7 +77,7 @@ function createReporter({ reporter, file }: ReporterTarget, lang: Language): Sui
     case 'tap':
       return tapReporter(wording);
     case 'github':
-      return githubReporter(wording);
+      return githubReporter(wording, toRepositoryPath);
     case 'json':
       return jsonReporter();
   }

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import type { LimitOptions } from '../../../app/limits.js';
 import { words } from '../../../app/words.js';
@@ -5,6 +6,9 @@ import { type ReporterName, SUITE_REPORTERS } from '../../../report/reporters/re
 import { parseInteger } from '../../flag-parsers.js';
 
 export interface TestFlags extends LimitOptions {
+  /** The arguments as the user typed them. */
+  readonly paths?: readonly string[];
+  readonly snapshots?: boolean;
   readonly update?: boolean;
   readonly prune?: boolean;
   readonly filter?: RegExp;
@@ -44,7 +48,7 @@ export function parseReporter(text: string, previous: readonly ReporterTarget[] 
   if (document && onStdout.length > 1) {
     throw new InvalidArgumentError(words().usage.reportersShareStdout(onStdout, document));
   }
-  if (file !== null && previous.some((target) => target.file === file)) {
+  if (file !== null && previous.some((target) => target.file !== null && resolve(target.file) === resolve(file))) {
     throw new InvalidArgumentError(words().usage.reportersShareFile);
   }
   return targets;

@@ -11,6 +11,7 @@ import { wordings } from '../../../report/wording/wordings.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { playCase } from '../../../suite/play-case.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
+import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
 import { isInCi } from '../../terminal/terminal.js';
@@ -68,7 +69,11 @@ export async function runEntries(
   await runInOrder(
     entries,
     servers,
-    (entry, server) => runEntry(entry, flags, lang, server),
+    async (entry, server) => {
+      const start = performance.now();
+      const result = await runEntry(entry, flags, lang, server);
+      return { ...result, durationMs: Math.round(performance.now() - start) };
+    },
     (result) => {
       results.push(result);
       outputs.caseEnded(result);
@@ -79,10 +84,11 @@ export async function runEntries(
   const notRun = entries.slice(results.length);
   const endedBy = signal.aborted ? 'interrupted' : notRun.length > 0 ? 'bail' : null;
   const files = new Set(entries.flatMap((entry) => (entry.kind === 'case' ? [entry.source] : [])));
-  const obsolete = findObsoleteSnapshots([...files]);
+  const obsolete = flags.snapshots === false ? [] : findObsoleteSnapshots([...files]);
   const pruned = flags.prune === true && obsolete.length > 0;
   if (pruned) removeSnapshots(obsolete);
-  const summary = { results, notRun, endedBy, obsolete: obsolete.map(({ name }) => name), pruned } as const;
+  const advice = obsolete.length > 0 && !pruned ? { pruneCommand: commandWith('--prune', flags) } : {};
+  const summary = { results, notRun, endedBy, obsolete: obsolete.map(({ name }) => name), pruned, ...advice } as const;
   outputs.end(summary);
   return summary;
 }
@@ -100,7 +106,8 @@ async function runEntry(
   const options = { render: renderSnapshotAsync, snapshotFile, policy: policyOf(flags), repeat: flags.repeat };
   try {
     const played = await playCase(suiteCase, server, options);
-    return toCaseResult({ suiteCase, file, snapshot: snapshotFile.name, frame }, played, wordings[lang]);
+    const updateCommand = commandWith('-u', flags);
+    return toCaseResult({ suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame }, played, wordings[lang]);
   } catch (error) {
     const line = (error as { readonly line?: number | null }).line ?? null;
     const { status, code, text } = classifyError(error, file, lang);
@@ -125,7 +132,15 @@ function classifyError(
   return { status: 'bug', code: 'bug', text: bugText(error) };
 }
 
-function policyOf({ update }: TestFlags): SnapshotPolicy {
+/** The command that runs the same cases again, with one more flag. */
+function commandWith(flag: string, flags: TestFlags): string {
+  const { paths = [], filter, variant, repeat } = flags;
+  const given = flagWords({ filter: filter?.source, variant, repeat: repeat > 1 ? repeat : undefined });
+  return advisedCommand(['test', ...paths.map(pathWord), flag, ...given].join(' '), flags);
+}
+
+function policyOf({ update, snapshots }: TestFlags): SnapshotPolicy {
+  if (snapshots === false) return 'ignore';
   if (update) return 'update';
   return isInCi(process.env) ? 'compare' : 'add';
 }

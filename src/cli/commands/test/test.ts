@@ -6,7 +6,8 @@ import { languageOf } from '../../terminal/terminal.js';
 import type { TestFlags } from './test-flags.js';
 
 /** Runs scenarios as a test suite; by default, all lessons. Returns the exit code. */
-export async function test(paths: readonly string[], flags: TestFlags): Promise<number> {
+export async function test(flags: TestFlags): Promise<number> {
+  const { paths = [] } = flags;
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {
     throw new UsageError(words().needsTerminal('--watch'));

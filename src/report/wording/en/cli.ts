@@ -33,6 +33,10 @@ export const en = {
   cannotWriteStdout: (reason: string) => `cannot write to standard output: ${reason}`,
   outIsScenario: (name: string) =>
     `${name} is part of the scenario and would be overwritten; choose another output file`,
+  reportIsFolder: (name: string) => `${name} is a folder; --reporter needs the name of a file`,
+  reportIsSnapshot: (name: string) => `${name} is reserved for a snapshot; choose another file for the report`,
+  reportIsSource: (name: string) =>
+    `${name} may be part of a scenario and would be overwritten; choose another file for the report`,
   outIsFolder: (name: string) => `${name} is a folder; --out needs the name of a file`,
 
   /** `suggestions` lists similar ids; `path` shows how to refer to a file with that name. */
@@ -40,6 +44,9 @@ export const en = {
     `there is no scenario "${name}"; ${suggestions === '' ? '"inbox-sim list" shows them all.' : `did you mean ${suggestions}?`}${
       path === null ? '' : ` To use a file, give its path: ${path}`
     }`,
+  noScenarioFolder: (name: string, suggestions: string) =>
+    `there is no folder "${name}"${suggestions === '' ? '' : `; did you mean ${suggestions}?`}`,
+  noFolderOrLesson: (name: string) => `there is no folder or lesson "${name}"`,
   scenarioIsFolder: (name: string) => `${name} is a folder; a scenario is a YAML file`,
   notRegularFile: (name: string) => `${name} is not a regular file; a scenario is a YAML file`,
   tooLarge: (name: string, mebibytes: string, max: number) =>

@@ -102,6 +102,7 @@ export const help = {
     about: 'run scenarios as tests and compare them with their snapshots',
     paths: 'files, folders or patterns such as "lessons/**/*.yaml" (default: all bundled scenarios)',
     update: 'update the snapshots from this run',
+    noSnapshots: 'check only expectations and invariants; do not read or write snapshots',
     prune: 'remove snapshots that belong to no scenario',
     filter: 'run only the cases whose name or file matches a regular expression',
     variant: 'run this variant of the program instead of those listed in the scenarios',

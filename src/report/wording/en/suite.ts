@@ -22,12 +22,13 @@ export const suite = {
   updated: 'snapshot updated',
 
   /** `name` is the name of the snapshot file. */
-  differs: (name: string) =>
-    `${name} does not match (- stored, + this run). If this run is right, "inbox-sim test -u" stores it.`,
+  differs: (name: string) => `${name} does not match (- stored, + this run):`,
+  differsToo: (name: string) => `${name} does not match`,
+  /** A command follows this text and `missing`. */
+  toUpdate: 'If this run is right, update the snapshots:',
   missing: (name: string) =>
-    `${name} is missing, and snapshots are not written in CI: run "inbox-sim test" without the CI variable and commit the new files.`,
-  conflict: (name: string, line: number) =>
-    `${name}:${line} has merge conflict markers: resolve the conflict, or rewrite the file with "inbox-sim test -u".`,
+    `${name} is missing, and snapshots are not written in CI. Run this on your machine and commit the new files:`,
+  conflict: (name: string, line: number) => `${name}:${line} has merge conflict markers; resolve the conflict.`,
   unreadable: (name: string, reason: string) => `${name} cannot be read: ${reason}`,
   unwritable: (name: string, reason: string) => `${name} cannot be written: ${reason}`,
 
@@ -36,6 +37,8 @@ export const suite = {
   sameId: (id: string, other: string) =>
     `the id "${id}" is already used by ${other}; change one of them, because results are named by id`,
 
+  /** Between a cause and the findings that are grouped with it. */
+  consequences: 'Probably for the same reason:',
   failures: 'not passed',
   totals: (counts: StatusCounts, notRun: number) => {
     const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);

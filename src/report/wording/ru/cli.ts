@@ -21,12 +21,18 @@ export const ru = {
   cannotWrite: (name, reason) => `не удалось записать ${name}: ${reason}`,
   cannotWriteStdout: (reason) => `не удалось записать результат в stdout: ${reason}`,
   outIsScenario: (name) => `${name} входит в сценарий и был бы перезаписан; укажите другой файл для отчёта`,
+  reportIsFolder: (name) => `${name} — папка; для --reporter нужно имя файла`,
+  reportIsSnapshot: (name) => `путь ${name} зарезервирован для снимка; укажите другой файл для отчёта`,
+  reportIsSource: (name) => `${name} может входить в сценарий и был бы перезаписан; укажите другой файл для отчёта`,
   outIsFolder: (name) => `${name} — папка; для --out нужно имя файла`,
 
   noScenario: (name, suggestions, path) =>
     `сценария "${name}" нет; ${suggestions === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${suggestions}?`}${
       path === null ? '' : ` Если это файл, укажите путь: ${path}`
     }`,
+  noScenarioFolder: (name, suggestions) =>
+    `папки "${name}" нет${suggestions === '' ? '' : `; может быть, ${suggestions}?`}`,
+  noFolderOrLesson: (name) => `нет ни папки, ни урока "${name}"`,
   scenarioIsFolder: (name) => `${name} — папка, а сценарий — это файл YAML`,
   notRegularFile: (name) => `${name} — не обычный файл, а сценарий — это файл YAML`,
   tooLarge: (name, mebibytes, max) => `${name} занимает ${mebibytes} MiB, а лимит для сценария — ${max} MiB`,

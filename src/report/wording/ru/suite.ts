@@ -14,18 +14,19 @@ export const suite = {
   written: 'снимок записан',
   updated: 'снимок обновлён',
 
-  differs: (name) =>
-    `результат не совпал с ${name} (- снимок, + этот запуск). Если так и должно быть, обновите снимок: "inbox-sim test -u".`,
+  differs: (name) => `результат не совпал с ${name} (- снимок, + этот запуск):`,
+  differsToo: (name) => `результат не совпал с ${name}`,
+  toUpdate: 'Если новый результат верный, обновите снимки:',
   missing: (name) =>
-    `нет снимка ${name}, а в CI снимки не создаются: запустите "inbox-sim test" без переменной CI и закоммитьте новые файлы.`,
-  conflict: (name, line) =>
-    `в ${name}:${line} остался merge-конфликт: исправьте файл или пересоздайте его через "inbox-sim test -u".`,
+    `нет снимка ${name}, а в CI снимки не создаются. Выполните команду локально и закоммитьте новые файлы:`,
+  conflict: (name, line) => `в ${name}:${line} остался merge-конфликт: исправьте файл.`,
   unreadable: (name, reason) => `не удалось прочитать ${name}: ${reason}`,
   unwritable: (name, reason) => `не удалось записать ${name}: ${reason}`,
 
   repeatDiffers: (run) => `запуск ${run} отличается от первого (- запуск 1, + запуск ${run}):`,
   sameId: (id, other) => `id "${id}" уже занят в ${other}; поменяйте один из них, иначе результаты не различить`,
 
+  consequences: 'Вероятно, по той же причине:',
   failures: 'не прошли',
   totals: (counts, notRun) => {
     const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);

@@ -1,0 +1,71 @@
+import { relative } from 'node:path';
+import type { LimitOptions } from '../app/limits.js';
+import { formatDuration } from '../base/time.js';
+import { shellWord } from '../report/text/visible.js';
+
+interface RepeatedFlags extends LimitOptions {
+  readonly postgres?: string | undefined;
+  readonly lang?: string | undefined;
+}
+
+const launchers = new Map([
+  ['npm', 'npx'],
+  ['pnpm', 'pnpm exec'],
+  ['yarn', 'yarn'],
+  ['bun', 'bunx'],
+]);
+
+/**
+ * A command for the user to type next. It starts inbox-sim as the user did, with the same server, limits and language.
+ * The caller quotes `args`.
+ */
+export function advisedCommand(args: string, flags: RepeatedFlags, env = process.env): string {
+  const { postgres, statementTimeout, scenarioTimeout, memoryLimit, maxRows, lang } = flags;
+  // A package script runs in its package's folder, wherever the user started it.
+  const folder = env.INIT_CWD ? relative(env.INIT_CWD, process.cwd()) : '';
+  return [
+    ...(folder === '' ? [] : [`cd ${pathWord(folder)} &&`]),
+    programWords(env),
+    args,
+    ...(postgres === undefined ? [] : ['--postgres', serverWord(postgres, env)]),
+    ...flagWords({
+      'statement-timeout': statementTimeout && formatDuration(statementTimeout),
+      'scenario-timeout': scenarioTimeout && formatDuration(scenarioTimeout),
+      'memory-limit': memoryLimit,
+      'max-rows': maxRows,
+      lang,
+    }),
+  ].join(' ');
+}
+
+/** `--name value` for each flag that has a value. */
+export function flagWords(flags: Readonly<Record<string, string | number | undefined>>): string[] {
+  return Object.entries(flags).flatMap(([name, value]) =>
+    value === undefined ? [] : [`--${name}`, shellWord(String(value))],
+  );
+}
+
+/** Quotes a path, and keeps it from looking like an option. */
+export function pathWord(path: string): string {
+  return shellWord(path.startsWith('-') ? `./${path}` : path);
+}
+
+/** A project's dependency is not on the PATH of the user's shell. */
+function programWords(env: NodeJS.ProcessEnv): string {
+  const launcher = launchers.get(env.npm_config_user_agent?.split('/')[0] ?? '');
+  if (launcher) return `${launcher} inbox-sim`;
+  const [, script = ''] = process.argv;
+  if (script.endsWith('inbox-sim.js')) return `node ${pathWord(relative('.', script))}`;
+  return script.endsWith('node_modules/.bin/inbox-sim') ? pathWord(relative('.', script)) : 'inbox-sim';
+}
+
+/** Credentials must not reach a log. Names the variable that holds the URL, or else leaves them out. */
+function serverWord(url: string, env: NodeJS.ProcessEnv): string {
+  const variable = Object.keys(env)
+    .sort()
+    .find((name) => env[name] === url && /^[a-z]\w*$/i.test(name));
+  if (variable) return `"$${variable}"`;
+  const [base = '', query = ''] = url.trim().split(/\?(.*)/s);
+  const kept = [...new URLSearchParams(query)].filter(([name]) => !/user|password/i.test(name));
+  return shellWord(base.replace(/\/\/.*@/s, '//') + (kept.length > 0 ? `?${new URLSearchParams(kept)}` : ''));
+}
