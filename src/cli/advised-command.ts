@@ -55,7 +55,6 @@ function programWords(env: NodeJS.ProcessEnv): string {
   const launcher = launchers.get(env.npm_config_user_agent?.split('/')[0] ?? '');
   if (launcher) return `${launcher} inbox-sim`;
   const [, script = ''] = process.argv;
-  if (script.endsWith('inbox-sim.js')) return `node ${pathWord(relative('.', script))}`;
   return script.endsWith('node_modules/.bin/inbox-sim') ? pathWord(relative('.', script)) : 'inbox-sim';
 }
 

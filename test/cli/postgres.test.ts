@@ -34,11 +34,14 @@ steps:
   - B: SELECT 1
 `;
 
-test('a run on a server prints the same, but for one line that names the server', async () => {
+test('a run on a server prints the same, except that it names the server, also in its advice', async () => {
   const { code, out, err } = await cli(['run', 'duplicate-900', '--postgres', embedded.url]);
   expect([code, err]).toEqual([0, '']);
   expect(out).toMatch(/\non PostgreSQL \d+\.\d+ \(--postgres\)\n/);
-  expect(out.replace(/on PostgreSQL .*\n/, '')).toBe(transcript('duplicate-900.en.txt'));
+  const advised = `$& --postgres ${embedded.url.replace(/\/\/.*@/, '//')}`;
+  expect(out.replace(/on PostgreSQL .*\n/, '')).toBe(
+    transcript('duplicate-900.en.txt').replace(/^ +inbox-sim .*/gm, advised),
+  );
   const json = await cli(['run', 'duplicate-900', '--format', 'json', '--postgres', embedded.url]);
   const expected = (await cli(['run', 'duplicate-900', '--format', 'json'])).out.replace(
     '"server": null',

@@ -22,8 +22,8 @@ export interface TextOptions {
   readonly payloads?: boolean | undefined;
   /** The 1-based branch to show in full. Defaults to the first, or to all with `tables: 'all'`. */
   readonly branch?: number | 'all' | undefined;
-  /** Whether suggested commands need `--lang`. */
-  readonly needsLangFlag?: boolean;
+  /** Turns the arguments of a suggestion into a shell command. */
+  readonly toCommand?: (args: string) => string;
 }
 
 /** Everything below a heading begins in this column. */

@@ -188,9 +188,7 @@ export class Story {
     const shown = runs.filter(({ branch }) => this.shows(branch));
     // Do not wrap a command, so that the user can copy it.
     const next = suggestionsFor({ scenario, runs, options }, shown, format).flatMap(({ command, why }) => [
-      paint.code(
-        `${' '.repeat(indent)}inbox-sim ${command}${format.options.needsLangFlag ? ` --lang ${options.lang}` : ''}`,
-      ),
+      paint.code(' '.repeat(indent) + (format.options.toCommand?.(command) ?? `inbox-sim ${command}`)),
       ...format.prose(why, indent + 2).map(paint.quiet),
     ]);
     const text = this.#section(words.whatYouSaw, conclusion) + this.#section(words.tryNext, next);

@@ -17,6 +17,7 @@ import { renderExploration } from '../../../report/explore/text.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
+import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
@@ -111,7 +112,7 @@ async function exploreVariant(
   const exploration = await explore(base, server, { bound, shouldStop, chooser, signal }).finally(() => progress.end());
   const { counterexample } = exploration;
   const token = counterexample && encodeReplayToken(base, counterexample);
-  const replay = token && `inbox-sim run ${shellWord(file.target)} --replay ${token}`;
+  const replay = token && advisedCommand(`run ${shellWord(file.target)} --replay ${token}`, {});
   const declaredVariants = [...new Set(base.scenario.processes.map(({ variant }) => variant))].join(', ');
   return { name: base.variant ?? (declaredVariants || base.scenario.id), exploration, token, replay };
 }

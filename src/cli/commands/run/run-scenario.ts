@@ -15,6 +15,7 @@ import { visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
 import { overallVerdict } from '../../../suite/play.js';
+import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
@@ -79,7 +80,8 @@ function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): Tex
     sql,
     payloads,
     branch,
-    needsLangFlag: flags.lang !== undefined,
+    // `new` takes no server and no limits.
+    toCommand: (args) => advisedCommand(args, args.startsWith('new ') ? { lang: flags.lang } : flags),
   };
 }
 
