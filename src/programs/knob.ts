@@ -6,14 +6,15 @@ import type { LocalText } from '../model/text.js';
 export type KnobRange =
   | { readonly kind: 'words'; readonly words: Readonly<Record<string, LocalText>> }
   | { readonly kind: 'whole'; readonly least: number; readonly most: number }
-  | { readonly kind: 'duration' };
+  | { readonly kind: 'duration' }
+  | { readonly kind: 'instant' };
 
 /** A setting of a program. A scenario sets it as a key of the process. */
 export interface Knob {
   readonly name: string;
   readonly summary: LocalText;
-  /** The default value, in the format of {@link KnobValues}. */
-  readonly initial: string;
+  /** The default value, in the format of {@link KnobValues}. Null if the knob is off until a scenario sets it. */
+  readonly initial: string | null;
   readonly range: KnobRange;
 }
 

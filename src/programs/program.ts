@@ -72,6 +72,8 @@ export interface Program {
   readonly variants: readonly ProgramVariant[];
   /** Returns null if the values are compatible. `given` names the knobs that the scenario sets explicitly. */
   conflict?(knobs: KnobValues, given: readonly string[]): KnobConflict | null;
+  /** SQL that stores start values in the database of the process, by the knob that sets each. Runs after the schema. */
+  startSql?(knobs: KnobValues): Readonly<Record<string, string>>;
 }
 
 /** Erases the memory type. This is safe because the engine passes a memory only to the variant that created it. */

@@ -28,14 +28,20 @@ export function resolveVariant(program: Program, name: string | null, given: Kno
 }
 
 /**
- * Switches to the variant `name`, keeping only the `given` knobs that do not select a variant. Returns null if the
- * program has no such variant.
+ * Switches to the variant `name`, keeping only the `given` knobs that neither select a variant nor conflict with this
+ * one. Returns null if the program has no such variant.
  */
 export function switchVariant(program: Program, name: string, given: KnobValues): ResolvedVariant | null {
   if (program.variants.every((variant) => variant.name !== name)) return null;
+  return resolveVariant(program, name, keptKnobs(program, name, given));
+}
+
+/** The `given` knobs that still apply after a switch to the variant `name`. */
+export function keptKnobs(program: Program, name: string, given: KnobValues): KnobValues {
   const selectors = variantKnobsOf(program);
-  const rest = Object.fromEntries(Object.entries(given).filter(([knob]) => !selectors.includes(knob)));
-  return resolveVariant(program, name, rest);
+  const rest = Object.entries(given).filter(([knob]) => !selectors.includes(knob));
+  const { knobs } = resolveVariant(program, name, Object.fromEntries(rest));
+  return Object.fromEntries(rest.filter(([knob]) => program.conflict?.(knobs, [knob])?.knob !== knob));
 }
 
 /** The names of the knobs that select a variant. */
@@ -44,7 +50,7 @@ export function variantKnobsOf({ variants }: Program): string[] {
 }
 
 function defaultKnobsOf({ knobs }: Program): KnobValues {
-  return Object.fromEntries(knobs.map(({ name, initial }) => [name, initial]));
+  return Object.fromEntries(knobs.flatMap(({ name, initial }) => (initial === null ? [] : [[name, initial]])));
 }
 
 function allKnobsOf(program: Program, { knobs }: ProgramVariant): KnobValues {

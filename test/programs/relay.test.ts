@@ -5,7 +5,15 @@ import { newRelayMemory, type RelayDesign, relayOnce } from '../../src/programs/
 import { claim, flag, idCursor, timestampCursor } from '../../src/programs/relay/strategies.js';
 import { fakeOutside, type OutsideScript } from '../support/fake-outside.js';
 
-const right: RelayDesign = { polling: flag, batch: 2, interval: 500, mark: 'after-ack', eventId: 'row' };
+const right: RelayDesign = {
+  polling: flag,
+  batch: 2,
+  interval: 500,
+  mark: 'after-ack',
+  markAfter: 'last-record',
+  eventId: 'row',
+  records: 'one-record',
+};
 
 function row(seq: number): OutboxRow {
   const payload = JSON.stringify({ event_id: `e${seq}`, n: seq });

@@ -9,7 +9,15 @@ const relay = present(
   programs.find(({ name }) => name === 'relay'),
   'relay',
 );
-const initial = { strategy: 'flag', batch: '100', interval: '1000', mark: 'after-ack', 'event-id': 'row' };
+const initial = {
+  publishes: 'one-record',
+  'mark-after': 'last-record',
+  strategy: 'flag',
+  batch: '100',
+  interval: '1000',
+  mark: 'after-ack',
+  'event-id': 'row',
+};
 
 describe('a variant and its knobs', () => {
   test.each<[string | null, KnobValues, string, boolean, KnobValues]>([

@@ -10,6 +10,7 @@ import {
 } from '../../postgres/ports.js';
 import { adaptDefinition } from '../../postgres/sql/adapted-sql.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
+import { programOf } from '../../programs/registry.js';
 import { builtInSchemas, type SchemaDefinition } from '../../programs/schemas.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { DatabaseSpec, ProcessSpec, ReplicaSpec, SeedRow } from '../../scenario/setup.js';
@@ -90,7 +91,10 @@ export function schemaOf(
     .filter(({ database }) => database === name)
     .map((spec) => variantOf(spec, variant).variant);
   const additions = [...new Set(variants.flatMap(({ addition }) => addition ?? []))];
-  const sql = (base: string) => [base, ...additions.map((addition) => addition.sql)].join('\n');
+  const startSql = processes
+    .filter(({ database }) => database === name)
+    .flatMap((spec) => Object.values(programOf(spec).startSql?.(variantOf(spec, variant).knobs) ?? {}));
+  const sql = (base: string) => [base, ...additions.map((addition) => addition.sql), ...startSql].join('\n');
   if (schema.kind === 'custom') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
   const variantSchema = variants.flatMap((each) => each.schema ?? [])[0];
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);

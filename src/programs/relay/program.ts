@@ -1,79 +1,8 @@
-import { durationKnob, enumKnob, type KnobValues, rowCountKnob } from '../knob.js';
-import { asVariant, type KnobConflict, type Program, type ProgramVariant, type Sends } from '../program.js';
-import type { EventIdSource } from './outbox.js';
-import { type MarkTiming, newRelayMemory, type RelayDesign, type RelayMemory, relayOnce } from './relay.js';
-import { additions, claim, flag, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.js';
-
-/** `cdc` is null because it does not poll. */
-const strategies: Readonly<Record<string, PollingStrategy | null>> = {
-  flag,
-  'id-cursor': idCursor,
-  'timestamp-cursor': timestampCursor,
-  xmin,
-  claim,
-  cdc: null,
-};
-
-const strategy = enumKnob(
-  'strategy',
-  { en: 'how the relay finds unpublished rows', ru: 'как relay ищет неотправленные строки' },
-  {
-    flag: { en: 'rows whose published_at is NULL', ru: 'строки, где published_at IS NULL' },
-    'id-cursor': {
-      en: 'rows with a higher number than the last one sent',
-      ru: 'строки с номером больше, чем у последней отправленной',
-    },
-    'timestamp-cursor': {
-      en: 'rows with a later timestamp than the last one sent',
-      ru: 'строки, созданные позже последней отправленной',
-    },
-    xmin: {
-      en: 'rows from transactions older than any open one',
-      ru: 'строки из транзакций, которые старше всех открытых',
-    },
-    claim: {
-      en: 'rows that it locks with FOR UPDATE SKIP LOCKED',
-      ru: 'строки, захваченные через FOR UPDATE SKIP LOCKED',
-    },
-    cdc: { en: 'committed changes from a replication slot', ru: 'закоммиченные изменения из слота репликации' },
-  },
-);
-
-const mark = enumKnob(
-  'mark',
-  { en: 'when the relay marks a row as published', ru: 'когда relay помечает строку как опубликованную' },
-  {
-    'after-ack': { en: "after the broker's ack", ru: 'после ack от брокера' },
-    'before-send': { en: 'before the record is sent', ru: 'до отправки записи' },
-    'on-enqueue': {
-      en: "as soon as the record is in the producer's buffer",
-      ru: 'как только запись попала в буфер продюсера',
-    },
-  } satisfies Record<MarkTiming, unknown>,
-);
-
-const eventId = enumKnob('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
-  row: { en: 'stored in the outbox row', ru: 'хранится в строке outbox' },
-  publish: { en: 'generated on every publish', ru: 'генерируется при каждой отправке' },
-} satisfies Record<EventIdSource, unknown>);
-
-const batch = rowCountKnob(
-  'batch',
-  { en: 'maximum number of rows per poll', ru: 'размер батча: максимум строк за один опрос' },
-  100,
-);
-
-const interval = durationKnob('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
-
-function designOf(knobs: KnobValues): RelayDesign {
-  return {
-    polling: strategies[knobs.strategy ?? 'flag'] ?? null,
-    batch: Number(knobs.batch),
-    interval: Number(knobs.interval),
-    mark: knobs.mark as MarkTiming,
-    eventId: knobs['event-id'] as EventIdSource,
-  };
-}
+import { asVariant, type Program, type ProgramVariant, type Sends } from '../program.js';
+import { conflict } from './conflicts.js';
+import { designOf, relayKnobs, startSql } from './knobs.js';
+import { newRelayMemory, type RelayMemory, relayOnce } from './relay.js';
+import { additions } from './strategies.js';
 
 type RelayVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'knobs' | 'addition' | 'sends'>;
 
@@ -181,7 +110,7 @@ export const relay: Program = {
     ru: 'паблишер, который отправляет строки outbox в топик',
   },
   ports: ['database', 'producer', 'changes'],
-  knobs: [strategy, batch, interval, mark, eventId],
+  knobs: relayKnobs,
   statements: { poll: { kind: 'poll' }, mark: { kind: 'other', isFollowUp: true } },
   sends: {
     begin: 1,
@@ -203,28 +132,5 @@ export const relay: Program = {
     }),
   ),
   conflict,
+  startSql,
 };
-
-function conflict(knobs: KnobValues, given: readonly string[]): KnobConflict | null {
-  if (knobs.strategy === 'cdc' && given.includes('interval')) {
-    return {
-      knob: 'interval',
-      other: 'strategy',
-      why: {
-        en: 'cdc streams from a slot and does not poll; remove "interval"',
-        ru: 'cdc читает поток из слота и таблицу не опрашивает; уберите "interval"',
-      },
-    };
-  }
-  if (knobs.strategy === 'claim' && knobs.mark === 'before-send') {
-    return {
-      knob: 'mark',
-      other: 'strategy',
-      why: {
-        en: 'claim keeps its transaction open until the record is sent, so it cannot commit the mark earlier; use after-ack or on-enqueue',
-        ru: 'claim держит транзакцию до конца отправки, и раньше пометку не закоммитить; укажите after-ack или on-enqueue',
-      },
-    };
-  }
-  return null;
-}

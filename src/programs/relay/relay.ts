@@ -1,11 +1,15 @@
 import type { Instant } from '../../base/time.js';
 import type { CommittedTransaction, OutboxRow, Ports, QueuedRecord } from '../ports.js';
 import type { UnitEnd } from '../program.js';
-import { type EventIdSource, rowsOf, toRecord } from './outbox.js';
+import { type GapMemory, rowsBeforeGap } from './gaps.js';
+import { type EventIdSource, type RecordsPerRow, rowsOf, toRecord, toRecords } from './outbox.js';
 import type { PollingStrategy } from './strategies.js';
 
 /** When the relay marks a row as published. Only `after-ack` is safe. */
 export type MarkTiming = 'after-ack' | 'before-send' | 'on-enqueue';
+
+/** With `after-ack`: the record whose ack marks a row that has several. Only `last-record` is safe. */
+export type MarkAfter = 'last-record' | 'first-record';
 
 export interface RelayDesign {
   /** Null if the relay streams from a replication slot instead. */
@@ -15,10 +19,12 @@ export interface RelayDesign {
   /** The pause between polls, in milliseconds. */
   readonly interval: number;
   readonly mark: MarkTiming;
+  readonly markAfter: MarkAfter;
   readonly eventId: EventIdSource;
+  readonly records: RecordsPerRow;
 }
 
-export interface RelayMemory {
+export interface RelayMemory extends GapMemory {
   /** The earliest time of the next poll. */
   nextPoll: Instant;
 }
@@ -33,18 +39,27 @@ export function newRelayMemory(): RelayMemory {
 export async function relayOnce(ports: RelayPorts, memory: RelayMemory, design: RelayDesign): Promise<UnitEnd> {
   if (!design.polling) return streamChanges(ports, design);
   await ports.clock.sleepUntil(memory.nextPoll);
-  const end = await poll(ports, design, design.polling);
+  const end = await poll(ports, memory, design, design.polling);
   memory.nextPoll = ports.clock.now() + design.interval;
   return end;
 }
 
-async function poll(ports: RelayPorts, design: RelayDesign, polling: PollingStrategy): Promise<UnitEnd> {
-  const { sql } = ports;
+async function poll(
+  ports: RelayPorts,
+  memory: RelayMemory,
+  design: RelayDesign,
+  polling: PollingStrategy,
+): Promise<UnitEnd> {
+  const { sql, clock } = ports;
+  const { gapTimeout } = polling;
   const queued: QueuedRecord[] = [];
   let published = 0;
+  let waitsForGap = false;
   try {
     if (polling.locksRows) await sql.begin();
-    const rows = rowsOf(await sql.query('poll', polling.poll, [String(design.batch)]));
+    const found = rowsOf(await sql.query('poll', polling.poll, [String(design.batch)]));
+    const rows = gapTimeout === undefined ? found : rowsBeforeGap(found, memory, clock.now(), gapTimeout);
+    waitsForGap = rows.length === 0 && found.length > 0;
     const mark = async (row: OutboxRow) => void (await sql.query('mark', polling.mark, polling.markParameters(row)));
     for (const row of rows) {
       if (!(await publishRow(ports, design, row, mark, queued))) break;
@@ -56,7 +71,8 @@ async function poll(ports: RelayPorts, design: RelayDesign, polling: PollingStra
     if (polling.locksRows) await ignoreFailure(() => sql.rollback());
   }
   for (const record of queued) await ignoreFailure(() => record.deliver());
-  return published > 0 ? 'handled' : 'idle';
+  // A relay that waits for a gap is not idle: it will send the rows behind the gap without any further change.
+  return published > 0 || waitsForGap ? 'handled' : 'idle';
 }
 
 /**
@@ -65,25 +81,27 @@ async function poll(ports: RelayPorts, design: RelayDesign, polling: PollingStra
  */
 async function publishRow(
   ports: RelayPorts,
-  { mark: markTiming, eventId }: RelayDesign,
+  { mark: markTiming, markAfter, eventId, records: perRow }: RelayDesign,
   row: OutboxRow,
   mark: (row: OutboxRow) => Promise<void>,
   queued: QueuedRecord[],
 ): Promise<boolean> {
   const { producer } = ports;
-  const record = toRecord(row, producer.topic, eventId, ports.newId);
+  const records = toRecords(row, perRow, (each) => toRecord(each, producer.topic, eventId, ports.newId));
   switch (markTiming) {
     case 'after-ack':
-      if (!(await succeeds(() => producer.send(record)))) return false;
+    case 'before-send': {
+      const acksNeeded = markTiming === 'before-send' ? 0 : markAfter === 'first-record' ? 1 : records.length;
+      for (const record of records.slice(0, acksNeeded)) {
+        if (!(await succeeds(() => producer.send(record)))) return false;
+      }
       await mark(row);
+      for (const record of records.slice(acksNeeded)) await ignoreFailure(() => producer.send(record));
       return true;
-    case 'before-send':
-      await mark(row);
-      await ignoreFailure(() => producer.send(record));
-      return true;
+    }
     case 'on-enqueue':
       // `enqueue` only buffers the record. If the delivery fails later, the row is already marked.
-      queued.push(producer.enqueue(record));
+      for (const record of records) queued.push(producer.enqueue(record));
       await mark(row);
       return true;
   }
@@ -112,18 +130,21 @@ async function streamChanges(ports: RelayPorts, design: RelayDesign): Promise<Un
 /** Like `publishRow`, but confirms the position instead of marking rows. Returns false if it stays unconfirmed. */
 async function publishTransaction(
   ports: RelayPorts,
-  { mark, eventId }: RelayDesign,
+  design: RelayDesign,
   { position, rows }: CommittedTransaction,
   queued: QueuedRecord[],
 ): Promise<boolean> {
-  const { producer, changes } = ports;
-  if (mark === 'before-send') await changes.confirm(position);
-  for (const row of rows) {
-    const record = toRecord(row, producer.topic, eventId, ports.newId);
-    if (mark === 'on-enqueue') queued.push(producer.enqueue(record));
-    else if (!(await succeeds(() => producer.send(record))) && mark === 'after-ack') return false;
+  const confirm = () => ports.changes.confirm(position);
+  const confirmsFirst = design.mark === 'before-send' || rows.length === 0;
+  if (confirmsFirst) await confirm();
+  for (const [index, row] of rows.entries()) {
+    // The position covers the whole transaction, so it stands in for the mark of the last row only.
+    const confirms = !confirmsFirst && index === rows.length - 1;
+    const isPublished = confirms
+      ? await publishRow(ports, design, row, confirm, queued)
+      : await publishRow(ports, { ...design, markAfter: 'last-record' }, row, async () => {}, queued);
+    if (!isPublished) return false;
   }
-  if (mark !== 'before-send') await changes.confirm(position);
   return true;
 }
 

@@ -10,6 +10,8 @@ export interface PollingStrategy {
   markParameters(row: OutboxRow): readonly SqlValue[];
   /** Whether the batch runs in one transaction that locks its rows against other relays until the marks commit. */
   readonly locksRows: boolean;
+  /** How long to wait for a missing `seq`, in milliseconds. `poll` must then return the cursor as `last_seq`. */
+  readonly gapTimeout?: number;
 }
 
 const bySeq = ({ seq = null }: OutboxRow): readonly SqlValue[] => [seq];
@@ -41,6 +43,15 @@ export const idCursor: PollingStrategy = {
   markParameters: bySeq,
   locksRows: false,
 };
+
+/**
+ * Like `idCursor`, but waits for a missing `seq`. The wait must end, because a rollback leaves a gap for good. So a
+ * transaction that outlasts the timeout still loses its row.
+ */
+export function gapAwareCursor(gapTimeout: number): PollingStrategy {
+  const poll = 'SELECT outbox.*, last_seq FROM outbox, relay_cursor WHERE seq > last_seq ORDER BY seq LIMIT $1';
+  return { ...idCursor, poll, gapTimeout };
+}
 
 /**
  * Wrong on purpose: stores the latest `created_at` sent. `now()` is the start of the transaction, so the cursor can

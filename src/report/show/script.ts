@@ -58,7 +58,7 @@ function knobLines({ processes }: Scenario, language: Language, columns: number)
   const lines = used.flatMap(({ name, knobs }) =>
     knobs.flatMap((knob) => {
       const { range, summary } = knob;
-      const heading = `${name} ${knob.name}: ${summary[language]}${range.kind === 'words' ? '' : ` (${knobText(knob, knob.initial)})`}`;
+      const heading = `${name} ${knob.name}: ${summary[language]}${range.kind === 'words' || knob.initial === null ? '' : ` (${knobText(knob, knob.initial)})`}`;
       const words = range.kind === 'words' ? Object.entries(range.words) : [];
       return [
         ...paragraph(heading, 3, columns),

@@ -2,7 +2,7 @@ import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, 
 import { present } from '../../base/assert.js';
 import type { LocalText } from '../../model/text.js';
 import { programOf } from '../../programs/registry.js';
-import { resolveVariant, switchVariant, variantKnobsOf } from '../../programs/resolve-variant.js';
+import { keptKnobs, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import { normalizeSource } from '../yaml/normalize-source.js';
@@ -190,7 +190,8 @@ function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, 
   const program = programOf(spec);
   const other = variant === null ? null : switchVariant(program, variant, spec.knobs);
   if (!other) return;
-  for (const knob of variantKnobsOf(program)) node.delete(knob);
+  const kept = keptKnobs(program, other.variant.name, spec.knobs);
+  for (const knob of Object.keys(spec.knobs)) if (!(knob in kept)) node.delete(knob);
   node.set('variant', document.createNode(other.variant.name));
 }
 
@@ -201,7 +202,8 @@ function removeWaits(node: YAMLMap, spec: ProcessSpec, variant: string | null): 
   const other = variant === null ? null : switchVariant(program, variant, spec.knobs);
   const { knobs } = other ?? resolveVariant(program, spec.variant, spec.knobs);
   for (const { name, range } of program.knobs) {
-    if (range.kind === 'duration' && !program.conflict?.(knobs, [name])) node.set(name, new Scalar('0ms'));
+    if (range.kind === 'duration' && name in knobs && !program.conflict?.(knobs, [name]))
+      node.set(name, new Scalar('0ms'));
   }
 }
 

@@ -14,7 +14,33 @@ import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 export function linkProcesses(read: ReadScenario, symbols: SymbolTable): ProcessSpec[] {
   const processes = (read.processes ?? []).flatMap((entry) => linkProcess(entry, symbols) ?? []);
   checkSharedDatabases(processes, read.processes ?? [], symbols.reader);
+  checkStartValues(processes, read.processes ?? [], symbols);
   return processes;
+}
+
+/** Reports processes that store different start values in the same database. */
+function checkStartValues(
+  processes: readonly ProcessSpec[],
+  entries: readonly Entry<ReadProcess>[],
+  { reader }: SymbolTable,
+): void {
+  for (const spec of processes) {
+    const stored = programOf(spec).startSql?.(spec.knobs) ?? {};
+    const written = entries.find(({ name }) => name.value === spec.name)?.value.knobs ?? [];
+    for (const { name, value } of written.filter((knob) => knob.name.value in stored)) {
+      const first = processes.find(({ database, knobs }) => database === spec.database && name.value in knobs);
+      if (!first || first.knobs[name.value] === value.value) continue;
+      reader.report('knobs-conflict', value.span, {
+        program: spec.program,
+        knob: `${name.value}: ${value.value}`,
+        other: `${name.value}: ${first.knobs[name.value]}`,
+        why: {
+          en: `${first.name} and ${spec.name} share this value in their database; set it once`,
+          ru: `у ${first.name} и ${spec.name} это значение общее, оно хранится в базе; задайте его один раз`,
+        },
+      });
+    }
+  }
 }
 
 function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable): ProcessSpec | undefined {

@@ -1,0 +1,65 @@
+import type { KnobValues } from '../knob.js';
+import type { KnobConflict } from '../program.js';
+
+/** Knobs that have an effect only with certain values of another knob. */
+const requirements = [
+  { knob: 'gap-timeout', other: 'strategy', values: ['id-cursor'] },
+  { knob: 'start-after-seq', other: 'strategy', values: ['id-cursor'] },
+  { knob: 'start-after-time', other: 'strategy', values: ['timestamp-cursor'] },
+  { knob: 'mark-after', other: 'mark', values: ['after-ack'] },
+  { knob: 'mark-after', other: 'publishes', values: ['with-tombstone', 'fan-out'] },
+];
+
+/** A relay that runs until idle plays every poll of its wait. */
+const maxPollsPerGap = 1000;
+
+export function conflict(knobs: KnobValues, given: readonly string[]): KnobConflict | null {
+  if (knobs.strategy === 'cdc' && given.includes('interval')) {
+    return {
+      knob: 'interval',
+      other: 'strategy',
+      why: {
+        en: 'cdc streams from a slot and does not poll; remove "interval"',
+        ru: 'cdc читает поток из слота и таблицу не опрашивает; уберите "interval"',
+      },
+    };
+  }
+  if (knobs.strategy === 'claim' && knobs.mark === 'before-send') {
+    return {
+      knob: 'mark',
+      other: 'strategy',
+      why: {
+        en: 'claim keeps its transaction open until the record is sent, so it cannot commit the mark earlier; use after-ack or on-enqueue',
+        ru: 'claim держит транзакцию до конца отправки, и раньше пометку не закоммитить; укажите after-ack или on-enqueue',
+      },
+    };
+  }
+  return unmetRequirement(knobs, given) ?? tooManyPolls(knobs, given);
+}
+
+function unmetRequirement(knobs: KnobValues, given: readonly string[]): KnobConflict | null {
+  const unmet = requirements.find(
+    ({ knob, other, values }) => given.includes(knob) && !values.includes(knobs[other] ?? ''),
+  );
+  if (!unmet) return null;
+  const { knob, other, values } = unmet;
+  const settings = values.map((value) => `"${other}: ${value}"`);
+  return {
+    knob,
+    other,
+    why: { en: `${knob} needs ${settings.join(' or ')}`, ru: `${knob} работает только с ${settings.join(' или ')}` },
+  };
+}
+
+function tooManyPolls(knobs: KnobValues, given: readonly string[]): KnobConflict | null {
+  if (!given.includes('gap-timeout') || Number(knobs['gap-timeout']) <= maxPollsPerGap * Number(knobs.interval))
+    return null;
+  return {
+    knob: 'gap-timeout',
+    other: 'interval',
+    why: {
+      en: `one gap would take more than ${maxPollsPerGap} polls; raise "interval"`,
+      ru: `на один пропуск ушло бы больше ${maxPollsPerGap} опросов; увеличьте "interval"`,
+    },
+  };
+}
