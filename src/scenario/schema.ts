@@ -53,7 +53,14 @@ export function scenarioSchema(): JsonSchema {
 }
 
 function membersWithRefs(schema: JsonSchema): JsonSchema {
-  return Object.fromEntries(Object.entries(schema).map(([name, value]) => [name, withRefs(value)]));
+  return Object.fromEntries(Object.entries(withoutTypeList(schema)).map(([name, value]) => [name, withRefs(value)]));
+}
+
+/** Rewrites a list of types as `anyOf`, because Ajv's strict mode warns about such a list. */
+function withoutTypeList(schema: JsonSchema): JsonSchema {
+  const { type: types, pattern, ...rest } = schema;
+  if (!Array.isArray(types)) return schema;
+  return { ...rest, anyOf: types.map((type) => (type === 'string' && pattern ? { type, pattern } : { type })) };
 }
 
 /** Replaces each named part of `value` with a `$ref`. */

@@ -89,8 +89,9 @@ export const oneWordStatements = [
 /** For editors: SQL or a bare operation. Any other single word suggests a misspelt key, as in `rum: history`. */
 const sqlSchema: JsonSchema = {
   type: 'string',
-  pattern: `[\\s;(/*'"]|^(${[...bareWords, ...oneWordStatements.flatMap((word) => [word, word.toLowerCase()])].join('|')})$`,
-  patternErrorMessage: `Expected one SQL statement, or ${bareWords.join(', ')}. Is the key before it misspelt?`,
+  description: `One SQL statement, or ${bareWords.join(', ')}. If you meant neither, check the spelling of the key.`,
+  if: { pattern: `[\\s;(/*'"]|^(${oneWordStatements.join('|').toLowerCase()})$` },
+  else: { enum: [...bareWords, ...oneWordStatements] },
 };
 
 export const step: Rule<ReadStep> = {
