@@ -34,6 +34,20 @@ steps:
   - B: SELECT 1
 `;
 
+test.each([['run'], ['compare', 'inbox', 'no-inbox']])(
+  '%s closes its connection if the scenario is invalid',
+  async (command, ...rest) => {
+    await inFolder(async (cwd) => {
+      writeFileSync(join(cwd, 'bad.yaml'), 'id: bad\nstpes: []\n');
+      const { code, err } = await cli([command, 'bad.yaml', ...rest, '--postgres', embedded.url], { cwd });
+      expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('stpes') });
+    });
+    // A connection that was still opening has opened by the end of another run.
+    await cli(['run', 'duplicate-900', '--postgres', embedded.url]);
+    expect(await left()).toEqual([]);
+  },
+);
+
 test('a run on a server prints the same, except that it names the server, also in its advice', async () => {
   const { code, out, err } = await cli(['run', 'duplicate-900', '--postgres', embedded.url]);
   expect([code, err]).toEqual([0, '']);

@@ -5,10 +5,10 @@ import type { ScenarioCommand, ScenarioFlags } from './scenario-command.js';
 
 /**
  * Calls `write` with stdout or the `--out` file, and returns the exit code. Turns errors of the run into messages for
- * the user. Even if `write` fails, it removes unfinished output and cleans up the server.
+ * the user. Even if `write` fails, it removes unfinished output.
  */
 export async function withReportOutput(
-  { file, flags, lang, engine }: ScenarioCommand<ScenarioFlags>,
+  { file, flags, lang }: ScenarioCommand<ScenarioFlags>,
   inputs: readonly string[],
   write: (output: Output) => Promise<number>,
 ): Promise<number> {
@@ -20,7 +20,5 @@ export async function withReportOutput(
     throw explainError(error, file.name, lang);
   } finally {
     output.abandon();
-    // PGlite needs no cleanup, and Ctrl-C must not wait for it to start.
-    if (flags.postgres !== undefined) await engine.then((opened) => opened.close()).catch(() => {});
   }
 }

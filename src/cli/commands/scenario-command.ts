@@ -17,9 +17,22 @@ export interface ScenarioCommand<Flags extends ScenarioFlags> {
   readonly engine: Promise<PostgresEngine>;
 }
 
-/** Reads the file and starts PostgreSQL, which takes longest. Call this before importing the rest of the command. */
-export function startCommand<Flags extends ScenarioFlags>(target: string, flags: Flags): ScenarioCommand<Flags> {
+/**
+ * Reads the file, starts PostgreSQL and calls `run`. PostgreSQL takes longest, so import the rest of the command inside
+ * `run`. Cleans up a server even if `run` fails.
+ */
+export async function withCommand<Flags extends ScenarioFlags>(
+  target: string,
+  flags: Flags,
+  run: (command: ScenarioCommand<Flags>) => Promise<number>,
+): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const file = readScenario(target);
-  return { file, flags, lang, engine: startEngine(flags) };
+  const engine = startEngine(flags);
+  try {
+    return await run({ file, flags, lang, engine });
+  } finally {
+    // PGlite needs no cleanup, and Ctrl-C must not wait for it to start.
+    if (flags.postgres !== undefined) await engine.then((opened) => opened.close()).catch(() => {});
+  }
 }

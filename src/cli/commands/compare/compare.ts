@@ -1,9 +1,10 @@
-import { startCommand } from '../scenario-command.js';
+import { withCommand } from '../scenario-command.js';
 import type { CompareFlags } from './compare-flags.js';
 
 /** Starts PostgreSQL, then loads and runs the rest of the command. Returns the exit code. */
 export async function compare(target: string, left: string, right: string, flags: CompareFlags): Promise<number> {
-  const command = startCommand(target, flags);
-  const { compareVariants } = await import('./compare-variants.js');
-  return compareVariants(command, [left, right]);
+  return withCommand(target, flags, async (command) => {
+    const { compareVariants } = await import('./compare-variants.js');
+    return compareVariants(command, [left, right]);
+  });
 }

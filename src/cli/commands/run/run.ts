@@ -1,13 +1,14 @@
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
-import { startCommand } from '../scenario-command.js';
+import { withCommand } from '../scenario-command.js';
 import type { RunFlags } from './run-flags.js';
 
 /** Starts PostgreSQL, then loads and runs the rest of the command. Returns the exit code. */
 export async function run(target: string, flags: RunFlags): Promise<number> {
   if (flags.step && !(process.stdin.isTTY && process.stdout.isTTY))
     throw new UsageError(words().needsTerminal('--step'));
-  const command = startCommand(target, flags);
-  const { runScenario } = await import('./run-scenario.js');
-  return runScenario(command);
+  return withCommand(target, flags, async (command) => {
+    const { runScenario } = await import('./run-scenario.js');
+    return runScenario(command);
+  });
 }
