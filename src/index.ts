@@ -5,7 +5,7 @@ import { checkLimits, toEngineLimits } from './app/limits.js';
 import { loadFile } from './app/load.js';
 import { playLoaded, renderNotes } from './app/play.js';
 import { readScenario } from './app/scenario-files.js';
-import { toScenarioResult } from './app/scenario-result.js';
+import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';
 import { SharedServer } from './postgres/pglite/shared-server.js';
 import { visibleLines } from './report/text/visible.js';
@@ -93,6 +93,25 @@ const sharedServer = new SharedServer(startPglite);
  * @throws {RangeError} if a limit is out of range.
  */
 export async function runScenario(scenario: string | URL, options: ScenarioOptions = {}): Promise<ScenarioResult> {
+  return (await playChecked(scenario, options)).result;
+}
+
+/**
+ * Like {@link runScenario}, but also rejects if the run is inconclusive or does not end as the scenario expects. The
+ * message gives the reasons, with PostgreSQL's errors first. Its wording may change between releases.
+ */
+export async function assertScenario(scenario: string | URL, options: ScenarioOptions = {}): Promise<ScenarioResult> {
+  const { result, explainFailure } = await playChecked(scenario, options);
+  if (result.verdict !== 'as-announced') throw new Error(explainFailure());
+  return result;
+}
+
+interface Played {
+  readonly result: ScenarioResult;
+  explainFailure(): string;
+}
+
+async function playChecked(scenario: string | URL, options: ScenarioOptions): Promise<Played> {
   checkLimits(options);
   const target = typeof scenario === 'string' ? scenario : platform.files.urlToPath(scenario);
   try {
@@ -104,7 +123,7 @@ export async function runScenario(scenario: string | URL, options: ScenarioOptio
 }
 
 /** @throws UsageError or NothingPlayed if the scenario cannot be played. */
-async function play(target: string, options: ScenarioOptions): Promise<ScenarioResult> {
+async function play(target: string, options: ScenarioOptions): Promise<Played> {
   const { variant } = options;
   const loaded = loadFile(readScenario(target), 'en');
   const { scenario, warnings } = loaded;
@@ -114,5 +133,8 @@ async function play(target: string, options: ScenarioOptions): Promise<ScenarioR
     playLoaded(loaded, server, { variant: suiteCase.variant ?? undefined }),
   );
   const notes = warnings + renderNotes(loaded, runs);
-  return toScenarioResult(suiteCase, runs, variant ?? null, visibleLines(notes));
+  return {
+    result: toScenarioResult(suiteCase, runs, variant ?? null, visibleLines(notes)),
+    explainFailure: () => failureMessage(loaded, runs, variant ?? null),
+  };
 }

@@ -4,8 +4,12 @@ import { runFindings } from '../report/findings/run-findings.js';
 import { traceDocument } from '../report/stored/json-trace.js';
 import { renderSnapshot } from '../report/stored/snapshot.js';
 import { storedWords } from '../report/stored-words/en.js';
+import { visibleLines } from '../report/text/visible.js';
+import { wordings } from '../report/wording/wordings.js';
 import type { SuiteCase } from '../suite/cases.js';
 import { overallVerdict } from '../suite/play.js';
+import type { LoadedScenario } from './load.js';
+import { renderNotes } from './play.js';
 
 /**
  * Builds the result of `runScenario`. Users snapshot its enumerable properties, so never add one. That is why `trace`
@@ -26,4 +30,16 @@ export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], var
     Object.defineProperty(result, hidden, { enumerable: false });
   }
   return result;
+}
+
+/** Why the runs did not pass. The cause comes first, because a test runner's summary may show only one line. */
+export function failureMessage(loaded: LoadedScenario, runs: readonly Run[], variant: string | null): string {
+  const wording = wordings[loaded.lang];
+  const reasons =
+    renderNotes(loaded, runs) +
+    runFindings(runs, wording)
+      .map(({ text }) => text)
+      .join('\n');
+  const name = variant === null ? loaded.file.name : `${loaded.file.name} (${variant})`;
+  return visibleLines(`${reasons}\n\n${name}: ${wording.run[overallVerdict(runs)]}`);
 }

@@ -76,5 +76,8 @@ test('the sandbox accepts the example lines', async () => {
 });
 
 test('the vitest example is the file that the package test runs', () => {
-  expect(codeBlocks(readText('docs/ci.md'), 'ts')).toEqual([readText('test/example/scenarios.test.ts')]);
+  expect(codeBlocks(readText('docs/library.md'), 'ts')).toEqual([
+    readText('test/example/scenarios.test.ts'),
+    readText('test/example/vitest.config.ts'),
+  ]);
 });

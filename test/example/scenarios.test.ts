@@ -1,15 +1,14 @@
-import { runScenario } from 'inbox-sim';
+import { assertScenario } from 'inbox-sim';
 import { expect, test } from 'vitest';
 
+test('a service without an inbox makes a second row, as the scenario says', async () => {
+  await assertScenario('./scenarios/delivered-twice.yaml', { variant: 'no-inbox' });
+});
+
 test('the ack of an order is lost', async () => {
-  expect(await runScenario('./scenarios/ack-lost.yaml')).toMatchSnapshot();
+  expect(await assertScenario('./scenarios/ack-lost.yaml')).toMatchSnapshot();
 });
 
 test('an event is delivered twice', async () => {
-  expect(await runScenario(new URL('./scenarios/delivered-twice.yaml', import.meta.url))).toMatchSnapshot();
-});
-
-test('it makes a second row in a service without an inbox, as the scenario says', async () => {
-  const { problems } = await runScenario('./scenarios/delivered-twice.yaml', { variant: 'no-inbox' });
-  expect(problems).toEqual([]);
+  expect(await assertScenario(new URL('./scenarios/delivered-twice.yaml', import.meta.url))).toMatchSnapshot();
 });

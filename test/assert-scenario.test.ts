@@ -1,0 +1,51 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { assertScenario, runScenario, ScenarioError, type ScenarioOptions } from 'inbox-sim';
+import { expect, test } from 'vitest';
+import { inFolder } from './support/cli.js';
+
+const setup = `id: own
+title: own
+databases: { shop: { schema: CREATE TABLE t(id int) } }
+actors: { A: { database: shop } }
+steps:
+`;
+
+/** The lines of the message; none if the call resolves. */
+function failureOf(steps: string, options?: ScenarioOptions): Promise<string[]> {
+  return inFolder((folder) => {
+    const file = join(folder, 'own.yaml');
+    writeFileSync(file, setup + steps);
+    return assertScenario(file, options).then(
+      () => [],
+      ({ message }: Error) => message.replaceAll(file, 'own.yaml').split('\n'),
+    );
+  });
+}
+
+test('a run that ends as expected gives the result of runScenario', async () => {
+  const options = { variant: 'no-inbox' };
+  expect(await assertScenario('duplicate-900', options)).toStrictEqual(await runScenario('duplicate-900', options));
+});
+
+test('an unmet expectation is the message', async () => {
+  expect(await failureOf('  - { A: SELECT 1, expect: { rows: [[2]] } }')).toEqual([
+    'line 6: rows: expected ["2"], found ["1"]',
+    '',
+    'own.yaml: The run did not end as the scenario says.',
+  ]);
+});
+
+test("PostgreSQL's message comes first, even after an earlier failure", async () => {
+  const [first] = await failureOf('  - { A: SELECT 1, expect: { rows: [[2]] } }\n  - A: SELECT * FROM tt');
+  expect(first).toContain('step 2: PostgreSQL says: relation "tt" does not exist');
+});
+
+test('an inconclusive run fails too', async () => {
+  const lines = await failureOf('  - A: SELECT generate_series(1, 4)', { maxRows: 3 });
+  expect(lines).toEqual([expect.stringContaining('more than 3 rows'), '', 'own.yaml: The run is inconclusive.']);
+});
+
+test('a scenario that cannot be played gives a ScenarioError', async () => {
+  await expect(assertScenario('./missing.yaml')).rejects.toBeInstanceOf(ScenarioError);
+});
