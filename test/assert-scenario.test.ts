@@ -32,7 +32,7 @@ test('an unmet expectation is the message', async () => {
   expect(await failureOf('  - { A: SELECT 1, expect: { rows: [[2]] } }')).toEqual([
     'line 6: rows: expected ["2"], found ["1"]',
     '',
-    'own.yaml: The run did not end as the scenario says.',
+    'own.yaml:6: The run did not end as the scenario says.',
   ]);
 });
 
@@ -43,7 +43,7 @@ test("PostgreSQL's message comes first, even after an earlier failure", async ()
 
 test('an inconclusive run fails too', async () => {
   const lines = await failureOf('  - A: SELECT generate_series(1, 4)', { maxRows: 3 });
-  expect(lines).toEqual([expect.stringContaining('more than 3 rows'), '', 'own.yaml: The run is inconclusive.']);
+  expect(lines).toEqual([expect.stringContaining('more than 3 rows'), '', 'own.yaml:6: The run is inconclusive.']);
 });
 
 test('a scenario that cannot be played gives a ScenarioError', async () => {

@@ -1,5 +1,6 @@
 import { limits } from '../base/limits.js';
 import type { Run } from '../engine/run.js';
+import { causeText, groupByCause, linkedFindings } from '../report/findings/causes.js';
 import { runFindings } from '../report/findings/run-findings.js';
 import { traceDocument } from '../report/stored/json-trace.js';
 import { renderSnapshot } from '../report/stored/snapshot.js';
@@ -9,7 +10,6 @@ import { wordings } from '../report/wording/wordings.js';
 import type { SuiteCase } from '../suite/cases.js';
 import { overallVerdict } from '../suite/play.js';
 import type { LoadedScenario } from './load.js';
-import { renderNotes } from './play.js';
 
 /**
  * Builds the result of `runScenario`. Users snapshot its enumerable properties, so never add one. That is why `trace`
@@ -35,11 +35,10 @@ export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], var
 /** Why the runs did not pass. The cause comes first, because a test runner's summary may show only one line. */
 export function failureMessage(loaded: LoadedScenario, runs: readonly Run[], variant: string | null): string {
   const wording = wordings[loaded.lang];
-  const reasons =
-    renderNotes(loaded, runs) +
-    runFindings(runs, wording)
-      .map(({ text }) => text)
-      .join('\n');
-  const name = variant === null ? loaded.file.name : `${loaded.file.name} (${variant})`;
+  const causes = groupByCause(linkedFindings(runs, wording));
+  const reasons = causes.map((cause) => causeText(cause, wording)).join('\n');
+  const line = causes[0]?.finding.line ?? null;
+  const place = line === null ? loaded.file.name : `${loaded.file.name}:${line}`;
+  const name = variant === null ? place : `${place} (${variant})`;
   return visibleLines(`${reasons}\n\n${name}: ${wording.run[overallVerdict(runs)]}`);
 }
