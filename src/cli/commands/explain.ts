@@ -1,6 +1,7 @@
 import { UsageError } from '../../app/errors.js';
 import { renderTermList, renderTerms } from '../../report/explain/explain.js';
-import { explainWordings, findTerms, knownNames } from '../../report/explain/terms.js';
+import { findMeanings, suggestedNames } from '../../report/explain/meanings.js';
+import { explainWordings } from '../../report/explain/terms.js';
 import { visible } from '../../report/text/visible.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
 import { standardOutput } from '../output.js';
@@ -21,9 +22,9 @@ export async function explain(words: readonly string[], flags: ExplainFlags): Pr
   const output = standardOutput(process.stdout);
   if (name === '') output.write(renderTermList(lang, columns));
   else {
-    const terms = findTerms(name, lang);
+    const terms = findMeanings(name, lang);
     if (terms.length === 0) {
-      const suggestions = nearest(name.replace(/\s+/g, '-'), knownNames(lang));
+      const suggestions = nearest(name.replace(/\s+/g, '-'), suggestedNames(lang));
       throw new UsageError(explainWordings[lang].unknown(visible(name), suggestions));
     }
     output.write(renderTerms(terms, lang, columns));

@@ -2,22 +2,27 @@ import type { Language } from '../../model/text.js';
 import type { Knob } from '../../programs/knob.js';
 import { programs } from '../../programs/registry.js';
 import { wordings } from '../wording/wordings.js';
-import type { Term } from './term.js';
+import { plainTerm, type Term } from './term.js';
 
 /** The terms for programs and their knobs. */
 export function programTerms(language: Language): readonly Term[] {
   const knobs = new Map(programs.flatMap((program) => program.knobs.map((knob) => [knob.name, knob] as const)));
   return [
     ...programs.map(({ name, summary, variants }) =>
-      term('program', name, [
-        sentence(summary[language]),
-        ...variants.map(({ name: variant, correct, summary: text }) => {
-          const wrong = correct ? '' : ` (${wordings[language].wrongOnPurpose})`;
-          return `${variant}: ${text[language]}${wrong}.`;
-        }),
-      ]),
+      plainTerm(
+        'program',
+        name,
+        [
+          sentence(summary[language]),
+          ...variants.map(({ name: variant, correct, summary: text }) => {
+            const wrong = correct ? '' : ` (${wordings[language].wrongOnPurpose})`;
+            return `${variant}: ${text[language]}${wrong}.`;
+          }),
+        ],
+        [`processes.<name>.program: ${name}`],
+      ),
     ),
-    ...[...knobs.values()].map((knob) => term('knob', knob.name, knobTexts(knob, language))),
+    ...[...knobs.values()].map((knob) => plainTerm('knob', knob.name, knobTexts(knob, language))),
   ];
 }
 
@@ -30,8 +35,24 @@ function knobTexts({ name, summary, range }: Knob, language: Language): string[]
   ];
 }
 
-function term(kind: 'program' | 'knob', name: string, paragraphs: readonly string[]): Term {
-  return { kind, name, displayName: name, otherNames: [], paragraphs, wrong: null, right: null, shownBy: null };
+/** The terms for the variants of programs and the values of their knobs. */
+export function programValueTerms(language: Language): readonly Term[] {
+  return programs.flatMap((program) => [
+    ...program.variants.map(({ name, correct, summary }) => {
+      const text = `${program.name}: ${summary[language]}${correct ? '' : ` (${wordings[language].wrongOnPurpose})`}.`;
+      return plainTerm('variant', name, [text], [`processes.<name>.variant: ${name}`]);
+    }),
+    ...program.knobs.flatMap(({ name, summary, range }) =>
+      Object.entries(range.kind === 'words' ? range.words : {}).map(([word, meaning]) =>
+        plainTerm(
+          'value',
+          word,
+          [sentence(`${summary[language]}: ${meaning[language]}`)],
+          [`processes.<name>.${name}: ${word}`],
+        ),
+      ),
+    ),
+  ]);
 }
 
 function sentence(text: string): string {

@@ -8,6 +8,8 @@ export interface Term {
   /** Extra search names, in both languages. */
   readonly otherNames: readonly string[];
   readonly paragraphs: readonly string[];
+  /** Where a scenario may have this word, as paths of keys. */
+  readonly places?: readonly string[];
   /** An example of the mistake. */
   readonly wrong: string | null;
   /** A correct example in YAML. */
@@ -23,6 +25,12 @@ export const TERM_KINDS = [
   'outcome',
   'program',
   'knob',
+  'variant',
+  'step',
+  'operation',
+  'key',
+  'value',
+  'setting',
   'fault',
   'invariant',
   'diagnostic',
@@ -30,3 +38,13 @@ export const TERM_KINDS = [
   'refusal',
 ] as const;
 export type TermKind = (typeof TERM_KINDS)[number];
+
+/** A term without aliases, examples or a lesson. */
+export function plainTerm(
+  kind: TermKind,
+  name: string,
+  paragraphs: readonly string[],
+  places: readonly string[] = [],
+): Term {
+  return { kind, name, displayName: name, otherNames: [], paragraphs, places, wrong: null, right: null, shownBy: null };
+}

@@ -14,22 +14,16 @@ import { diagnosticExamples } from './diagnostic-examples.js';
 import { lessonByTerm } from './lesson-by-term.js';
 import { programTerms } from './program-terms.js';
 import { refusalExamples } from './refusal-examples.js';
-import type { Term, TermKind } from './term.js';
+import { plainTerm, type Term, type TermKind } from './term.js';
 
 export const explainWordings: Readonly<Record<Language, ExplainWording>> = { en, ru };
 
-/** Every term, in the order in which they are listed. */
+/** The glossary, in the order in which it is listed. `allMeanings` adds the words of the scenario language. */
 export function termsIn(language: Language): readonly Term[] {
   const wording = explainWordings[language];
   const basicTerm = (kind: TermKind, name: string, text: string, right: string | null = null): Term => ({
-    kind,
-    name,
-    displayName: name,
-    otherNames: [],
-    paragraphs: [text],
-    wrong: null,
+    ...plainTerm(kind, name, [text]),
     right,
-    shownBy: null,
   });
   const aliasesAndLesson = (name: keyof typeof lessonByTerm): Partial<Term> => ({
     otherNames: aliases[name] ?? [],
@@ -90,6 +84,6 @@ function namesOf({ name, displayName, otherNames }: Term): readonly string[] {
   return [name, displayName, ...otherNames].map(normalizeName);
 }
 
-function normalizeName(text: string): string {
+export function normalizeName(text: string): string {
   return text.trim().toLowerCase().replace(/\(\)$/, '').replace(/\s+/g, '-').replaceAll('ё', 'е');
 }

@@ -2,6 +2,10 @@ import type { Outcome } from '../../../model/names.js';
 import type { TermKind } from '../../explain/term.js';
 import { diagnostics } from './explain-diagnostics.js';
 import { identifiers } from './explain-identifiers.js';
+import { operations } from './explain-operations.js';
+import { settings } from './explain-settings.js';
+import { setupKeys } from './explain-setup-keys.js';
+import { stepKeys } from './explain-step-keys.js';
 import { words } from './explain-words.js';
 
 const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: string }>> = {
@@ -10,6 +14,12 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   outcome: { one: 'outcome', many: 'outcomes' },
   program: { one: 'program', many: 'programs' },
   knob: { one: 'knob, a setting of a process', many: 'knobs of programs' },
+  variant: { one: 'variant of a program', many: 'variants of programs' },
+  step: { one: 'step', many: 'steps' },
+  operation: { one: 'operation', many: 'operations' },
+  key: { one: 'key of a scenario', many: 'keys of a scenario' },
+  value: { one: 'value of a key', many: 'values of keys' },
+  setting: { one: 'Kafka setting', many: 'Kafka settings' },
   fault: { one: 'fault', many: 'faults' },
   invariant: { one: 'invariant', many: 'invariants' },
   diagnostic: { one: 'error in a scenario', many: 'errors in a scenario' },
@@ -31,6 +41,24 @@ export const en = {
   /** Turns an entry of `refusals.ts` into full sentences. */
   refused: (why: string, instead: string) => `The statement is refused because ${why}. What to do: ${instead}.`,
   heading: 'inbox-sim explain <term or code> explains:',
+  /** Ends the list, which omits the kinds that have too many names. */
+  alsoExplained:
+    'It also explains every key of a scenario (until), value (earliest), variant (no-inbox) and Kafka setting (session.timeout.ms).',
+  where: 'Where to write it:',
+  topLevel: 'at the top level of the file',
+  /** Stand for the parts of a path that the author chooses. */
+  placeholders: { name: '<name>', actor: '<actor>', operation: '<operation>' },
+  innerKeys: (names: string) => `Its keys: ${names}.`,
+  values: (names: string) => `Values: ${names}.`,
+  sentBy: (programs: string) => `Programs that send it: ${programs}.`,
+  kafkaDefault: (value: string) => `Default in Kafka: ${value}.`,
+  /** Words of `${...}` expressions. */
+  selectors: {
+    first: `In an expression, the first row or record of a variable: \${batch.first.seq}.`,
+    last: `In an expression, the last row or record of a variable: \${batch.last.offset}.`,
+    next: `In an expression, the offset after a record, which is the one to commit: \${batch.last.next}.`,
+  },
+  later: 'With "later", the fault lasts until the steps end.',
   unknown: (term: string, nearest: readonly string[]) =>
     `unknown term "${term}"; ${nearest.length > 0 ? `did you mean ${nearest.join(', ')}?` : '"inbox-sim explain" lists all terms.'}`,
   diagnostics,
@@ -44,6 +72,9 @@ export const en = {
   } satisfies Record<Outcome, string>,
   words,
   identifiers,
+  keys: { ...setupKeys, ...stepKeys },
+  operations,
+  settings,
 };
 
 export type ExplainWording = typeof en;

@@ -1,6 +1,10 @@
 import type { en } from '../en/explain.js';
 import { diagnostics } from './explain-diagnostics.js';
 import { identifiers } from './explain-identifiers.js';
+import { operations } from './explain-operations.js';
+import { settings } from './explain-settings.js';
+import { setupKeys } from './explain-setup-keys.js';
+import { stepKeys } from './explain-step-keys.js';
 import { words } from './explain-words.js';
 
 export const ru = {
@@ -10,6 +14,12 @@ export const ru = {
     outcome: { one: 'результат обработки', many: 'результаты обработки' },
     program: { one: 'программа', many: 'программы' },
     knob: { one: 'настройка процесса', many: 'настройки программ' },
+    variant: { one: 'вариант программы', many: 'варианты программ' },
+    step: { one: 'шаг', many: 'шаги' },
+    operation: { one: 'операция', many: 'операции' },
+    key: { one: 'ключ сценария', many: 'ключи сценария' },
+    value: { one: 'значение ключа', many: 'значения ключей' },
+    setting: { one: 'настройка Kafka', many: 'настройки Kafka' },
     fault: { one: 'сбой', many: 'сбои' },
     invariant: { one: 'инвариант', many: 'инварианты' },
     diagnostic: { one: 'ошибка в сценарии', many: 'ошибки в сценарии' },
@@ -23,6 +33,21 @@ export const ru = {
   shownBy: (scenario) => `Посмотреть: inbox-sim run ${scenario}`,
   refused: (why, instead) => `Эта команда запрещена: ${why}. Что делать: ${instead}.`,
   heading: 'inbox-sim explain <термин или код> расскажет подробнее:',
+  alsoExplained:
+    'Ещё можно спросить про любой ключ сценария (until), значение (earliest), вариант (no-inbox) и настройку Kafka (session.timeout.ms).',
+  where: 'Где пишется:',
+  topLevel: 'на верхнем уровне файла',
+  placeholders: { name: '<имя>', actor: '<актор>', operation: '<операция>' },
+  innerKeys: (names) => `Вложенные ключи: ${names}.`,
+  values: (names) => `Значения: ${names}.`,
+  sentBy: (programs) => `Есть в программах: ${programs}.`,
+  kafkaDefault: (value) => `По умолчанию в Kafka: ${value}.`,
+  selectors: {
+    first: `В выражении — первая строка или запись переменной: \${batch.first.seq}.`,
+    last: `В выражении — последняя строка или запись переменной: \${batch.last.offset}.`,
+    next: `В выражении — offset после записи, его и нужно коммитить: \${batch.last.next}.`,
+  },
+  later: 'При "later" сбой длится, пока не закончатся шаги.',
   unknown: (term, nearest) =>
     `не знаю термина «${term}»; ${nearest.length > 0 ? `может быть, ${nearest.join(', ')}?` : '"inbox-sim explain" покажет весь список.'}`,
   diagnostics,
@@ -36,4 +61,7 @@ export const ru = {
   },
   words,
   identifiers,
+  keys: { ...setupKeys, ...stepKeys },
+  operations,
+  settings,
 } satisfies typeof en;

@@ -1,0 +1,22 @@
+/** What each operation does, including the named statements of programs. */
+export const operations: Readonly<Record<string, string>> = {
+  begin: 'Opens a transaction in PostgreSQL.',
+  commit: 'Commits the transaction. Without a reply, the client cannot tell whether the data is stored.',
+  rollback: 'Rolls the transaction back.',
+  sql: 'Any SQL statement that has no operation name of its own.',
+  tryInbox: 'Inserts the event id as a marker, and so finds out whether the event is new.',
+  saveHistory: 'Inserts the row of the event into history_events.',
+  poll: 'Selects the outbox rows to publish next.',
+  mark: 'Stores that an outbox row is published (relay), or that an event is processed (inventory).',
+  saveOrder: 'Inserts the order.',
+  saveOutbox: 'Inserts the event about the order into the outbox.',
+  reserve: 'Updates the stock to reserve the ordered quantity.',
+  fetch: 'Asks the broker for the next records.',
+  'commit-offset': 'Asks the broker to store the offset of the group.',
+  produce: 'Asks the broker to append a record to a partition.',
+  join: 'Asks the coordinator to add the consumer to its group.',
+  leave: 'Tells the coordinator that the consumer leaves its group.',
+  'read-changes': 'Reads committed changes from a replication slot.',
+  confirm: 'Confirms a position to the replication slot, so that earlier changes are not sent again.',
+  effect: 'A request to an outside system, such as a mail or a charge.',
+};

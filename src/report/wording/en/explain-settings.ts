@@ -1,0 +1,39 @@
+/** What each simulated Kafka setting does. */
+export const settings: Readonly<Record<string, string>> = {
+  'cleanup.policy': 'What the broker does with old records. "delete" removes whole segments.',
+  'retention.ms': 'How long the topic keeps records; -1 means forever.',
+  'retention.bytes': 'The size of a partition above which the broker deletes old segments; -1 means no limit.',
+  'segment.bytes': 'The size at which the broker starts a new segment.',
+  'segment.ms': 'The age at which the broker starts a new segment.',
+  'message.timestamp.type':
+    'Whether a record gets its time from the producer (CreateTime) or the broker (LogAppendTime).',
+  'message.timestamp.after.max.ms': 'How far in the future the CreateTime of a record may be.',
+  'group.initial.rebalance.delay.ms': 'How long the first rebalance of an empty group waits for more members.',
+  'group.min.session.timeout.ms': 'The lowest session.timeout.ms that the broker allows.',
+  'group.max.session.timeout.ms': 'The highest session.timeout.ms that the broker allows.',
+  'offsets.retention.minutes': 'How long the broker keeps the committed offsets of a group without members.',
+  'offsets.retention.check.interval.ms': 'How often the broker looks for expired offsets.',
+  'log.retention.check.interval.ms': 'How often the broker looks for segments to delete.',
+  'group.instance.id': 'Makes the member static: it keeps its partitions if it restarts within the session timeout.',
+  'client.id': 'The name by which the broker knows the client.',
+  'session.timeout.ms': 'How long the group waits for a heartbeat before it removes the member.',
+  'heartbeat.interval.ms': 'The time between heartbeats. A member learns of a rebalance from their replies.',
+  'max.poll.interval.ms': 'The longest time between two polls. A slower member leaves its group.',
+  'max.poll.records': 'The maximum number of records that one poll returns.',
+  'enable.auto.commit':
+    'The client commits its position by itself, whether or not the records are processed. In a scenario, this is off unless you set it.',
+  'auto.commit.interval.ms': 'The time between automatic offset commits.',
+  'metadata.max.age.ms': 'How long the client caches the partition count of a topic.',
+  'partition.assignment.strategy': 'How the group divides the partitions. "range" gives each member consecutive ones.',
+  'group.protocol': 'The rebalance protocol. With "classic", the leader of the group assigns the partitions.',
+  'isolation.level':
+    'Whether the consumer sees records of open and aborted Kafka transactions. With read_uncommitted, it does.',
+  acks: 'Which replicas must have a record before it counts as sent: none (0), the leader (1) or all in-sync replicas (all, -1).',
+  'enable.idempotence':
+    'The broker drops duplicates caused by retries of the client library. It does not drop a record that the application sends again.',
+  'max.in.flight.requests.per.connection': 'How many requests the producer may send without waiting for their replies.',
+  'batch.size': 'The size of a batch in bytes. Here it decides when records without a key switch partitions.',
+  retries: 'How many times the client library may repeat a failed send. Idempotence needs more than 0.',
+  'partitioner.class':
+    'How the producer picks a partition: by a hash of the key (murmur2 as in Java, crc32 as in librdkafka, fnv-1a, kafkajs), or in turn (round-robin).',
+};
