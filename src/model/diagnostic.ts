@@ -158,6 +158,12 @@ export interface WarningArgs {
   readonly 'missing-translation': { readonly what: string };
   readonly 'numeric-event-id': NoArgs;
   readonly 'no-event-id': { readonly found: NonNullable<Found> };
+  /** `line` is that of the step that sends the id first. */
+  readonly 'repeated-event-id': {
+    readonly id: string;
+    readonly why: 'each' | 'count' | 'events';
+    readonly line: number;
+  };
   readonly 'wall-clock': { readonly word: string };
   readonly 'plain-transaction-id': { readonly column: string };
   readonly 'server-only': { readonly why: RefusalCode; readonly words: string };
@@ -226,6 +232,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'missing-translation': true,
   'numeric-event-id': true,
   'no-event-id': true,
+  'repeated-event-id': true,
   'wall-clock': true,
   'plain-transaction-id': true,
   'server-only': true,

@@ -22,6 +22,8 @@ export interface Scenario {
   /** SHA-256 of the text with line ends as LF, and of the files that it names. */
   readonly hash: string;
   readonly title: LocalText;
+  /** False if the file has no title, and the id stands in. */
+  readonly hasTitle: boolean;
   readonly teaches: LocalText | null;
   readonly databases: readonly DatabaseSpec[];
   readonly topics: readonly TopicSpec[];

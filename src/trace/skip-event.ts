@@ -31,6 +31,8 @@ export interface StepSkipped {
   readonly subject: string;
   /** The step that started the skipped work, if a late reply resumed that work during another step. */
   readonly of?: { readonly step: number; readonly line: number };
+  /** For `never-came`: the occurrence of the operation that the step waited for. */
+  readonly occurrence?: number;
   /** For `no-value`: the shape of the saved result that the expression tried to read from. */
   readonly holds?: ValueShape;
 }

@@ -38,10 +38,10 @@ function diagnose(text: string): string[] {
 }
 
 test('what the head lacks hides nothing of the rest', () => {
-  const text = 'id: NO\nteaches: t\nsteps:\n  - run: p\n';
+  const text = 'title: []\nteaches: t\nsteps:\n  - run: p\n';
   expect(diagnose(text)).toEqual([
-    'x.yaml:1:1 error missing-key: "title" is required here; add it',
-    'x.yaml:1:5 error wrong-value: expected an id of at most 64 lowercase letters, digits and "-"; found "NO"',
+    'x.yaml:1:1 error missing-key: "id" is required here; add it',
+    'x.yaml:1:8 error wrong-type: expected a mapping with en, ru; found a list',
     'x.yaml:4:10 error unknown-name: there is no process "p"; define it first',
   ]);
 });
@@ -53,6 +53,12 @@ test('the scenario that the others are made of is right', () => {
 type Case = [code: DiagnosticCode, from: string, to: string, said: string];
 
 const cases: Case[] = [
+  [
+    'wrong-value',
+    'id: right',
+    'id: NO',
+    '1:5 error wrong-value: expected an id of at most 64 lowercase letters, digits and "-"; found "NO"',
+  ],
   ['unknown-key', 'teaches:', 'taeches:', '3:1 error unknown-key: unknown key "taeches"; did you mean teaches?'],
   [
     'odd-character',
@@ -60,12 +66,7 @@ const cases: Case[] = [
     'teaches:\u00a0',
     '3:9 error odd-character: found a no-break space (U+00A0); type an ordinary space',
   ],
-  [
-    'missing-key',
-    'title: {en: A title, ru: Название}\n',
-    '',
-    '1:1 error missing-key: "title" is required here; add it',
-  ],
+  ['missing-key', 'id: right\n', '', '1:1 error missing-key: "id" is required here; add it'],
   [
     'wrong-type',
     'topics: {t: {partitions: 2}}',
@@ -176,7 +177,7 @@ const cases: Case[] = [
     'unknown-name',
     'commit: lost-reply',
     'commit: lostreply',
-    '16:21 error unknown-name: there is no fault "lostreply"; did you mean lost-reply?',
+    '16:21 error unknown-name: unknown fault "lostreply"; available: crash-before, crash-after, lost-request, lost-reply, error, delay, late-reply; did you mean lost-reply?',
   ],
   [
     'wrong-value',
@@ -578,9 +579,7 @@ describe('each mistake is said where it stands', () => {
   });
 
   test.each(['', '# nothing\n', '---\n', '\ufeff'])('empty: %j', (text) => {
-    expect(diagnose(text)).toEqual([
-      'x.yaml:1:1 error empty: the file contains no scenario; it needs at least id and title',
-    ]);
+    expect(diagnose(text)).toEqual(['x.yaml:1:1 error empty: the file contains no scenario; it needs at least an id']);
   });
 
   test('every error has a case, here or among the slips in steps', () => {

@@ -49,7 +49,7 @@ test.each([
 test.each([
   ['a misspelt key of the scenario', document('  - run: p', 'procesess: {}')],
   ['a misspelt key of a process', document('  - run: p', 'actors: {a: {databse: history}}')],
-  ['a missing key', { id: 'x', teaches: 'x' }],
+  ['a missing key', { title: 'x', teaches: 'x' }],
   ['an id with capital letters', { id: 'X', title: 'x', teaches: 'x' }],
   ['partitions that are no number', { id: 'x', title: 'x', teaches: 'x', topics: { t: { partitions: 'three' } } }],
   ['a title in one language of two', { id: 'x', title: { en: 'x' }, teaches: 'x' }],

@@ -31,6 +31,10 @@ type Row = readonly [example: string, ...said: string[]];
 
 const rows: Row[] = [
   [
+    `steps:${'\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 2}}'.repeat(2)}`,
+    '11:8 repeated-event-id: "count" starts at 1 in every step, so "a-1" repeats an event id of line 10; for new events, use another event_id',
+  ],
+  [
     "actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT true, 'true', now()\n    expect: {rows: [[true, 'true', 2026-10-03T09:00:00Z]]}",
     '11:22 postgres-spelling: PostgreSQL prints true as t; write it so, or quote true where a text is meant',
     '11:36 postgres-spelling: PostgreSQL prints 2026-10-03T09:00:00Z as "2026-10-03 09:00:00+00"; write it so, or quote 2026-10-03T09:00:00Z where a text is meant',

@@ -16,7 +16,8 @@ export async function runOneUnit(
     if (end === 'waiting') process.whenResumed(async (later) => onEnd(later));
     // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
     else if (until && end !== 'paused' && end !== 'dead') {
-      skipStep(process.world.recorder, { why: 'never-came', subject: until.operation }, origin);
+      const { operation: subject, occurrence } = until;
+      skipStep(process.world.recorder, { why: 'never-came', subject, occurrence }, origin);
     }
   };
   onEnd(await process.runUnit(plan, until));

@@ -44,7 +44,7 @@ function factsOf(event: TraceEvent, actor: string | null, wording: Wording, maxR
     case 'record-appended':
       return [{ label: recordName(event.record), text: `+ ${event.event ?? event.record.value ?? 'NULL'}` }];
     case 'step-skipped':
-      return [{ label: '', text: wording.step.skipped[event.why](event.subject, event.holds) }];
+      return [{ label: '', text: wording.step.skipped[event.why](event.subject, event.holds, event.occurrence) }];
     case 'fault-unfired':
       return [
         { label: '', text: wording.unfired(event.line, event.step, event.operation, event.fault, event.occurrence) },

@@ -1,6 +1,7 @@
 import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { scenarioHeading } from '../story/heading.js';
 import { excerpt } from '../text/excerpt.js';
 import { padEnd, paragraph, widthOf, wrap } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
@@ -45,7 +46,7 @@ export function renderComparison(comparison: Comparison, { columns, color }: Com
   };
   const { paint } = context;
   const lines = [
-    ...paragraph(`${scenario.id} · ${scenario.title[lang]}`, 0, context.columns).map(paint.heading),
+    ...paragraph(scenarioHeading(scenario, lang), 0, context.columns).map(paint.heading),
     ...[variants.left, variants.right].flatMap(({ name, correct, summary }) => {
       const wrong = correct ? '' : ` (${wording.wrongOnPurpose})`;
       return paragraph(`${wording.variant} ${name}${wrong}: ${summary[lang]}`, 0, context.columns);

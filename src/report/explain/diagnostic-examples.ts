@@ -201,6 +201,12 @@ steps:
     wrong: 'events:\n  e1: {topic: tickets, value: {event_id: null}}\nsteps:\n  - publisher: {produce: e1}',
     right: 'events:\n  e1: {topic: tickets, value: {event_id: e1}}\nsteps:\n  - publisher: {produce: e1}',
   },
+  'repeated-event-id': {
+    wrong:
+      'steps:\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 2}}\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 3}}',
+    right:
+      'steps:\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 2}}\n  - P: {produce: {topic: tickets, value: {event_id: b}, count: 3}}',
+  },
   'wall-clock': {
     wrong: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT CURRENT_TIMESTAMP',
     right: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT now()',

@@ -5,6 +5,7 @@ import { programs } from '../../programs/registry.js';
 import { expectedViolationsFor } from '../../scenario/expectation.js';
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 import { ownVariants } from '../../scenario/variants.js';
+import { scenarioHeading } from '../story/heading.js';
 import { excerpt } from '../text/excerpt.js';
 import { padEnd, paragraph } from '../text/layout.js';
 import { wordings } from '../wording/wordings.js';
@@ -20,7 +21,7 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
   );
   const variants = [...own, ...variantLines(scenario, language, columns), ...knobLines(scenario, language, columns)];
   const lines = [
-    ...paragraph(`${scenario.id} · ${scenario.title[language]}`, 0, columns),
+    ...paragraph(scenarioHeading(scenario, language), 0, columns),
     ...(scenario.teaches ? paragraph(scenario.teaches[language], 0, columns) : []),
     ...(variants.length > 0 ? ['', ...variants] : []),
   ];

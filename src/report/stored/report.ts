@@ -50,9 +50,8 @@ function headerLines({ scenario, variant: override }: SuiteCase): string[] {
     const wrong = variant.correct ? '' : ` (${wording.wrongOnPurpose})`;
     return `${wording.variant} ${variant.name}${processNames}${wrong}: ${storedSummary(program, variant)}`;
   });
-  return [`${scenario.id} · ${scenario.title.en}`, ...(scenario.teaches ? [scenario.teaches.en] : []), ...variants].map(
-    (text) => line(0, text),
-  );
+  const heading = scenario.hasTitle ? `${scenario.id} · ${scenario.title.en}` : scenario.id;
+  return [heading, ...(scenario.teaches ? [scenario.teaches.en] : []), ...variants].map((text) => line(0, text));
 }
 
 function branchLines({ branches }: Scenario, branch: BranchSpec): string[] {

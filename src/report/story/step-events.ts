@@ -155,7 +155,7 @@ class EventWriter {
     const { world, format } = this;
     const { wording, paint, columns } = format;
     if (event.kind === 'step-skipped') {
-      const text = wording.step.skipped[event.why](event.subject, event.holds);
+      const text = wording.step.skipped[event.why](event.subject, event.holds, event.occurrence);
       return format.item(event.of ? wording.step.ofStep(event.of.step, text) : text).map(paint.bad);
     }
     if (event.kind === 'run-stopped') return format.item(stopText(event, wording)).map(paint.bad);

@@ -12,6 +12,7 @@ import { StepCollector } from '../run-facts/step-collector.js';
 import { branchNumber, branchTable, branchTitle } from './branches.js';
 import { dataFlowLines } from './data-flow.js';
 import { block, Formatter, indent, type TextOptions } from './formatter.js';
+import { scenarioHeading } from './heading.js';
 import { isImmediateSuccess } from './operation.js';
 import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
@@ -75,7 +76,7 @@ export class Story {
     const own = ownVariants(scenario).find(({ name }) => name === options.variant);
     if (own) variants.push(format.words.variant(scenario.id, own.name, own.correct, own.summary[options.lang]));
     const notes = [...variants, ...(options.server ? [format.wording.atEnd.playedOn(options.server)] : [])];
-    const title = format.prose(`${scenario.id} · ${scenario.title[options.lang]}`, 0).map(format.paint.heading);
+    const title = format.prose(scenarioHeading(scenario, options.lang), 0).map(format.paint.heading);
     return `${[...title, ...this.dataFlow(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;
   }
 

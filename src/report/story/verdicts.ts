@@ -69,7 +69,9 @@ export function reasonLines(run: Run, format: Formatter): string[] {
     ]),
     ...eventsOf(run.trace, 'step-skipped')
       .slice(0, 1)
-      .flatMap(({ why, subject, holds }) => format.item(wording.step.skipped[why](subject, holds))),
+      .flatMap(({ why, subject, holds, occurrence }) =>
+        format.item(wording.step.skipped[why](subject, holds, occurrence)),
+      ),
     ...invariantReasons(run, format).flatMap((text) => format.item(inBranch(text))),
   ];
 }

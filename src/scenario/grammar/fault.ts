@@ -9,16 +9,30 @@ import { closesSession } from '../../model/sql.js';
 import { allOperations } from '../../programs/operations.js';
 import type { PlannedFault } from '../scenario.js';
 import { mapping, optional } from '../yaml/collections.js';
-import { type Located, pairsOf, type Reader, spanOf, valueNode } from '../yaml/reader.js';
-import { integer, type JsonSchema, oneOf, type Read, text } from '../yaml/rules.js';
+import { nearest } from '../yaml/nearest.js';
+import { type Located, type NodePair, pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../yaml/reader.js';
+import { integer, type JsonSchema, oneOf, type Read, type Rule, text } from '../yaml/rules.js';
 
 /** These kinds are keys of the long form, such as `{delay: 5s}`. Every other kind is a plain word. */
 const takesValue = (kind: FaultKind) => kind === 'error' || kind === 'delay' || kind === 'late-reply';
 const plainKinds = FAULT_KINDS.filter((kind) => !takesValue(kind));
 
+const isFaultKind = (word: string) => FAULT_KINDS.some((kind) => kind === word);
+
+/** A fault without a value. An unknown word gets the list of all faults, including those that take a value. */
+const plainKind: Rule<Located<(typeof plainKinds)[number]>> = {
+  ...oneOf('fault', plainKinds),
+  read: (node, reader) => {
+    const kind = oneOf('fault', FAULT_KINDS).read(node, reader);
+    if (!kind) return undefined;
+    const { value, span } = kind;
+    return takesValue(value) ? reader.wrongValue(span, { is: 'with-detail', kind: value }, value) : { value, span };
+  },
+};
+
 /** For example `{error: 53300, occurrence: 2}`, `{kind: lost-reply, noticed: later}` or `{delay: 5s}`. */
 export const longForm = mapping({
-  kind: optional(oneOf('fault', plainKinds)),
+  kind: optional(plainKind),
   error: optional(text),
   delay: optional(text),
   'late-reply': optional(text),
@@ -69,6 +83,7 @@ export function readFaults(node: Node, context: FaultContext, reader: Reader): P
     const fault = readFault(node, context.defaultOperation, context, reader);
     return fault ? [fault] : [];
   }
+  if (reportUnknownFault(node, reader)) return [];
   if (!isMap(node)) {
     reader.wrongType(node, 'faults-by-operation');
     return [];
@@ -82,6 +97,40 @@ export function readFaults(node: Node, context: FaultContext, reader: Reader): P
     reader.report('fault-not-in-step', name.span, { operation: name.value, known: context.operations });
     return [];
   });
+}
+
+function reportUnknownFault(node: Node, reader: Reader): boolean {
+  const name = faultNames(node).find((each) => wordOf(each) !== '' && !isFaultKind(wordOf(each)));
+  if (name) reader.unknownName('fault', { value: wordOf(name), span: spanOf(name) }, FAULT_KINDS);
+  return name !== undefined;
+}
+
+/** Finds `timeout` in `timeout`, `[timeout]`, `{kind: timeout}` and `{timeout: 5s}`. */
+function faultNames(node: Node): Node[] {
+  if (isScalar(node)) return node.value === null || allOperations.includes(wordOf(node)) ? [] : [node];
+  if (isSeq(node)) return (node.items as Node[]).flatMap(faultNames);
+  const pairs = pairsOf(node);
+  const kind = pairs.find(({ key }) => wordOf(key) === 'kind');
+  if (kind) return [valueNode(kind)];
+  const others = pairs.filter(({ key }) => nearest(wordOf(key), optionKeys).length === 0);
+  return others.every(isUnknownFaultKey) ? others.map(({ key }) => key) : [];
+}
+
+const optionKeys = Object.keys(longForm.fields).filter((key) => !isFaultKind(key));
+
+/** A key in front of a fault is meant as an operation, even if it is misspelt. */
+function isUnknownFaultKey(pair: NodePair): boolean {
+  const [key, value] = [wordOf(pair.key), valueNode(pair)];
+  return (
+    !isFaultKind(key) &&
+    !allOperations.includes(key) &&
+    isScalar(value) &&
+    nearest(wordOf(value), FAULT_KINDS).length === 0
+  );
+}
+
+function wordOf(node: Node): string {
+  return isScalar(node) ? sourceOf(node) : '';
 }
 
 function readOccurrences(value: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault[] {
@@ -104,15 +153,14 @@ function readOccurrences(value: Node, operation: Operation, context: FaultContex
 function readFault(node: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault | undefined {
   const line = reader.lineAt(spanOf(node).start);
   if (isScalar(node)) {
-    const kind = oneOf('fault', FAULT_KINDS).read(node, reader);
+    const kind = plainKind.read(node, reader);
     if (!kind) return undefined;
-    if (takesValue(kind.value)) {
-      return reader.wrongValue(kind.span, { is: 'with-detail', kind: kind.value }, kind.value);
-    }
     return checkPossible({ line, operation, fault: { kind: kind.value }, occurrence: 1 }, kind.span, reader);
   }
+  if (reportUnknownFault(node, reader)) return undefined;
   const form = longForm.read(node, reader);
-  if (!form) return undefined;
+  // An invalid `kind` has been reported, and is not also missing.
+  if (!form || (Object.hasOwn(form, 'kind') && !form.kind)) return undefined;
   const { connection } = form;
   if (
     connection &&

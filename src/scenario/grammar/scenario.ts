@@ -8,7 +8,6 @@ import {
   localText,
   mapping,
   noName,
-  noText,
   oneOrMore,
   optional,
   required,
@@ -107,7 +106,7 @@ export const branch = mapping({
 
 export const scenario = mapping({
   id: required(matching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id'), noName),
-  title: required(localText, noText),
+  title: optional(localText),
   teaches: optional(localText),
   databases: optional(entries(databaseName, database)),
   topics: optional(

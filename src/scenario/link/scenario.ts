@@ -64,7 +64,8 @@ export class Linker {
     return {
       id: read.id.value,
       hash: hashOf(files),
-      title: toLocalText(read.title),
+      title: read.title ? toLocalText(read.title) : { en: read.id.value, ru: read.id.value },
+      hasTitle: read.title !== undefined,
       teaches: read.teaches ? toLocalText(read.teaches) : null,
       databases,
       topics: symbols.topics,

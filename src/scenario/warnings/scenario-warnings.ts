@@ -7,6 +7,7 @@ import type { BranchSpec, Scenario, Step } from '../scenario.js';
 import { branchInVariant } from '../variants.js';
 import type { ReadText } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
+import { warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
 
 /** Warns of things that are legal but probably mistakes. The scenario must have no errors. */
@@ -16,6 +17,8 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
     ...variants.flatMap((variant) => branchSteps(scenario, variant.read, variant.name.value)),
   ];
   for (const steps of branches) addStepWarnings(steps, scenario.processes, reader);
+  for (const steps of branches) warnOfRepeatedIds(steps, reader);
+  for (const steps of branches) warnOfSharedIds(steps, reader);
   const all = branches.flat();
   warnOfUnused(all, scenario, read, reader);
   warnOfLabels(all, reader);
@@ -90,7 +93,7 @@ interface NamedText {
 function textsOf(read: ReadScenario): NamedText[] {
   const branches = (read.branches ?? []).map(({ value }) => value);
   const texts: NamedText[] = [
-    { what: 'title', text: read.title },
+    ...(read.title ? [{ what: 'title', text: read.title }] : []),
     ...(read.teaches ? [{ what: 'teaches', text: read.teaches } as const] : []),
   ];
   for (const item of [read, ...branches].flatMap(({ invariants }) => invariants ?? [])) {

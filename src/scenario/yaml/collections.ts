@@ -242,8 +242,7 @@ export const localText: Rule<ReadText> = {
 
 const emptySpan: Span = { start: 0, end: 0 };
 
-/** The fallback for a missing text. */
-export const noText: ReadText = { en: '', ru: '', span: emptySpan, plain: false };
+/** The fallback for a missing name. */
 export const noName: Located<string> = { value: '', span: emptySpan };
 
 /** Adds the span to the value that `rule` reads. */

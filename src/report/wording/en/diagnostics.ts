@@ -8,7 +8,7 @@ import { refusals } from './refusals.js';
 const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => string } = {
   'yaml-syntax': ({ problem, message }) => `invalid YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
   'too-deep': ({ limit }) => `more than ${limit} levels of nesting; flatten the structure`,
-  empty: () => 'the file contains no scenario; it needs at least id and title',
+  empty: () => 'the file contains no scenario; it needs at least an id',
   'unknown-key': ({ key, step, nearest, known }) => {
     if (!step) return `unknown key "${key}"${suggest(nearest, known)}`;
     const hint =
@@ -39,7 +39,9 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
   'wrong-value': ({ expected, found }) => describeMismatch(expected, found),
   'unknown-name': ({ what, name, of, nearest, known }) =>
-    `there is no ${parts.named[what]} "${name}"${of === undefined ? '' : ` of ${of}`}${suggest(nearest, known)}`,
+    what === 'fault'
+      ? `unknown fault "${name}"${suggest([], known)}${nearest.length > 0 ? suggest(nearest, []) : ''}`
+      : `there is no ${parts.named[what]} "${name}"${of === undefined ? '' : ` of ${of}`}${suggest(nearest, known)}`,
   'not-one-action': ({ actions }) =>
     actions.length === 0
       ? 'a step needs one action: an actor with SQL or an operation, or a word such as run, crash, restart, advance, check, say'
@@ -100,6 +102,12 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     'event_id is a number in this JSON, and the checks know events by texts; quote it if a text is meant',
   'no-event-id': ({ found }) =>
     `event_id is no text here but ${parts.found(found)}, so that this record carries no event; write a text, in quotes if need be, or leave event_id out`,
+  'repeated-event-id': ({ id, why, line }) =>
+    ({
+      each: `every record of this "each" gets the event id "${id}"; take the id from the row, as in "\${each.event_id}"`,
+      count: `"count" starts at 1 in every step, so "${id}" repeats an event id of line ${line}; for new events, use another event_id`,
+      events: `this event and the one sent in line ${line} differ, but both have the event id "${id}"; give each its own event_id`,
+    })[why],
   'wall-clock': ({ word }) =>
     `${word} differs from run to run; use now(), which follows the clock of the scenario, or write the value`,
   'plain-transaction-id': ({ column }) =>

@@ -17,7 +17,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   empty: {
     means: 'The file contains only whitespace and comments.',
-    why: 'A scenario needs at least "id" and "title". For an example, run "inbox-sim show duplicate-900".',
+    why: 'A scenario needs at least an "id". For an example, run "inbox-sim show duplicate-900".',
   },
   'unknown-key': {
     means:
@@ -186,6 +186,11 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   'no-event-id': {
     means: 'The event_id in a record is true, false, null, a list or a mapping.',
     why: 'Checks match event ids as strings. A record with any other event_id counts as having no event, so the invariants ignore it.',
+  },
+  'repeated-event-id': {
+    means:
+      'Records that look like different events share an event id: "count" is used twice for one event, "each" sends a constant id, or two events have the same event_id.',
+    why: 'An inbox and the invariants take such records for duplicates of one event. For a deliberate duplicate, send the same event in two steps, without "count".',
   },
   'wall-clock': {
     means: 'The statement reads the real clock, a random value or the id of a backend.',

@@ -146,12 +146,14 @@ export const en = {
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
     `line ${line}: the fault ${kind} of step ${step} never fired: no ${operation} number ${occurrence} was sent`,
   skippedStep: (line: string, step: number, why: StepSkipped['why']) =>
-    why === 'transaction-open'
-      ? `line ${line}: step ${step}: the scenario's own invariants could not be asked, because a transaction was open`
-      : why === 'item-in-transaction' || why === 'no-column'
-        ? `line ${line}: what step ${step} writes or reads could not be judged`
-        : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'skipped'}`,
-  nothingJudged: 'nothing was judged: the scenario lists no invariant and expects nothing',
+    why === 'never-came'
+      ? `line ${line}: step ${step} did not reach the operation in "until"`
+      : why === 'transaction-open'
+        ? `line ${line}: step ${step}: the scenario's own invariants could not be asked, because a transaction was open`
+        : why === 'item-in-transaction' || why === 'no-column'
+          ? `line ${line}: what step ${step} writes or reads could not be judged`
+          : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'skipped'}`,
+  nothingJudged: 'nothing to judge: add "invariants", "end" or an "expect"',
   /** `line` is `-` after the steps; `why` is a sentence of `failure.stopped`. */
   stoppedStep: (line: string, step: number, why: string) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,

@@ -18,7 +18,7 @@ export const ru = {
     'yaml-syntax': ({ problem, message }) =>
       `некорректный YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
     'too-deep': ({ limit }) => `вложенность больше ${limit} уровней; упростите запись`,
-    empty: () => 'в файле нет сценария; нужны хотя бы id и title',
+    empty: () => 'в файле нет сценария; нужен хотя бы id',
     'unknown-key': ({ key, step, nearest, known }) => {
       if (!step) return `неизвестный ключ «${key}»${suggest(nearest, known)}`;
       const hint =
@@ -51,7 +51,9 @@ export const ru = {
     'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
     'wrong-value': ({ expected, found }) => describeMismatch(expected, found),
     'unknown-name': ({ what, name, of, nearest, known }) =>
-      `нет ${parts.named[what]} «${name}»${of === undefined ? '' : ` у ${of}`}${suggest(nearest, known)}`,
+      what === 'fault'
+        ? `неизвестный сбой «${name}»${suggest([], known)}${nearest.length > 0 ? suggest(nearest, []) : ''}`
+        : `нет ${parts.named[what]} «${name}»${of === undefined ? '' : ` у ${of}`}${suggest(nearest, known)}`,
     'not-one-action': ({ actions }) =>
       actions.length === 0
         ? 'шагу нужно одно действие: актор с SQL или операцией либо слово run, crash, restart, advance, check, say и т. п.'
@@ -111,6 +113,12 @@ export const ru = {
       'event_id в этом JSON — число, а инварианты сравнивают id событий как строки; если нужна строка, добавьте кавычки',
     'no-event-id': ({ found }) =>
       `event_id здесь не строка (найдено: ${parts.found(found)}), поэтому запись не считается событием; укажите строку или уберите event_id`,
+    'repeated-event-id': ({ id, why, line }) =>
+      ({
+        each: `у всех записей этого "each" будет один event_id «${id}»; берите id из строки, например "\${each.event_id}"`,
+        count: `"count" в каждом шаге считает с 1, поэтому «${id}» повторяет id из строки ${line}; для новых событий задайте другой event_id`,
+        events: `здесь и в строке ${line} отправляются разные события с одним event_id «${id}»; дайте каждому свой`,
+      })[why],
     'wall-clock': ({ word }) =>
       `${word} при каждом запуске даёт новое значение; используйте now() (время по часам сценария) или константу`,
     'plain-transaction-id': ({ column }) =>

@@ -123,12 +123,14 @@ export const ru = {
   unfired: (line, step, operation, kind, occurrence) =>
     `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
   skippedStep: (line, step, why) =>
-    why === 'transaction-open'
-      ? `строка ${line}: шаг ${step}: свои инварианты сценария не проверены, потому что была открыта транзакция`
-      : why === 'item-in-transaction' || why === 'no-column'
-        ? `строка ${line}: то, что пишет или читает шаг ${step}, проверить не удалось`
-        : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он не кончился бы никогда' : 'пропущен'}`,
-  nothingJudged: 'ничего не проверено: в сценарии нет ни инвариантов, ни ожиданий',
+    why === 'never-came'
+      ? `строка ${line}: шаг ${step} не дошёл до операции из "until"`
+      : why === 'transaction-open'
+        ? `строка ${line}: шаг ${step}: свои инварианты сценария не проверены, потому что была открыта транзакция`
+        : why === 'item-in-transaction' || why === 'no-column'
+          ? `строка ${line}: то, что пишет или читает шаг ${step}, проверить не удалось`
+          : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он не кончился бы никогда' : 'пропущен'}`,
+  nothingJudged: 'проверять нечего: добавьте "invariants", "end" или "expect"',
   stoppedStep: (line, step, why) =>
     line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,
   noExpectationsFor: (variant) =>

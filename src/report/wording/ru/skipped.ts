@@ -8,7 +8,10 @@ export const skipped = {
   frozen: (subject) => `шаг пропущен: ${subject} заморожен, сначала нужен thaw`,
   'not-frozen': (subject) => `шаг пропущен: ${subject} не заморожен`,
   endless: (subject) => `остановлено: ${subject} зациклился, работа у него не кончается`,
-  'never-came': (subject) => `единица работы закончилась, а до операции ${subject} дело не дошло`,
+  'never-came': (subject, _, occurrence = 1) =>
+    occurrence > 1
+      ? `единица работы закончилась раньше, чем дошло до ${subject} № ${occurrence}; "occurrence" считается внутри одной единицы работы, поэтому для каждой предыдущей нужен свой шаг "run"`
+      : `единица работы закончилась, а до операции ${subject} дело не дошло`,
   'no-value': (subject, holds) =>
     `шаг пропущен: у ${subject} здесь нет значения${holds ? describeSavedValue(holds) : ''}`,
   'nothing-to-replay': (subject) => `шаг пропущен: у ${subject} в очереди меньше коммитов, чем нужно накатить`,

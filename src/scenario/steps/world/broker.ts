@@ -41,7 +41,10 @@ export const broker = defineWorldWord({
   script: ({ change }) => `broker ${brokerText(change)}`,
   subject: ({ change }) => ({ text: brokerText(change) }),
   heading({ text }) {
-    const [word = '', target, error] = text.split(' ');
+    const [word = '', ...rest] = text.split(' ');
+    const error = word === 'refuse' ? rest.pop() : '';
+    // An event id may contain spaces.
+    const target = rest.join(' ');
     const headings: Readonly<Record<string, LocalText>> = {
       down: { en: 'the broker goes down', ru: 'брокер падает' },
       up: { en: 'the broker is back', ru: 'брокер снова работает' },

@@ -52,8 +52,11 @@ export const run = defineWorldWord({
   }),
   heading({ until, text: request }, step) {
     if (until === 'idle') return { en: 'runs until idle', ru: 'обрабатывает всё, что есть' };
+    const missed = eventsOf(step.events, 'step-skipped').some(({ why, of }) => why === 'never-came' && !of);
     const withPause = (en: string, ru: string) =>
-      until === undefined ? { en, ru } : { en: `${en}, pauses before ${until}`, ru: `${ru}, пауза перед ${until}` };
+      until === undefined || missed
+        ? { en, ru }
+        : { en: `${en}, pauses before ${until}`, ru: `${ru}, пауза перед ${until}` };
     if (request !== undefined) return withPause(`handles a request (${request})`, `принимает запрос (${request})`);
     const fetch = headingFetch(step);
     if (!fetch) {
