@@ -7,11 +7,11 @@ import { type GrammarKey, grammarKeys } from './grammar-keys.js';
 import { stepExamples } from './step-examples.js';
 import { plainTerm, type Term, type TermKind } from './term.js';
 
-/** If a key has no text under its own parent, it means the same as under this other parent. */
-const sharesKeysWith: Readonly<Record<string, string>> = {
+/** If a key has no text under its own parent, it means the same as under these other parents. */
+const sharesKeysWith: Readonly<Record<string, string | readonly string[]>> = {
   actors: 'processes',
   produce: 'events',
-  log: 'events',
+  records: ['produce', 'events'],
   expect: 'end',
   accept: 'refuse',
   seek: 'commit-offset',

@@ -29,6 +29,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'marker.group': 'Группа консьюмеров, которая пишет в эту таблицу.',
   'topics.partitions': 'Сколько партиций у топика в начале.',
   'topics.config': 'Настройки топика. Называются так же, как в Kafka.',
+  'topics.records':
+    'Записи, которые лежат в топике до первого шага, от старых к новым: имена событий или записи, как в "produce".',
   'events.topic': 'Топик записи.',
   'events.partition': 'Партиция записи, считая с 0.',
   'events.key': 'Ключ записи. По нему продюсер выбирает партицию, если она не указана явно.',
@@ -46,6 +48,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'processes.group': 'Группа консьюмера. По умолчанию он читает все партиции её топика.',
   'processes.partitions': 'Консьюмер читает только эти партиции.',
   'processes.subscribe': 'При true консьюмер вступает в группу, и партиции ему назначает она.',
+  'processes.discover-partitions':
+    'Консьюмер без "subscribe" начнёт читать и добавленные партиции: в пределах metadata.max.age.ms или после рестарта.',
   'processes.consumer': 'Настройки консьюмера. Называются так же, как в Kafka.',
   'processes.producer': 'Настройки продюсера. Называются так же, как в Kafka.',
   'processes.topic': 'Топик, в который пишет процесс.',
