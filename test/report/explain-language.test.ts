@@ -60,7 +60,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   });
 });
 
-test.each([...WORLD_STEPS, ...ACTOR_STEPS, ...STEP_MODIFIERS])('%s has a valid example that uses it', (word) => {
+test.each([...WORLD_STEPS, ...ACTOR_STEPS, ...STEP_MODIFIERS, 'do'])('%s has a valid example that uses it', (word) => {
   const example = stepExamples[word] ?? '';
   expect(example).toMatch(word === 'sql' ? 'INSERT' : new RegExp(`\\b${word}\\b`));
   const loaded = loadScenario(scenarioAround(example));

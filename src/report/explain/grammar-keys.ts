@@ -1,4 +1,5 @@
 import { allOperations } from '../../programs/operations.js';
+import { definedStep } from '../../scenario/grammar/definitions.js';
 import { scenario } from '../../scenario/grammar/scenario.js';
 import { step } from '../../scenario/grammar/step.js';
 import type { JsonSchema } from '../../scenario/yaml/rules.js';
@@ -56,6 +57,8 @@ function describeValue(schema: JsonSchema): Omit<GrammarKey, 'name' | 'parents'>
 
 /** The schema itself, its alternatives and its list items: all that can follow one key. */
 function formsOf(schema: JsonSchema): JsonSchema[] {
+  // A definition only repeats the keys of a step.
+  if (schema === definedStep.schema) return [];
   return [schema, ...schemasIn(schema.oneOf, schema.anyOf, schema.allOf, schema.items).flatMap(formsOf)];
 }
 

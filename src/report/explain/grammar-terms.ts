@@ -29,7 +29,7 @@ const kindOfValue = new Map<string, TermKind>([
   ...INVARIANTS.map((name) => [name, 'invariant'] as const),
   ...OUTCOMES.map((name) => [name, 'outcome'] as const),
 ]);
-const stepWords: readonly string[] = [...WORLD_STEPS, ...ACTOR_STEPS];
+const stepWords: readonly string[] = [...WORLD_STEPS, ...ACTOR_STEPS, 'do'];
 const knobNames = programs.flatMap(({ knobs }) => knobs.map(({ name }) => name));
 
 /**
@@ -41,7 +41,7 @@ export function grammarTerms(wording: ExplainWording): Term[] {
   return [
     ...grammarKeys().flatMap((key) => termsOfKey(key, wording)),
     {
-      ...plainTerm('step', 'sql', [wording.keys['steps.sql'] ?? ''], ['steps.<actor>']),
+      ...plainTerm('step', 'sql', [wording.keys['steps.sql'] ?? ''], ['steps.<actor>', 'define.<name>.sql']),
       right: stepExamples.sql ?? null,
     },
     plainTerm('value', 'later', [wording.later], lasting),

@@ -51,6 +51,7 @@ export const stepExamples: Readonly<Record<string, string>> = {
   join: member + steps('C1: join', 'advance: 3s'),
   leave: member + steps('C1: join', 'advance: 3s', 'C1: leave'),
   effect: consumer + steps('C1: {effect: {name: mail, event: e1}}'),
+  do: `${writer}define:\n  store: INSERT INTO inbox VALUES ('e1')\n${steps('W1: {do: store}')}`,
   as: loop,
   each: loop,
   params: writer + steps('W1: INSERT INTO inbox VALUES ($1)\nparams: [e1]'),

@@ -2,7 +2,7 @@
 export const stepKeys: Readonly<Record<string, string>> = {
   'steps.broker': 'Stops the broker ("down"), starts it ("up"), makes it refuse records, or changes replication.',
   'steps.sql':
-    'Sends one SQL statement. Write the statement right after the name of the actor, without the word "sql".',
+    'Sends one SQL statement. Write the statement right after the name of the actor. Only a step in "define" uses the key "sql".',
   'run.process': 'The process to run.',
   'run.until':
     'Pauses the process before this operation; the next "run" continues from there. With "idle", the process does all available work.',
