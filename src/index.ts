@@ -8,6 +8,7 @@ import { readScenario } from './app/scenario-files.js';
 import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';
 import { SharedServer } from './postgres/pglite/shared-server.js';
+import { evidenceNotes } from './report/findings/evidence-notes.js';
 import { visibleLines } from './report/text/visible.js';
 import { caseOf, caseOfVariant } from './suite/cases.js';
 import type { DocumentVerdict, TraceDocument } from './trace/document.js';
@@ -132,7 +133,7 @@ async function play(target: string, options: ScenarioOptions): Promise<Played> {
   const runs = await sharedServer.use(toEngineLimits(options), (server) =>
     playLoaded(loaded, server, { variant: suiteCase.variant ?? undefined }),
   );
-  const notes = warnings + renderNotes(loaded, runs);
+  const notes = warnings + renderNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name);
   return {
     result: toScenarioResult(suiteCase, runs, variant ?? null, visibleLines(notes)),
     explainFailure: () => failureMessage(loaded, runs, variant ?? null),

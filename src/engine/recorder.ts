@@ -38,13 +38,17 @@ export class Recorder {
   #lastOperation = 0;
 
   constructor(
-    { invariants, customInvariants }: Pick<BranchSpec, 'invariants' | 'customInvariants'>,
+    {
+      invariants,
+      dataInvariants,
+      customInvariants,
+    }: Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'>,
     /** Called after the invariants have seen the event. */
     readonly onEvent: (event: TraceEvent, world: WorldState) => void = () => {},
     /** Called when a statement reaches its database. */
     readonly onStatement: (statement: Statement) => void = () => {},
   ) {
-    this.monitor = new InvariantMonitor(invariants, customInvariants);
+    this.monitor = new InvariantMonitor(invariants, customInvariants, dataInvariants);
   }
 
   emit(event: TraceEvent): void {

@@ -27,6 +27,7 @@ export interface CheckedInvariant {
   readonly evidence: NamedVerdict['evidence'];
   /** How many pieces of evidence were left out. */
   readonly furtherEvidence: number;
+  readonly reason?: NamedVerdict['reason'];
 }
 
 export type RunVerdict = 'as-announced' | 'not-as-announced' | 'inconclusive';

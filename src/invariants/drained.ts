@@ -2,6 +2,7 @@ import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
+import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
 import { addEvidence, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
 
@@ -56,6 +57,7 @@ export interface State {
   readonly unknown: Record<string, FailedAttempt>;
   /** The error codes that each process has received since its last outcome, by operation id. */
   readonly errors: Record<string, Record<number, string>>;
+  readonly recordErrors: RecordErrors;
   unfinished: readonly string[];
 }
 
@@ -71,9 +73,11 @@ export const drained: BuiltInInvariant<State, Code> = {
     resolved: newDictionary(),
     unknown: newDictionary(),
     errors: newDictionary(),
+    recordErrors: newRecordErrors(),
     unfinished: [],
   }),
   step: (state, event, world) => {
+    trackRecordErrors(state.recordErrors, event, world);
     switch (event.kind) {
       case 'drain-began':
         state.drained = true;
@@ -87,6 +91,7 @@ export const drained: BuiltInInvariant<State, Code> = {
           for (let offset = event.offset; offset < event.from; offset++) {
             const key = `${group} ${recordName({ ...event, offset })}`;
             delete state.resolved[key];
+            delete state.recordErrors.codes[key];
             delete state.unknown[key];
           }
         }
@@ -169,7 +174,7 @@ function explainLag(
     const key = `${group} ${recordName({ topic, partition, offset })}`;
     if (state.resolved[key]) continue;
     const last = state.unknown[key];
-    return {
+    const evidence: Evidence<Code> = {
       code: 'record-unresolved',
       step: last?.step ?? world.step,
       args: {
@@ -179,6 +184,15 @@ function explainLag(
         error: last?.code ?? '-',
       },
     };
+    if (last) return evidence;
+    const unresolved = log.records
+      .slice(offset - log.start, log.highWatermark - log.start)
+      .filter(({ record }) => !state.resolved[`${group} ${recordName(record)}`]);
+    const errorOf = (record: string) =>
+      state.recordErrors.codes[`${group} ${record}`] ?? state.unknown[`${group} ${record}`]?.code;
+    const shownArgs = findBlockingRecord(unresolved, group, errorOf, world);
+    const saysMore = shownArgs && (shownArgs.record !== evidence.args.record || shownArgs.error !== '-');
+    return saysMore ? { ...evidence, shownArgs } : evidence;
   }
   return {
     code: 'offset-behind',

@@ -27,3 +27,7 @@ export function verdictOf<Code extends string>({
   if (!exercised) return { verdict: 'not-exercised', evidence: [], furtherEvidence: 0 };
   return { verdict: evidence.length > 0 ? 'violated' : 'holds', evidence, furtherEvidence };
 }
+
+export function notJudged<Code extends string>(reason: Omit<Evidence<Code>, 'step'>): Verdict<Code> {
+  return { verdict: 'not-exercised', evidence: [], furtherEvidence: 0, reason };
+}

@@ -11,6 +11,8 @@ export interface Evidence<Code extends string = string> {
   /** The step that caused it, from 1; 0 for the initial state or if the step is unknown. */
   readonly step: number;
   readonly args: EvidenceArgs;
+  /** More precise arguments for reports to people. Stored output keeps `args`. */
+  readonly shownArgs?: EvidenceArgs;
 }
 
 export interface Verdict<Code extends string = string> {
@@ -19,6 +21,8 @@ export interface Verdict<Code extends string = string> {
   readonly evidence: readonly Evidence<Code>[];
   /** The number of entries omitted from `evidence`. */
   readonly furtherEvidence: number;
+  /** Why a data invariant is not exercised. */
+  readonly reason?: Omit<Evidence<Code>, 'step'>;
 }
 
 /**
@@ -67,6 +71,13 @@ export interface InvariantTexts<Code extends string = string> {
   /** Why a run gave the invariant nothing to judge. */
   readonly notExercised: LocalText;
   readonly evidence: EvidenceTexts<Code>;
+}
+
+export interface DataInvariantTexts extends Pick<InvariantTexts, 'explanation'> {
+  /** A declaration in YAML, for `inbox-sim explain`. */
+  readonly example: string;
+  /** Also has a sentence for each {@link Verdict.reason}. */
+  readonly evidence: EvidenceTexts;
 }
 
 /** A sentence for each way to violate an invariant. The codes appear in JSON traces and must be unique. */

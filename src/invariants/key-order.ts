@@ -3,11 +3,12 @@ import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
 
 const texts = {
   explanation: {
-    en: 'Events with the same key reach Kafka in the order they were created, and each group processes them in that order. Only the first arrival of an event counts, because a redelivery is always late.',
-    ru: 'События с одним ключом попадают в Kafka в порядке создания, и каждая группа обрабатывает их в том же порядке. Учитывается только первая доставка: повторы всегда приходят позже.',
+    en: 'Events with the same key reach Kafka in the order they were created, and each group processes them in that order. Only the first arrival of an event counts, because a redelivery is always late. An event keeps its place in the order when it goes through a retry or dead-letter topic.',
+    ru: 'События с одним ключом попадают в Kafka в порядке создания, и каждая группа обрабатывает их в том же порядке. Учитывается только первая доставка: повторы всегда приходят позже. Порядок проверяется и для событий, которые вернулись через retry-топик или DLQ.',
   },
   lesson: 'two-relays-skip-locked',
   notExercised: {
@@ -18,6 +19,10 @@ const texts = {
     'later-before-earlier': ({ event, later, key, where }) => ({
       en: `${event} comes after ${later} in ${where}, although it happened first; both have the key ${key}.`,
       ru: `${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+    }),
+    'overtaken-in-retry': ({ event, later, key, via }) => ({
+      en: `${event} went through ${via} and was applied after ${later}, although it happened first; both have the key ${key}.`,
+      ru: `${event} прошло через ${via} и обработано после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
     }),
   },
 } satisfies InvariantTexts;
@@ -32,6 +37,7 @@ export interface State {
   readonly last: Record<string, { readonly event: string; readonly rank: number }>;
   readonly seen: Record<string, true>;
   lastRank: number;
+  readonly retries: RetryOrder;
 }
 
 /** Ranks events by creation. The ranks of each key must ascend in the log and in each group's `applied` outcomes. */
@@ -44,6 +50,7 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
     last: newDictionary(),
     seen: newDictionary(),
     lastRank: 0,
+    retries: newRetryOrder(),
   }),
   step: (state, event, world) => {
     switch (event.kind) {
@@ -71,12 +78,17 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
         if (event.outcome === 'applied') judgeApplied(state, world, event);
         break;
     }
+    trackRetryOrder(state.retries, state.ranks, event, world);
   },
-  verdict: ({ findings }) => verdictOf(findings),
+  // Both checks can find the same swap, so the evidence comes from one of them.
+  verdict: ({ findings, retries }) =>
+    verdictOf<Code>(findings.evidence.length === 0 && retries.findings.exercised ? retries.findings : findings),
   interest: (event) => {
     if (event.kind === 'concluded') return 'logs';
     if (event.kind === 'operation') return event.name === 'produce' ? 'event' : 'nothing';
-    return ['rows-committed', 'record-queued', 'record-appended'].includes(event.kind) ? 'event' : 'nothing';
+    return ['rows-committed', 'record-queued', 'record-appended', 'effect-done'].includes(event.kind)
+      ? 'event'
+      : 'nothing';
   },
 };
 

@@ -4,6 +4,8 @@ import type { TraceEvent } from '../trace/event.js';
 import { WorldState } from '../trace/world-state.js';
 import { contiguousCheckpoint } from './contiguous-checkpoint.js';
 import { type CustomInvariantInfo, createCustomInvariant, customEvidence } from './custom-invariant.js';
+import { createDataInvariant, type DataEvidenceCode, dataEvidence } from './data/registry.js';
+import type { DataInvariantSpec } from './data/spec.js';
 import { drained } from './drained.js';
 import { effectOnce } from './effect-once.js';
 import { honestOutcome } from './honest-outcome.js';
@@ -35,19 +37,29 @@ const builtIn = {
 
 export type EvidenceCode =
   | { [Name in InvariantName]: keyof (typeof builtIn)[Name]['texts']['evidence'] }[InvariantName]
+  | DataEvidenceCode
   | keyof typeof customEvidence;
 
-export type EvidenceSentences = Readonly<Record<EvidenceCode, (args: EvidenceArgs) => string>>;
+export type EvidenceSentences = Readonly<
+  Record<EvidenceCode, (args: EvidenceArgs, shownArgs?: EvidenceArgs) => string>
+>;
 
 export function invariantTexts(name: InvariantName): InvariantTexts {
   return builtIn[name].texts;
 }
 
 export function evidenceSentences(language: Language): EvidenceSentences {
-  const tables: EvidenceTexts[] = [...INVARIANTS.map((name) => invariantTexts(name).evidence), customEvidence];
+  const tables: EvidenceTexts[] = [
+    ...INVARIANTS.map((name) => invariantTexts(name).evidence),
+    dataEvidence,
+    customEvidence,
+  ];
   const sentences = tables.flatMap((table) => Object.entries(table));
   return Object.fromEntries(
-    sentences.map(([code, sentence]) => [code, (args: EvidenceArgs) => sentence(args)[language]]),
+    sentences.map(([code, sentence]) => [
+      code,
+      (args: EvidenceArgs, shownArgs = args) => sentence(shownArgs)[language],
+    ]),
   ) as EvidenceSentences;
 }
 
@@ -71,13 +83,18 @@ export class InvariantMonitor {
   readonly world = new WorldState();
   readonly #folds: readonly { readonly invariant: Invariant<unknown, EvidenceCode>; readonly state: unknown }[];
 
-  constructor(invariants: readonly InvariantName[], custom: readonly CustomInvariantInfo[] = []) {
+  constructor(
+    invariants: readonly InvariantName[],
+    custom: readonly CustomInvariantInfo[] = [],
+    data: readonly DataInvariantSpec[] = [],
+  ) {
     // The casts are safe: each state is passed only to the invariant that created it.
     const listed = Object.entries(builtIn).flatMap(([name, invariant]) =>
       (invariants as readonly string[]).includes(name) ? [invariant as Invariant<unknown, EvidenceCode>] : [],
     );
     const all = [
       ...listed,
+      ...data.map(createDataInvariant),
       ...custom.map((invariant) => createCustomInvariant(invariant) as Invariant<unknown, EvidenceCode>),
     ];
     this.#folds = all.map((invariant) => ({ invariant, state: invariant.initial() }));

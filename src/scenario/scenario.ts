@@ -1,4 +1,5 @@
 import type { Node } from 'yaml';
+import type { DataInvariantSpec } from '../invariants/data/spec.js';
 import type { Fault } from '../model/fault.js';
 import type { InvariantName, Operation, Outcome } from '../model/names.js';
 import type { LocalText, Quiz } from '../model/text.js';
@@ -46,6 +47,7 @@ export interface BranchSpec {
   readonly groups: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];
+  readonly dataInvariants: readonly DataInvariantSpec[];
   readonly customInvariants: readonly CustomInvariantSpec[];
   readonly steps: readonly Step[];
   readonly end: StateExpectation;

@@ -11,6 +11,7 @@ import type { RowsCommitted } from '../../trace/store-event.js';
 import { Connection } from '../clients/connection.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { queryInvariant } from '../expectations/custom-invariants.js';
+import { checkInvariantColumns } from '../expectations/data-invariants.js';
 import { Actor } from '../participants/actor.js';
 import { Process } from '../participants/process.js';
 import type { ProcessWorld } from '../participants/process-ports.js';
@@ -250,15 +251,9 @@ export class World implements ProcessWorld {
       this.#databases.set(spec.name, database);
       created.push({ info, rows });
     }
-    recorder.emit(
-      worldBeganEvent(
-        scenario,
-        branch,
-        variant,
-        this.#clock,
-        created.map(({ info }) => info),
-      ),
-    );
+    const infos = created.map(({ info }) => info);
+    for (const invariant of branch.dataInvariants) checkInvariantColumns(invariant, infos);
+    recorder.emit(worldBeganEvent(scenario, branch, variant, this.#clock, infos));
     appendInitialRecords(this, scenario.topics);
     for (const { rows } of created) if (rows.changes.length > 0) recorder.emit(rows);
     this.#commitInitialOffsets(branch);

@@ -76,7 +76,9 @@ function branchDocument(compared: ComparedBranch, { lang }: Comparison): Compari
       differs,
       ...sides(both, ({ verdict, evidence }) => ({
         verdict,
-        evidence: evidence.map(({ code, step, args }) => wording.evidence[code](args) + wording.atStep(step)),
+        evidence: evidence.map(
+          ({ code, step, args, shownArgs }) => wording.evidence[code](args, shownArgs) + wording.atStep(step),
+        ),
       })),
     })),
   };

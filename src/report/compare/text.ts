@@ -193,8 +193,8 @@ function verdictLines(run: Run, name: string, { wording, paint, columns }: Conte
   const violated = run.invariants.filter(({ verdict }) => verdict === 'violated');
   const sentences = violated.flatMap(({ evidence, furtherEvidence }) => [
     ...evidence.map(
-      ({ code, step, args }) =>
-        excerpt(wording.evidence[code](args), limits.report.passageChars, wording) + wording.atStep(step),
+      ({ code, step, args, shownArgs }) =>
+        excerpt(wording.evidence[code](args, shownArgs), limits.report.passageChars, wording) + wording.atStep(step),
     ),
     ...(furtherEvidence > 0 ? [wording.atEnd.furtherEvidence(furtherEvidence) ?? ''] : []),
   ]);

@@ -1,3 +1,4 @@
+import { dataInvariantTexts } from '../../invariants/data/registry.js';
 import { invariantTexts } from '../../invariants/registry.js';
 import { DIAGNOSTIC_CODES, isWarning } from '../../model/diagnostic.js';
 import { FAULT_KINDS, faultTexts } from '../../model/fault.js';
@@ -54,6 +55,9 @@ export function termsIn(language: Language): readonly Term[] {
         shownBy: lesson,
       };
     }),
+    ...Object.entries(dataInvariantTexts).map(([name, { explanation, example }]) =>
+      basicTerm('invariant', name, explanation[language], example),
+    ),
     ...DIAGNOSTIC_CODES.map((name): Term => {
       const { means, why } = wording.diagnostics[name];
       const kind = isWarning(name) ? 'warning' : 'diagnostic';

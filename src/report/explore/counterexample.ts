@@ -54,7 +54,11 @@ export function violationTexts({ run, schedule, faults }: Counterexample, wordin
   const at = (step: number) => (step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step));
   const findings = run.invariants
     .filter(({ verdict }) => verdict === 'violated')
-    .flatMap(({ evidence }) => evidence.slice(0, 1))
-    .map(({ code, step, args }) => `✗ ${wording.evidence[code](args).replace(/\.$/, '')}${at(step)}.`);
+    .flatMap(({ evidence: [first, ...others], furtherEvidence }) => {
+      if (!first) return [];
+      const sentence = wording.evidence[first.code](first.args, first.shownArgs).replace(/\.$/, '');
+      const omitted = others.length + furtherEvidence;
+      return `✗ ${sentence}${at(first.step)}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
+    });
   return [...new Set(findings), ...(faults === 0 ? [exploration.noFault] : [])];
 }

@@ -58,7 +58,8 @@ export function invariantFindings(
   });
 }
 
-export function notExercisedReason({ name }: CheckedInvariant, { atEnd }: ReportWords): string {
+export function notExercisedReason({ name, reason }: CheckedInvariant, { atEnd, evidence }: ReportWords): string {
+  if (reason) return evidence[reason.code](reason.args);
   const builtIn = INVARIANTS.find((each) => each === name);
   return builtIn ? atEnd.notExercised[builtIn] : atEnd.queryNeverRan;
 }
@@ -70,7 +71,9 @@ function violation(
   shown: ShownCounts,
 ): RunFinding {
   const shownEvidence = evidence.slice(0, shown.evidence);
-  const sentences = shownEvidence.map(({ code, step, args }) => wording.evidence[code](args) + wording.atStep(step));
+  const sentences = shownEvidence.map(
+    ({ code, step, args, shownArgs }) => wording.evidence[code](args, shownArgs) + wording.atStep(step),
+  );
   const omitted = evidence.length - shownEvidence.length + furtherEvidence;
   const further = omitted > 0 ? wording.atEnd.furtherEvidence(omitted) : null;
   const began = eventsOf(trace, 'step-began').find(({ step }) => step === evidence[0]?.step);

@@ -93,7 +93,10 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
     lines.push(padEnd(`  ${index + 1}`, 5) + first.trimStart(), ...rest);
   }
   const expectedViolations = expectedViolationsFor(branch.end.violates, undefined);
-  const names = [...branch.invariants, ...branch.customInvariants.map(({ name }) => name)];
+  const names = [
+    ...branch.invariants,
+    ...[...branch.dataInvariants, ...branch.customInvariants].map(({ name }) => name),
+  ];
   const invariants = names.map((name) => (expectedViolations.includes(name) ? `${name} (${script.violated})` : name));
   const end = stateTexts(branch.end, subjects);
   if (invariants.length + end.length > 0) lines.push('');

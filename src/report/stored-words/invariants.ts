@@ -1,5 +1,6 @@
 import type { EvidenceSentences } from '../../invariants/registry.js';
 import type { InvariantName } from '../../model/names.js';
+import { dataEvidenceEn, dataEvidenceRu } from './data-invariants.js';
 
 // The sentences about invariants in snapshots and JSON traces. A new invariant adds its own; never reword one.
 
@@ -21,6 +22,7 @@ export const notExercised: Readonly<Record<InvariantName, string>> = {
 };
 
 export const evidenceEn: EvidenceSentences = {
+  ...dataEvidenceEn,
   'rows-of-one-event': ({ event, table, count }) => `${event} has ${count} rows in ${table}.`,
   'marker-without-row': ({ event, table, others }) =>
     `${event} has a marker in ${table} and no row${inTablesEn(others)}.`,
@@ -43,6 +45,8 @@ export const evidenceEn: EvidenceSentences = {
     `${effect} was done again for ${event}: by ${actor}, after ${first}.`,
   'later-before-earlier': ({ event, later, key, where }) =>
     `${event} comes after ${later} in ${where}, although it came to be before it; both have the key ${key}.`,
+  'overtaken-in-retry': ({ event, later, key, via }) =>
+    `${event} went through ${via} and was applied after ${later}, although it happened first; both have the key ${key}.`,
   'own-write-unseen': ({ client, item, wrote, saw }) =>
     `${client} has written ${item}${valueSuffixEn(wrote)} and then reads ${readResultEn(saw)}.`,
   'read-went-back': ({ client, item, before, saw }) =>
@@ -70,6 +74,7 @@ export const evidenceEn: EvidenceSentences = {
 };
 
 export const evidenceRu: EvidenceSentences = {
+  ...dataEvidenceRu,
   'rows-of-one-event': ({ event, table, count }) => `У ${event} строк в ${table}: ${count}.`,
   'marker-without-row': ({ event, table, others }) =>
     `У ${event} есть маркер в ${table}, а строки${inTablesRu(others)} нет.`,
@@ -92,6 +97,8 @@ export const evidenceRu: EvidenceSentences = {
     `${effect} для ${event} сделано ещё раз: ${actor}, после ${first}.`,
   'later-before-earlier': ({ event, later, key, where }) =>
     `${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+  'overtaken-in-retry': ({ event, later, key, via }) =>
+    `${event} прошло через ${via} и обработано после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
   'own-write-unseen': ({ client, item, wrote, saw }) =>
     `клиент ${client} записал ${item}${valueSuffixRu(wrote)}, а потом ${readResultRu(saw)}.`,
   'read-went-back': ({ client, item, before, saw }) =>

@@ -37,7 +37,8 @@ export function invariantLines({ invariants, trace }: Run, format: Formatter): s
 
 function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: Formatter): string[] {
   const { wording } = format;
-  const texts = evidence.slice(0, shownCounts.evidence).map(({ code, step, args }) => {
+  const texts = evidence.slice(0, shownCounts.evidence).map(({ code, step, ...piece }) => {
+    const args = piece.shownArgs ?? piece.args;
     const record = args.record?.replace(/^(.*)@(\d+)$/, (_, log, offset) => format.words.record(log, offset)) ?? '';
     const text = format.truncate(wording.evidence[code]({ ...args, record }));
     return step === 0 ? text : wording.step.ofStep(step, text);

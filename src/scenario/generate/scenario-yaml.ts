@@ -1,5 +1,6 @@
 import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
 import { present } from '../../base/assert.js';
+import { DATA_INVARIANTS } from '../../invariants/data/spec.js';
 import type { LocalText } from '../../model/text.js';
 import { programOf } from '../../programs/registry.js';
 import { keptKnobs, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
@@ -120,7 +121,11 @@ function mergeInvariants(
   asWritten = false,
 ): YAMLSeq {
   const invariants = new YAMLSeq();
-  const nameOf = (item: Node) => String(isScalar(item) ? item.value : mapOf(item).get('name'));
+  const nameOf = (item: Node) => {
+    if (isScalar(item)) return String(item.value);
+    const kind = DATA_INVARIANTS.find((each) => mapOf(item).has(each));
+    return String(mapOf(kind ? mapOf(item).get(kind) : item).get('name') ?? kind);
+  };
   const listed = [...itemsOf(root.get('invariants')), ...itemsOf(branch.get('invariants'))];
   const all =
     asWritten || listed.some((item) => nameOf(item) === 'drained')

@@ -17,6 +17,7 @@ import {
 import type { Located } from '../yaml/reader.js';
 import { described, duration, integer, matching, type Read, type Rule, sqlValue, text } from '../yaml/rules.js';
 import { config } from './config.js';
+import { invariantName, orDataInvariant } from './data-invariant.js';
 import { definitionFields } from './definitions.js';
 import { row, stateExpectation } from './expectation.js';
 import { actorName, databaseName, name, offset, partitionKey, rememberedName, topicName } from './names.js';
@@ -88,13 +89,13 @@ const actor = mapping({
 });
 
 const customInvariant = mapping({
-  name: required(matching(/^[a-z][a-z0-9-]{0,63}$/, 'invariant-name')),
+  name: required(invariantName),
   sql: required(text),
   database: optional(databaseName),
   message: required(localText),
 });
 
-const invariants = list(scalarOr({ ...text, schema: { enum: INVARIANTS } }, customInvariant));
+const invariants = list(orDataInvariant(scalarOr({ ...text, schema: { enum: INVARIANTS } }, customInvariant)));
 
 export const branch = mapping({
   title: optional(localText),

@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js';
+import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/spec.js';
 import type { Span } from '../../model/diagnostic.js';
 import { INVARIANTS, type InvariantName, RESERVED_WORDS, type ResetPolicy } from '../../model/names.js';
 import type { Headers } from '../../model/record.js';
@@ -18,6 +19,7 @@ import type { Located, Reader } from '../yaml/reader.js';
 import { unsignedInteger } from '../yaml/rules.js';
 import { linkActors } from './actors.js';
 import { linkConfig } from './config.js';
+import { linkDataInvariant } from './data-invariants.js';
 import { linkDatabases, type ReadFile } from './databases.js';
 import { linkState } from './expectation.js';
 import { withInitialRecords } from './initial-records.js';
@@ -208,14 +210,23 @@ export class Linker {
   }
 
   /** Also sets `symbols.invariants`, the names that `violates` may use in this branch. */
-  #linkInvariants(read: readonly ReadInvariant[]): Pick<BranchSpec, 'invariants' | 'customInvariants'> {
+  #linkInvariants(
+    read: readonly ReadInvariant[],
+  ): Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'> {
     const { symbols, reader } = this;
     const before = reader.diagnostics.length;
     const invariants: InvariantName[] = [];
     const customInvariants: CustomInvariantSpec[] = [];
+    const dataInvariants: DataInvariantSpec[] = [];
+    const names = () => [...invariants, ...[...dataInvariants, ...customInvariants].map(({ name }) => name)];
     for (const item of read) {
+      if (!('sql' in item || 'value' in item)) {
+        const spec = linkDataInvariant(item, names(), symbols);
+        if (spec) dataInvariants.push(spec);
+        continue;
+      }
       const name = 'sql' in item ? item.name : item;
-      if ([...invariants, ...customInvariants.map((custom) => custom.name)].includes(name.value)) {
+      if (names().includes(name.value)) {
         reader.report('duplicate-name', name.span, { what: 'invariant', name: name.value });
         continue;
       }
@@ -226,14 +237,14 @@ export class Linker {
       }
       const builtIn = INVARIANTS.find((name) => name === item.value);
       if (builtIn) invariants.push(builtIn);
-      else reader.unknownName('invariant', item, INVARIANTS);
+      else reader.unknownName('invariant', item, [...INVARIANTS, ...DATA_INVARIANTS]);
     }
-    symbols.invariants = [...invariants, ...customInvariants.map(({ name }) => name)];
-    symbols.invariantsAreValid = reader.diagnostics.length === before;
-    return { invariants, customInvariants };
+    symbols.invariants = names();
+    symbols.invariantsAreValid = reader.diagnostics.length === before && names().length >= read.length;
+    return { invariants, dataInvariants, customInvariants };
   }
 
-  #linkCustomInvariant(item: Exclude<ReadInvariant, Located<string>>): CustomInvariantSpec | undefined {
+  #linkCustomInvariant(item: Extract<ReadInvariant, { sql: unknown }>): CustomInvariantSpec | undefined {
     const { symbols, reader } = this;
     const { name, sql, database, message } = item;
     if ((INVARIANTS as readonly string[]).includes(name.value)) {

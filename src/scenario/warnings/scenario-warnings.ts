@@ -121,7 +121,9 @@ function warnOfTranslations(texts: readonly NamedText[], reader: Reader): void {
 
 function verifiesEveryBranch({ branches }: Scenario): boolean {
   return branches.every(
-    (branch) => branch.invariants.length + branch.customInvariants.length > 0 || expectsAnything(branch),
+    (branch) =>
+      branch.invariants.length + branch.dataInvariants.length + branch.customInvariants.length > 0 ||
+      expectsAnything(branch),
   );
 }
 

@@ -16,6 +16,7 @@ export const end = {
     `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${problem}`,
   /** Counts the omitted evidence of a violation. Stored output returns null to print no count. */
   furtherEvidence: (count: number): string | null => `... ${count} more`,
+  evidenceCut: (shown: number, omitted: number) => `${shown} violations are listed, and the run has ${omitted} more`,
   /** For each invariant, why the run did not exercise it. */
   notExercised: notExercisedSentences('en'),
   /** Names the server above a report, such as `PostgreSQL 18.4`. */

@@ -12,6 +12,7 @@ export const subjects = {
 export const end = {
   unmetInStep: (branch, step, line, problem) =>
     `${branch === null ? '' : `ветка ${branch}, `}шаг ${step}, строка ${line}: ${problem}`,
+  evidenceCut: (shown, omitted) => `показано нарушений: ${shown}, не показано: ${omitted}`,
   furtherEvidence: (count) => `... ещё ${count}`,
   notExercised: notExercisedSentences('ru'),
   playedOn: (server) => `на ${server} (--postgres)`,

@@ -1,0 +1,16 @@
+import { type DataInvariantSpec, requiredColumns } from '../../invariants/data/spec.js';
+import type { DatabaseInfo } from '../../trace/event.js';
+import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
+
+/** @throws ScenarioFailed if the invariant names a table or column that does not exist. */
+export function checkInvariantColumns(spec: DataInvariantSpec, databases: readonly DatabaseInfo[]): void {
+  const toError = (problem: ScenarioProblem) =>
+    new ScenarioFailed(`invariants: ${spec.name}`, spec.line, problem, null);
+  for (const { database, table, columns } of requiredColumns(spec)) {
+    const tables = databases.find(({ name }) => name === database)?.tables ?? [];
+    const known = tables.find(({ name }) => name === table)?.columns;
+    if (!known) throw toError({ kind: 'no-table', table, known: tables.map(({ name }) => name) });
+    const column = columns.find((name) => !known.includes(name));
+    if (column !== undefined) throw toError({ kind: 'no-column', table, column, known });
+  }
+}

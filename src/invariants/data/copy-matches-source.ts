@@ -1,0 +1,220 @@
+import type { WorldState } from '../../trace/world-state.js';
+import { addEvidence, newFindings, notJudged, verdictOf } from '../findings.js';
+import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
+import { type Fields, fieldsOf, isOlder, isSameValue, keyOf, type NamedRow, rowsOf, valuesText } from './fields.js';
+import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
+import { type ColumnPair, type CopySpec, tableName } from './spec.js';
+import { changesTopic, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
+
+export const copyTexts = {
+  explanation: {
+    en: 'At the end of the run, a copy such as a cache or a read model has the newest state of its source: no row is stale, missing or left over. The source is a table ("source") or a "topic". A difference is not judged while events are still on their way.',
+    ru: 'В конце прогона копия (кэш, read model) совпадает с последним состоянием источника: нет устаревших, пропавших и лишних строк. Источник — таблица ("source") или топик ("topic"). Пока события ещё в пути, расхождение не считается нарушением.',
+  },
+  example: 'invariants:\n  - copy-matches-source: { copy: cache.items, source: shop.items, key: id }',
+  evidence: {
+    'copy-differs': ({ copy, source, key, found, newest }) => ({
+      en: `${copy} has ${found} for ${key}, but the newest state in ${source} is ${newest}.`,
+      ru: `В ${copy} для ${key} записано ${found}, а последнее состояние в ${source} — ${newest}.`,
+    }),
+    'copy-lacks-row': ({ copy, source, key }) => ({
+      en: `${key} is in ${source}, but has no row in ${copy}.`,
+      ru: `${key} есть в ${source}, а в ${copy} такой строки нет.`,
+    }),
+    'copy-has-extra-row': ({ copy, source, key }) => ({
+      en: `${copy} has a row for ${key}, which is deleted or never existed in ${source}.`,
+      ru: `В ${copy} лишняя строка ${key}: в ${source} её удалили или никогда не было.`,
+    }),
+    'copy-repeats-row': ({ copy, key }) => ({
+      en: `${copy} has more than one row for ${key}.`,
+      ru: `В ${copy} несколько строк с ${key}.`,
+    }),
+    'source-lacks-values': ({ source, names }) => ({
+      en: `Nothing in ${source} has a value for ${names}.`,
+      ru: `В ${source} нет данных с ${names}.`,
+    }),
+    'source-repeats-key': ({ source, key }) => ({
+      en: `${source} has several rows for ${key}; name the column that orders them in "version".`,
+      ru: `В ${source} несколько строк с ${key}; укажите в "version" колонку, которая задаёт их порядок.`,
+    }),
+    'no-shared-columns': ({ copy, source }) => ({
+      en: `${copy} and ${source} share only the key; name what to compare in "columns".`,
+      ru: `У ${copy} и ${source} общий только ключ; укажите в "columns", что сравнивать.`,
+    }),
+  },
+} satisfies DataInvariantTexts;
+
+type Code = keyof typeof copyTexts.evidence | InTransit['code'];
+
+interface State extends TopicHistory {
+  isDrained: boolean;
+  /** Null until the run ends. */
+  unfinished: readonly string[] | null;
+  /** Two empty tables prove something only if the source once had a row. */
+  sourceHadRows: boolean;
+}
+
+/** One state of a row in the source. */
+interface Version extends NamedRow {
+  readonly isDeleted?: true;
+}
+
+/** Judged only at the end, because a copy is always behind between the two writes. */
+export function copyMatchesSource(spec: CopySpec): Invariant<State, Code> {
+  const { name, source } = spec;
+  return {
+    name,
+    initial: () => ({ appended: [], isDrained: false, unfinished: null, sourceHadRows: false }),
+    step: (state, event) => {
+      if (event.kind === 'drain-began') state.isDrained = true;
+      else if (event.kind === 'run-ended') state.unfinished = event.unfinished;
+      else if ('topic' in source) trackTopic(state, source.topic, event);
+      else if (event.kind === 'rows-committed' && event.database === source.database)
+        state.sourceHadRows ||= event.changes.some(({ table, after }) => table === source.table && after !== null);
+    },
+    interest: (event) =>
+      changesTopic(event) || ['drain-began', 'run-ended', 'rows-committed'].includes(event.kind) ? 'event' : 'nothing',
+    verdict: (state, world) => (state.unfinished ? judge(spec, state, world) : verdictOf(newFindings())),
+  };
+}
+
+function judge(spec: CopySpec, state: State, world: WorldState): Verdict<Code> {
+  const { source, version } = spec;
+  const names = namesOf(spec);
+  const keyNames = spec.key.map(({ from }) => from);
+  const all: Version[] = 'topic' in source ? versionsInTopic(state, keyNames, world) : rowsOf(world, source);
+  const newest = new Map<string, Version>();
+  for (const row of version === null ? all : sortByVersion(all, version)) {
+    const key = keyOf(row.fields, keyNames);
+    if (key === null) continue;
+    const older = newest.get(key);
+    if (older && version === null && 'table' in source)
+      return notJudged({ code: 'source-repeats-key', args: { ...names, key: valuesText(row.fields, keyNames) } });
+    newest.set(key, older && !older.isDeleted ? merge(older, row, fieldNames(spec, world)) : row);
+  }
+  const sourceHas = (name: string) => all.length === 0 || all.some(({ fields }) => fields(name) !== undefined);
+  const lacking = [...(spec.columns ?? []).map(({ from }) => from), ...(version === null ? [] : [version])].filter(
+    (name) => !sourceHas(name),
+  );
+  if (lacking.length > 0)
+    return notJudged({ code: 'source-lacks-values', args: { ...names, names: lacking.join(', ') } });
+  const candidates = candidateColumns(spec, world);
+  const columns = candidates.filter(({ from }) => sourceHas(from));
+
+  const findings = newFindings<Code>();
+  // `explore` identifies a violation by its first code, so that must not depend on the order of the rows.
+  const codes = Object.keys(copyTexts.evidence);
+  const differences = [...findDifferences(spec, newest, columns, world)];
+  differences.sort((one, other) => codes.indexOf(one.code) - codes.indexOf(other.code));
+  for (const evidence of differences) addEvidence(findings, evidence);
+  if (findings.exercised) {
+    const inTransit = findInTransit(spec, state, world);
+    return inTransit ? notJudged(inTransit) : verdictOf(findings);
+  }
+  if (newest.size === 0 && (all.length > 0 || !state.sourceHadRows))
+    return notJudged({ code: 'source-lacks-values', args: { ...names, names: keyNames.join(', ') } });
+  if (columns.length === 0 && candidates.length > 0) return notJudged({ code: 'no-shared-columns', args: names });
+  return verdictOf({ ...findings, exercised: true });
+}
+
+function namesOf({ copy, source }: CopySpec) {
+  return { copy: tableName(copy), source: 'topic' in source ? source.topic : tableName(source) };
+}
+
+function candidateColumns({ copy, key, columns }: CopySpec, world: WorldState): readonly ColumnPair[] {
+  const all = world.table(copy.database, copy.table).info.columns;
+  return (
+    columns ??
+    all.filter((name) => key.every(({ column }) => column !== name)).map((column) => ({ column, from: column }))
+  );
+}
+
+function fieldNames(spec: CopySpec, world: WorldState): string[] {
+  return [...spec.key, ...candidateColumns(spec, world)].map(({ from }) => from);
+}
+
+/** An event that omits a field leaves its older value in place. */
+function merge(older: Version, newer: Version, names: readonly string[]): Version {
+  const values = new Map(names.map((name) => [name, (newer.fields(name) === undefined ? older : newer).fields(name)]));
+  return { ...newer, fields: (name) => values.get(name) };
+}
+
+/** A tombstone deletes every earlier state that was sent with its record key. */
+function versionsInTopic(history: TopicHistory, keyNames: readonly string[], world: WorldState): Version[] {
+  const byRecordKey = new Map<string | null, Fields[]>();
+  return distinctEvents(history).flatMap(({ record: { topic, partition, offset, key, value } }): Version[] => {
+    const step = world.partition(topic, partition).at(offset)?.step ?? 0;
+    const earlier = byRecordKey.get(key) ?? [];
+    byRecordKey.set(key, earlier);
+    if (value !== null) {
+      const fields = fieldsOf(value);
+      earlier.push(fields);
+      return [{ fields, step }];
+    }
+    if (key === null) return [];
+    // Without an earlier state, only the record key can name the row.
+    if (earlier.length === 0) earlier.push((name) => (name === keyNames[0] ? key : undefined));
+    return earlier.splice(0).map((fields) => ({ fields, step, isDeleted: true }));
+  });
+}
+
+/** Oldest first. States without a version come before the others. */
+function sortByVersion(all: readonly Version[], name: string): Version[] {
+  return all.toSorted((left, right) => {
+    const [one, other] = [left.fields(name), right.fields(name)];
+    if (one == null || other == null) return Number(one != null) - Number(other != null);
+    return Number(isOlder(other, one)) - Number(isOlder(one, other));
+  });
+}
+
+function* findDifferences(
+  spec: CopySpec,
+  newest: ReadonlyMap<string, Version>,
+  columns: readonly ColumnPair[],
+  world: WorldState,
+): Generator<Evidence<Code>> {
+  const keyColumns = spec.key.map(({ column }) => column);
+  const copied = new Set<string>();
+  for (const { fields, step } of rowsOf(world, spec.copy)) {
+    const key = keyOf(fields, keyColumns);
+    if (key === null) continue;
+    const args = { ...namesOf(spec), key: valuesText(fields, keyColumns) };
+    const original = newest.get(key);
+    // A topic says nothing about a row that it never mentions.
+    if (!original && 'topic' in spec.source) continue;
+    if (copied.has(key)) yield { code: 'copy-repeats-row', step, args };
+    else if (!original || original.isDeleted) yield { code: 'copy-has-extra-row', step, args };
+    else {
+      const difference = compareRow(fields, original.fields, columns);
+      if (difference)
+        yield { code: 'copy-differs', step: Math.max(step, original.step), args: { ...args, ...difference } };
+    }
+    copied.add(key);
+  }
+  const keyNames = spec.key.map(({ from }) => from);
+  for (const [key, { fields, step, isDeleted }] of newest) {
+    if (isDeleted || copied.has(key)) continue;
+    yield { code: 'copy-lacks-row', step, args: { ...namesOf(spec), key: valuesText(fields, keyNames) } };
+  }
+}
+
+/** The values that differ, on each side; null if there are none. */
+function compareRow(copy: Fields, source: Fields, columns: readonly ColumnPair[]) {
+  const differing = columns.filter(({ column, from }) => {
+    const value = source(from);
+    return value !== undefined && !isSameValue(copy(column) ?? null, value);
+  });
+  if (differing.length === 0) return null;
+  const [inCopy, inSource] = [differing.map(({ column }) => column), differing.map(({ from }) => from)];
+  return { found: valuesText(copy, inCopy), newest: valuesText(source, inSource) };
+}
+
+function findInTransit({ copy, source }: CopySpec, state: State, world: WorldState): InTransit | undefined {
+  return [
+    unfinishedClient(state.unfinished ?? []),
+    replicaLag(world, copy.database),
+    'table' in source ? replicaLag(world, source.database) : undefined,
+    ...[...world.databases.keys()].map((database) => unpublishedEvent(world, database, state.isDrained)),
+    ...unreadEvents(world).values(),
+  ].find((each) => each !== undefined);
+}

@@ -1,0 +1,34 @@
+import { type LogRecord, recordName } from '../../model/record.js';
+import type { TraceEvent } from '../../trace/event.js';
+
+export interface TopicEvent {
+  /** The event id. A record without one is an event of its own, named after the record. */
+  readonly id: string;
+  readonly record: LogRecord;
+}
+
+export interface TopicHistory {
+  /** In append order, including the records that retention has deleted since. */
+  appended: TopicEvent[];
+}
+
+export function trackTopic(history: TopicHistory, topic: string, event: TraceEvent): void {
+  if (event.kind === 'record-appended' && event.record.topic === topic) {
+    history.appended.push({ id: event.event ?? recordName(event.record), record: event.record });
+  } else if (event.kind === 'log-truncated' && event.topic === topic) {
+    history.appended = history.appended.filter(
+      ({ record }) => record.partition !== event.partition || record.offset < event.offset,
+    );
+  }
+}
+
+export function changesTopic({ kind }: TraceEvent): boolean {
+  return kind === 'record-appended' || kind === 'log-truncated';
+}
+
+/** Each event with its first record. */
+export function distinctEvents({ appended }: TopicHistory): TopicEvent[] {
+  const first = new Map<string, TopicEvent>();
+  for (const event of appended) if (!first.has(event.id)) first.set(event.id, event);
+  return [...first.values()];
+}

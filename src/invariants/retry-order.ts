@@ -1,0 +1,69 @@
+import type { TraceEvent } from '../trace/event.js';
+import type { WorldState } from '../trace/world-state.js';
+import { addEvidence, type Findings, newFindings } from './findings.js';
+import { newDictionary } from './invariant.js';
+
+// The part of key-order that follows an event through a retry or dead-letter topic. Another group reads that topic, so
+// the order shows only where the results meet: in a table, in an outside system or in the consumers' database.
+
+export interface RetryOrder {
+  readonly findings: Findings<'overtaken-in-retry'>;
+  /** By event: the topic and key of its first record, and the other topic that it was last sent to. */
+  readonly routes: Record<string, { readonly topic: string; readonly key: string | null; via: string | null }>;
+  /** The newest event that was applied, by destination, first topic and key. */
+  readonly newest: Record<string, string>;
+  readonly applied: Record<string, true>;
+}
+
+export function newRetryOrder(): RetryOrder {
+  return { findings: newFindings(), routes: newDictionary(), newest: newDictionary(), applied: newDictionary() };
+}
+
+/** `ranks` has each event's rank in creation order. */
+export function trackRetryOrder(
+  state: RetryOrder,
+  ranks: Readonly<Record<string, number>>,
+  event: TraceEvent,
+  world: WorldState,
+): void {
+  // With one topic there is nothing to follow, and `explore` has fewer states to tell apart.
+  if (world.partitions.size < 2) return;
+  if (event.kind === 'record-appended' && event.event !== null) {
+    const { topic, key } = event.record;
+    const route = state.routes[event.event] ?? { topic, key, via: null };
+    if (topic !== route.topic) route.via = topic;
+    state.routes[event.event] = route;
+  }
+  for (const [id, destination] of applicationsIn(event, world)) {
+    const route = state.routes[id];
+    const application = JSON.stringify([destination, id]);
+    if (route?.key == null || state.applied[application]) continue;
+    state.applied[application] = true;
+    const { topic, key, via } = route;
+    const stream = JSON.stringify([destination, topic, key]);
+    const later = state.newest[stream];
+    if (later === undefined || (ranks[later] ?? 0) < (ranks[id] ?? 0)) state.newest[stream] = id;
+    else if (via !== null && via !== state.routes[later]?.via)
+      addEvidence(state.findings, {
+        code: 'overtaken-in-retry',
+        step: world.step,
+        args: { event: id, later, key, via },
+      });
+  }
+}
+
+function* applicationsIn(event: TraceEvent, world: WorldState): Generator<[event: string, destination: string]> {
+  if (event.kind === 'effect-done' && event.event !== null) yield [event.event, `effect ${event.effect}`];
+  if (event.kind === 'rows-committed') {
+    for (const { table, after } of event.changes) {
+      const { binding, columns } = world.table(event.database, table).info;
+      const id = binding?.role === 'effect' ? after?.[columns.indexOf(binding.eventColumn)] : null;
+      if (id != null) yield [id, `table ${event.database}.${table}`];
+    }
+  }
+  if (event.kind === 'concluded' && event.outcome === 'applied' && event.record.event !== null) {
+    const database = world.processes.get(event.process)?.database ?? '';
+    // Rows are better evidence: a consumer that only archives a dead letter also concludes `applied`.
+    if (world.tablesOf('effect', database).length === 0) yield [event.record.event, `database ${database}`];
+  }
+}
