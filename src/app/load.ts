@@ -17,8 +17,11 @@ export interface LoadedScenario {
 }
 
 /** Parses and checks a scenario and its SQL files. Returns problems as diagnostics instead of throwing. */
-export function parseFile({ path, text }: Pick<ScenarioFile, 'path' | 'text'>): ReturnType<typeof loadScenario> {
-  return loadScenario(text, filesBeside(path));
+export function parseFile(
+  { path, text }: Pick<ScenarioFile, 'path' | 'text'>,
+  onPath?: (path: string) => void,
+): ReturnType<typeof loadScenario> {
+  return loadScenario(text, filesBeside(path, onPath));
 }
 
 /**

@@ -56,11 +56,19 @@ function readText(path: string, name: string): string {
   return text;
 }
 
-/** Returns a function that reads a scenario's SQL files. It refuses paths and symlinks out of the scenario's folder. */
-export function filesBeside(scenarioPath: string): ReadFile {
-  return (name) => {
+/**
+ * Returns a function that reads the files that a scenario names. It refuses paths and symlinks out of the project.
+ * `onPath` gets the real path of each file and folder that is asked for, even of a missing one.
+ */
+export function filesBeside(scenarioPath: string, onPath?: (path: string) => void): ReadFile {
+  const resolve = (name: string) => {
+    const path = files.resolveBeside(scenarioPath, name);
+    if (path !== null) onPath?.(path);
+    return path;
+  };
+  const read: ReadFile = (name) => {
     try {
-      const path = files.resolveBeside(scenarioPath, name);
+      const path = resolve(name);
       if (path === null) return { problem: 'outside' };
       if (!files.exists(path)) return { problem: 'missing' };
       const stats = files.stat(path);
@@ -72,6 +80,16 @@ export function filesBeside(scenarioPath: string): ReadFile {
       return { problem: 'unreadable' };
     }
   };
+  const list: ReadFile['list'] = (name) => {
+    try {
+      const path = resolve(name);
+      if (path === null) return { problem: 'outside' };
+      return files.exists(path) && files.stat(path).kind === 'folder' ? { names: files.list(path) } : null;
+    } catch {
+      return { problem: 'unreadable' };
+    }
+  };
+  return Object.assign(read, { list });
 }
 
 /** Returns null for invalid UTF-8, and for NUL bytes, which suggest UTF-16. */

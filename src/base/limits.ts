@@ -14,6 +14,8 @@ export const limits = {
   answers: 9,
   /** Per scenario. */
   databases: 8,
+  /** Files and subfolders in a folder of migrations. */
+  migrationFolderEntries: 10_000,
   /** The `count` of a step that produces events. */
   eventsPerProduce: 100_000,
   /** The `records` of all topics together. */

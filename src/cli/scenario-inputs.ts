@@ -4,7 +4,7 @@ import type { LoadedScenario } from '../app/load.js';
 /** The paths of the scenario and its SQL and included files. No output may overwrite them. */
 export function inputPathsOf({ file, scenario }: Pick<LoadedScenario, 'file' | 'scenario'>): string[] {
   const sqlFiles = scenario.databases.flatMap(({ schema }) =>
-    schema.kind === 'custom' && schema.from !== null ? [schema.from] : [],
+    schema.kind === 'custom' ? schema.files.map(({ name }) => name) : [],
   );
   return [file.path, ...[...sqlFiles, ...(scenario.includes ?? [])].map((name) => join(dirname(file.path), name))];
 }

@@ -5,6 +5,7 @@ export type ScenarioProblem =
   | { readonly kind: 'postgres'; readonly message: string }
   /** The definition contains unsupported SQL, quoted in `words`. */
   | { readonly kind: 'refused'; readonly words: string }
+  | { readonly kind: 'extension-in-use'; readonly extension: string; readonly schema: string }
   | { readonly kind: 'transaction-left-open' }
   /** An invariant's query tries to write. */
   | { readonly kind: 'changes-something'; readonly message: string }
@@ -15,6 +16,8 @@ export type ScenarioProblem =
 
 /** A statement and the position of its error, in characters from 1. */
 export interface FailedStatement {
+  /** Set for a statement of a schema file, which the scenario does not show. */
+  readonly isFromFile?: true;
   readonly text: string;
   readonly position: number | null;
 }

@@ -65,7 +65,15 @@ export type ImpossibleFault =
   | 'noticed';
 
 /** Why a file that a scenario refers to cannot be used. */
-export type FileProblem = 'outside' | 'missing' | 'unreadable' | 'too-large' | 'not-text' | 'not-available';
+export type FileProblem =
+  | 'outside'
+  | 'missing'
+  | 'unreadable'
+  | 'too-large'
+  | 'not-text'
+  | 'no-migrations'
+  | 'too-many-files'
+  | 'not-available';
 
 /** A prerequisite of a step that the actor does not have. */
 export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record';

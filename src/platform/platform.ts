@@ -15,6 +15,8 @@ export interface Platform {
   parentThread(): Promise<ParentThread>;
   /** The version of the installed PGlite package. */
   pgliteVersion(): string;
+  /** The uncompressed tar of an extension archive in the PGlite package, such as `citext`. */
+  pgliteBundle(name: string): Uint8Array;
   /** SHA-256 of `text` (UTF-8), in lower-case hexadecimal. */
   sha256(text: string): string;
   /** Compresses `text` with raw DEFLATE and encodes the result as base64url. */
@@ -29,8 +31,10 @@ export interface Files {
   /** The path of a file of this package, such as `scenarios/duplicate-900.yaml`. */
   packagePath(name: string): string;
   urlToPath(url: URL): string;
-  /** Resolves `name` in the folder of `file`; null if it is absolute or leaves that folder, also through a symlink. */
+  /** Resolves `name` in the folder of `file`; null if it is absolute or leaves the project, also through a symlink. */
   resolveBeside(file: string, name: string): string | null;
+  /** The names in a folder, in any order. */
+  list(path: string): string[];
   exists(path: string): boolean;
   stat(path: string): { readonly kind: 'file' | 'folder' | 'other'; readonly bytes: number };
   read(path: string): Uint8Array<ArrayBuffer>;

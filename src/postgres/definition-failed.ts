@@ -8,6 +8,8 @@ import { describeDefinition, statementAt } from './sql/statement.js';
 export type DefinitionProblem =
   | { readonly kind: 'error'; readonly failure: SqlFailure }
   | { readonly kind: 'refused'; readonly refusal: Refusal }
+  /** A server has the extension in a schema that also holds the user's own objects. */
+  | { readonly kind: 'extension-in-use'; readonly extension: string; readonly schema: string }
   | { readonly kind: 'transaction-left-open' };
 
 /** The scenario's database definition is invalid. This is a user error. */
@@ -30,6 +32,8 @@ function describeProblem(problem: DefinitionProblem): string {
       return `${problem.failure.code}: ${problem.failure.message}`;
     case 'refused':
       return `${problem.refusal.code}: ${problem.refusal.words}`;
+    case 'extension-in-use':
+      return `${problem.extension} is installed in ${problem.schema}`;
     case 'transaction-left-open':
       return 'it leaves a transaction open';
   }

@@ -25,10 +25,22 @@ export interface ReplicaSpec {
   readonly lagMilliseconds: number | null;
 }
 
-/** A built-in schema or the author's SQL. `from` is the file name as written; null for inline SQL. */
+/** A built-in schema or the author's SQL. `from` has the paths as written; null for inline SQL. */
 export type SchemaSource =
   | { readonly kind: 'built-in'; readonly name: string }
-  | { readonly kind: 'custom'; readonly sql: string; readonly from: string | null };
+  | {
+      readonly kind: 'custom';
+      readonly sql: string;
+      readonly from: string | null;
+      readonly files: readonly SchemaFile[];
+    };
+
+/** A file of a schema: its path relative to the scenario, and its place in the schema's SQL. */
+export interface SchemaFile {
+  readonly name: string;
+  readonly start: number;
+  readonly end: number;
+}
 
 export interface SeedRow {
   readonly line: number;

@@ -251,7 +251,7 @@ describe('what PostgreSQL does not take', () => {
       writeFileSync(join(folder, 'own.sql'), 'CREATE TABLE t(id int);\nCREATE TABLE u(\n  id itn\n)');
       const { code, err } = await cli(['run', 'own.yaml'], { cwd: folder });
       const message =
-        'own.yaml:5: databases: shop: ./own.sql:3: PostgreSQL says: type "itn" does not exist\n    id itn\n       ^\n';
+        'own.yaml:5: databases: shop: ./own.sql:3: PostgreSQL says: type "itn" does not exist\n  CREATE TABLE u(\n    id itn\n       ^\n';
       expect([code, err]).toEqual([2, `inbox-sim: ${message}`]);
     });
   });

@@ -620,7 +620,10 @@ More about it, with examples: inbox-sim explain wrong-value
 });
 
 test.each([
-  ['outside', "it is outside the scenario's folder; move it next to the scenario"],
+  [
+    'outside',
+    "it is outside the project (the nearest folder with .git, else with package.json, else the scenario's); use a relative path inside it",
+  ],
   ['missing', 'no such file next to the scenario; check the name'],
   ['unreadable', 'it is not readable; check that it is a file and that you have read permission'],
   ['too-large', 'it is larger than 2 MiB; remove what the scenario does not need'],

@@ -50,9 +50,9 @@ test.each([
 });
 
 test.each([
-  ['CREATE SCHEMA x', 'CREATE SCHEMA'],
-  ['CREATE ROLE x', 'CREATE ROLE'],
-  ['CREATE EXTENSION hstore', 'CREATE EXTENSION'],
+  ['CREATE SCHEMA x CREATE TABLE y ()', 'CREATE SCHEMA'],
+  ['ALTER ROLE x SUPERUSER', 'ALTER ROLE'],
+  ['CREATE EXTENSION dblink', 'CREATE EXTENSION dblink'],
   ['CREATE DATABASE x', 'CREATE DATABASE'],
   ['COPY a FROM STDIN', 'COPY'],
   ['SET search_path = pg_catalog', 'SET search_path'],

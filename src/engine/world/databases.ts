@@ -12,6 +12,7 @@ import { adaptDefinition } from '../../postgres/sql/adapted-sql.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
 import { programOf } from '../../programs/registry.js';
 import { builtInSchemas, type SchemaDefinition } from '../../programs/schemas.js';
+import { locateInFiles } from '../../scenario/link/schema-source.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { DatabaseSpec, ProcessSpec, ReplicaSpec, SeedRow } from '../../scenario/setup.js';
 import type { DatabaseInfo } from '../../trace/event.js';
@@ -144,10 +145,17 @@ function toScenarioFailed(
   const { message, position } = problem.failure;
   // The INSERT for a seed row is generated, so showing it would not help the author.
   if (statement === null || row) return new ScenarioFailed(subject, line, { kind: 'postgres', message }, null);
-  const text = definition.slice(statement.start, statement.end);
+  // Show a file's statement as it is written. Adapting it has moved no offset.
+  const file = spec.schema.kind === 'custom' && spec.schema.from !== null ? spec.schema.sql : '';
+  const isFromFile = statement.end <= file.length;
+  const text = (isFromFile ? file : definition).slice(statement.start, statement.end);
   // PostgreSQL's position counts from the start of the whole definition.
   const before = [...definition.slice(0, statement.start)].length;
-  const failedStatement = { text, position: position === null ? null : position - before };
+  const failedStatement = {
+    text,
+    position: position === null ? null : position - before,
+    ...(isFromFile ? { isFromFile } : {}),
+  };
   return new ScenarioFailed(subject, line, { kind: 'postgres', message }, failedStatement);
 }
 
@@ -162,7 +170,7 @@ function fileLocation(
   if (statement === null) return `: ${schema.from}`;
   const position = problem.kind === 'error' ? problem.failure.position : null;
   const offset = position === null ? statement.start : textOffset(definition, position);
-  return `: ${schema.from}:${definition.slice(0, offset).split('\n').length}`;
+  return `: ${locateInFiles(schema, offset)}`;
 }
 
 /** The seed row whose INSERT starts at `offset` in the definition. */

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Files } from '../platform.js';
@@ -12,10 +12,12 @@ export const nodeFiles: Files = {
     if (isAbsolute(name)) return null;
     const folder = realpathSync(dirname(file));
     const path = resolve(folder, name);
-    if (isOutside(folder, path)) return null;
+    const project = nearestWith('.git', folder) ?? nearestWith('package.json', folder) ?? folder;
+    if (isOutside(project, path)) return null;
     const target = existsSync(path) ? realpathSync(path) : path;
-    return isOutside(folder, target) ? null : target;
+    return isOutside(project, target) ? null : target;
   },
+  list: (path) => readdirSync(path),
   exists: (path) => existsSync(path),
   stat: (path) => {
     const stats = statSync(path);
@@ -23,6 +25,12 @@ export const nodeFiles: Files = {
   },
   read: (path) => readFileSync(path),
 };
+
+/** The nearest of `folder` and its parents that contains `name`. In a worktree or a submodule, `.git` is a file. */
+function nearestWith(name: string, folder: string): string | null {
+  if (existsSync(resolve(folder, name))) return folder;
+  return dirname(folder) === folder ? null : nearestWith(name, dirname(folder));
+}
 
 function isOutside(folder: string, path: string): boolean {
   const fromFolder = relative(folder, path);

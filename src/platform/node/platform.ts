@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { present } from '../../base/assert.js';
 import type { ParentThread, Platform, Thread, ThreadListener } from '../platform.js';
 import { nodeFiles } from './files.js';
@@ -19,6 +19,8 @@ export const platform: Platform = {
   startThread,
   parentThread,
   pgliteVersion,
+  pgliteBundle: (name) =>
+    zlib().gunzipSync(readFileSync(new URL(`${name}.tar.gz`, pathToFileURL(require.resolve('@electric-sql/pglite'))))),
   sha256: (text) => crypto().createHash('sha256').update(text, 'utf8').digest('hex'),
   deflate: (text) => zlib().deflateRawSync(text).toString('base64url'),
   inflate: (deflated, maxOutputLength) =>

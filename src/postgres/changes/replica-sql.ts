@@ -16,7 +16,7 @@ interface ReplicaTable {
   readonly columns: readonly string[];
   /** The columns that are not generated. */
   readonly stored: readonly string[];
-  /** The primary key columns; empty without a primary key. */
+  /** The primary key columns; empty without a key, or if it needs an extension's `=`, which a replay cannot see. */
   readonly key: readonly string[];
 }
 
@@ -32,7 +32,9 @@ export function replicaTablesQuery(schema: string): string {
   const names = (where: string) => `(SELECT pg_catalog.string_agg(a.attname, pg_catalog.chr(1) ORDER BY a.attnum)
     FROM pg_catalog.pg_attribute a WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped AND ${where})`;
   return `SELECT c.relname, c.relkind, ${names('true')}, ${names("a.attgenerated = ''")}, ${names(`a.attnum = ANY (
-      (SELECT i.indkey::int2[] FROM pg_catalog.pg_index i WHERE i.indrelid = c.oid AND i.indisprimary)::int2[])`)}
+      (SELECT i.indkey::int2[] FROM pg_catalog.pg_index i WHERE i.indrelid = c.oid AND i.indisprimary
+        AND NOT EXISTS (SELECT FROM pg_catalog.pg_opclass o
+          WHERE o.oid = ANY (i.indclass) AND o.opcnamespace <> 'pg_catalog'::regnamespace))::int2[])`)}
     FROM pg_catalog.pg_class c WHERE c.relnamespace = ${namespace(schema)} AND c.relkind IN ('r', 'p')
       AND NOT c.relispartition ORDER BY c.oid`;
 }

@@ -22,6 +22,8 @@ export interface SessionIdentity {
  * All sessions share PGlite's one backend. This class tracks and switches its role, search path, clock and settings.
  */
 export class BackendIdentity {
+  /** Only these have the schema of the extensions on their search path. */
+  readonly databasesWithExtensions = new Set<string>();
   /** Null while the backend acts as the server. */
   #current: Omit<SessionIdentity, 'clock'> | null = null;
   /** The current clock setting; null if unknown. If it is unset, `now()` returns `scenarioStart`. */
@@ -47,7 +49,7 @@ export class BackendIdentity {
     this.#dirty = isSwitch ? owner === 'definition' : this.#dirty;
     const assignments = [
       ...(this.#clockSetting === now ? [] : [setClockSql(isoInstant(now))]),
-      ...(this.#applied ? [] : [sessionIdentitySql(database, role)]),
+      ...(this.#applied ? [] : [this.#identitySql(database, role)]),
       ...(readOnly !== wasReadOnly || (readOnly && !this.#applied) ? [defaultReadOnlySql(readOnly)] : []),
     ];
     this.#applied = true;
@@ -73,7 +75,7 @@ export class BackendIdentity {
   reapply(status: TransactionStatus): void {
     const { database, role, readOnly } = this.#current ?? { database: '', role: serverRole, readOnly: false };
     const mode = readOnly ? `, ${defaultReadOnlySql(true)}` : '';
-    if (status === 'T') this.backend.runInternal(`SELECT ${sessionIdentitySql(database, role)}${mode}`);
+    if (status === 'T') this.backend.runInternal(`SELECT ${this.#identitySql(database, role)}${mode}`);
     this.#applied = status === 'T';
     this.#clockSetting = null;
   }
@@ -104,6 +106,10 @@ export class BackendIdentity {
   /** Discards the state of a closed session if the backend still has it. */
   release(owner: number): void {
     if (this.#current?.owner === owner) this.#discard();
+  }
+
+  #identitySql(database: string, role: string): string {
+    return sessionIdentitySql(database, role, this.databasesWithExtensions.has(database));
   }
 
   #discard(): void {

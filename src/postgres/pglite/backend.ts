@@ -9,6 +9,7 @@ import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { LockWaitDetector } from '../sessions/lock-wait-detector.js';
 import { serverSettings } from './bootstrap.js';
+import { extensionFiles } from './extension-files.js';
 
 export interface PgliteReply extends BackendReply {
   /** The error's CONTEXT lines, innermost first; empty if there are none. */
@@ -43,6 +44,7 @@ function copyFailFor(text: string): Uint8Array[] {
 /** PGlite's single PostgreSQL backend. It is driven by the wire protocol, so that no value is lost or converted. */
 export class Backend {
   readonly #pglite: PGlite;
+  readonly #bundles = new Set(['pageinspect']);
 
   private constructor(
     pglite: PGlite,
@@ -110,6 +112,15 @@ export class Backend {
     const { results, failure, status } = this.script('SELECT 42');
     const isAlive = status === 'E' ? failure?.code === '25P02' : results[0]?.rows[0]?.[0] === '42';
     if (!isAlive) throw new EngineBroken('PostgreSQL answers nonsense');
+  }
+
+  /** Makes the extensions of an archive available to CREATE EXTENSION. */
+  addBundle(bundle: string): void {
+    if (this.#bundles.has(bundle)) return;
+    this.#bundles.add(bundle);
+    for (const [path, bytes] of extensionFiles(bundle)) {
+      this.#pglite.copyToFS(`${this.#pglite.Module.WASM_PREFIX}/${path}`, bytes);
+    }
   }
 
   /** The data directory as an uncompressed tar. */

@@ -1,3 +1,4 @@
+import { extensionSchema } from '../sql/extensions.js';
 import { identifier, literal } from '../sql/quote.js';
 
 /** The superuser that owns PGlite's only connection. No other role can switch the session authorization. */
@@ -12,8 +13,9 @@ export function authorizeSql(role: string): string {
 }
 
 /** Sets a session's search path and role. */
-export function sessionIdentitySql(database: string, role: string): string {
-  return `${setConfig('search_path', `${identifier(database)}, inbox_sim, pg_catalog`)}, ${authorizeSql(role)}`;
+export function sessionIdentitySql(database: string, role: string, hasExtensions: boolean): string {
+  const path = [identifier(database), 'inbox_sim', 'pg_catalog', ...(hasExtensions ? [extensionSchema] : [])];
+  return `${setConfig('search_path', path.join(', '))}, ${authorizeSql(role)}`;
 }
 
 /** Makes later transactions read-only, as on a standby, or writable again. */

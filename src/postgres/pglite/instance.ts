@@ -5,7 +5,7 @@ import type { RowChange } from '../../model/sql.js';
 import { CaptureReader } from '../changes/capture-reader.js';
 import { CommitLog } from '../changes/commit-log.js';
 import { PgliteReplicas } from '../changes/pglite-replicas.js';
-import { failureOfDefinition, refusalOfDefinition } from '../definition-failed.js';
+import { refusalOfDefinition } from '../definition-failed.js';
 import { EngineRefusal, type SavedState, type SessionResult, type TableRows } from '../ports.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import { ServerIds } from '../server-ids.js';
@@ -16,11 +16,13 @@ import { newSessionState, type SessionState } from '../sessions/session-state.js
 import { exclusiveHoldersOf } from '../sessions/table-locks.js';
 import { type ResumedCall, WaitQueue } from '../sessions/wait-queue.js';
 import type { DatabaseRoles } from '../setup-sql.js';
+import { dropExtensionsSql } from '../sql/extensions.js';
 import { identifier } from '../sql/quote.js';
 import type { Backend } from './backend.js';
 import { BackendIdentity } from './backend-identity.js';
 import { bootstrapSql, databaseRoles } from './bootstrap.js';
 import { type DatabaseState, installCapture, newDatabaseState, readTables } from './database-state.js';
+import { defineDatabase } from './define.js';
 import { removeLeftovers } from './leftovers.js';
 import { RestartPolicy } from './restart-policy.js';
 import { createsOnlyTables, ReusableDatabases } from './reusable-databases.js';
@@ -148,14 +150,7 @@ export class Instance {
 
   #define(name: string, definition: string): void {
     const { owner: role } = this.#database(name).roles;
-    this.backend.runInternal(`CREATE SCHEMA ${identifier(name)} AUTHORIZATION ${role}`);
-    this.#identity.switchTo({ owner: 'definition', database: name, role, readOnly: false, clock: this.#clock });
-    const { results, failure, status } = this.backend.script(definition, this.#limits);
-    if (failure) this.backend.checkAlive();
-    if (status !== 'I') this.backend.runInternal('ROLLBACK');
-    this.#asServer();
-    const failed = failureOfDefinition(name, definition, { done: results.length, failure, open: status !== 'I' });
-    if (failed) throw failed;
+    defineDatabase(this.#identity, { database: name, role, clock: this.#clock }, definition, this.#limits);
   }
 
   openSession(id: number, database: string, name: string): void {
@@ -272,6 +267,8 @@ export class Instance {
     this.#sessions.clear();
     this.#identity.clear();
     removeLeftovers(this.backend, this.#reusable.recycle(this.#databases));
+    if (this.#identity.databasesWithExtensions.size > 0) this.backend.runInternal(dropExtensionsSql);
+    this.#identity.databasesWithExtensions.clear();
     this.#databases.clear();
     this.#savedRows.reset();
     this.#parking.reset();

@@ -1,10 +1,12 @@
 import type { SqlFailure } from '../../model/sql.js';
 import { type DefinitionFailed, failureOfDefinition, refusalOfDefinition } from '../definition-failed.js';
 import { roleSql } from '../setup-sql.js';
+import { splitExtensions } from '../sql/extensions.js';
 import { identifier } from '../sql/quote.js';
 import type { TypedTable } from '../table.js';
 import { waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
+import { useExtension } from './extensions.js';
 import type { RunContext } from './run-context.js';
 import { translateSchemaError } from './schema-errors.js';
 import type { ServerDatabase } from './server-session.js';
@@ -53,15 +55,17 @@ function schemaSql(shared: string, { schema, roles }: ServerDatabase): string {
 /** Runs `definition` on a separate connection, as the owner of `database`. */
 export async function runDefinition(run: RunContext, database: ServerDatabase, definition: string): Promise<void> {
   const { address, names, facts, aborter, admin, limits, pause } = run;
+  const { extensions, sql } = splitExtensions(definition);
+  for (const extension of extensions) await useExtension(run, database, extension);
   const settings = settingsFor({ ...database, readOnly: false }, names.shared, facts, run.now());
   const connection = await run.connect(ServerConnection.open(address, `${names.shared} definition`, settings));
   await aborter.guard(connection.runInternal(setRoleSql(database.roles?.owner ?? null)));
-  const { results, failure, status } = await aborter.guard(connection.script(definition, limits));
+  const { results, failure, status } = await aborter.guard(connection.script(sql, limits));
   connection.close();
   await aborter.guard(connection.ended);
   await aborter.guard(waitForExit(admin, [connection.process], pause));
-  const result = { done: results.length, failure: failure && translateFailure(run, database, definition, failure) };
-  const failed: DefinitionFailed | null = failureOfDefinition(database.name, definition, {
+  const result = { done: results.length, failure: failure && translateFailure(run, database, sql, failure) };
+  const failed: DefinitionFailed | null = failureOfDefinition(database.name, sql, {
     ...result,
     open: status !== 'I',
   });

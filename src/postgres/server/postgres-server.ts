@@ -19,6 +19,7 @@ import { CallExecutor } from './call-executor.js';
 import { dropRun, terminateBackends, waitForExit } from './clean-up.js';
 import type { ServerConnection } from './connection.js';
 import { defineDatabase } from './define.js';
+import { releaseExtensions } from './extensions.js';
 import { ServerReplicas } from './replicas.js';
 import { ReplyNormaliser } from './reply-normaliser.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
@@ -170,9 +171,8 @@ export class PostgresServer implements DatabaseServer {
     await this.#queue;
     // If the server is unreachable, the next run cleans up instead.
     await this.#cleanUp().catch(() => {});
-    const { admin } = this.#opened;
-    admin.close();
-    await admin.ended;
+    this.#opened.admin.close();
+    await this.#opened.admin.ended;
   }
 
   /** Runs `act` after all earlier requests, even if they failed. */
@@ -274,13 +274,12 @@ export class PostgresServer implements DatabaseServer {
 
   async #endConnections(): Promise<void> {
     await Promise.allSettled(this.#opening);
-    const { admin } = this.#opened;
     const connections = [...this.#connections];
     const processes = connections.map(({ process }) => process);
-    await terminateBackends(admin, processes);
+    await terminateBackends(this.#opened.admin, processes);
     for (const connection of connections) connection.close();
     await Promise.all(connections.map(({ ended }) => ended));
-    await waitForExit(admin, processes, () => this.#pause());
+    await waitForExit(this.#opened.admin, processes, () => this.#pause());
   }
 
   /** Reconnects first if the admin connection is lost. That assigns a new run id, so the old one is read beforehand. */
@@ -292,6 +291,7 @@ export class PostgresServer implements DatabaseServer {
     const { admin, facts } = this.#opened;
     await admin.runInternal('ROLLBACK');
     await dropRun(admin, run, facts.hasSeparateRoles);
+    await releaseExtensions(admin, this.#databases.values());
   }
 
   #pause(): Promise<void> {

@@ -11,6 +11,8 @@ import type { SentStatement, Waiter } from './wait-detector.js';
 
 /** A scenario's database on a server. */
 export interface ServerDatabase {
+  /** The quoted schemas of its extensions; missing if its definition asks for none. */
+  extensionSchemas?: Set<string>;
   readonly name: string;
   /** The schema's name on the server, unquoted. */
   readonly schema: string;

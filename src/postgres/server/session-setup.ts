@@ -22,8 +22,8 @@ const checkedSettings = [
 const roleSettings = ['session_authorization', 'role'];
 const clockIndex = 1;
 
-function searchPath(shared: string, { schema }: ServerDatabase): string {
-  return `${identifier(schema)}, ${shared}, pg_catalog`;
+function searchPath(shared: string, { schema, extensionSchemas }: ServerDatabase): string {
+  return [identifier(schema), shared, 'pg_catalog', ...(extensionSchemas ?? [])].join(', ');
 }
 
 /** The startup settings for a connection to `database`. */

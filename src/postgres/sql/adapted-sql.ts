@@ -1,10 +1,13 @@
+import { blankOut, toSpaces } from './blank-out.js';
 import type { Span, Token } from './lexer.js';
+import { isObjectName, MergedSchemas } from './merged-schemas.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
+import { blockTokens } from './statement.js';
 
 // Adapts SQL written for the schema "public", such as a dump, to run in the schema of a scenario's database. Removed
 // text becomes spaces, so error positions still match the original.
 
-export function mentionsPublic(definition: string): boolean {
+function mentionsPublic(definition: string): boolean {
   return /\bpublic"?\s*\./i.test(definition);
 }
 
@@ -17,30 +20,88 @@ export function withoutPublic(text: string): string {
   );
 }
 
-/** Removes the parts of `pg_dump` output that concern the server, its roles and its schemas. */
+/** Returns a function that removes the schema names of `definition` from a step's or an invariant's SQL. */
+export function unqualifierFor(definition: string): (sql: string) => string {
+  const usesPublic = mentionsPublic(definition);
+  const schemas = new MergedSchemas(splitStatements(withoutPsqlCommands(definition)));
+  return (sql) => {
+    const text = usesPublic ? withoutPublic(sql) : sql;
+    if (schemas.names.size === 0) return text;
+    return blankOut(
+      text,
+      splitStatements(text).flatMap(({ tokens }) => schemas.qualifiersIn(tokens)),
+    );
+  };
+}
+
+export function withoutPsqlCommands(definition: string): string {
+  return definition.replace(/^\\(?:restrict|unrestrict|connect)\b.*$/gm, toSpaces);
+}
+
+/** Removes the parts of a dump or of migrations that concern the server, its roles and its schemas. */
 export function adaptDefinition(definition: string): string {
-  const text = definition.replace(/^\\(?:restrict|unrestrict|connect)\b.*$/gm, toSpaces);
-  const spans = splitStatements(text).flatMap((statement) =>
-    isServerSetup(statement)
-      ? [statement]
-      : [...findSearchPaths(statement.tokens), ...findPublicQualifiers(statement.tokens)],
+  const text = withoutPsqlCommands(definition);
+  const statements = splitStatements(text);
+  const schemas = new MergedSchemas(statements);
+  // The grant to the application's role is removed, so the REVOKE before it would lock every session out.
+  const grantsFunctions = statements.some((each) => isFunctionPrivilege(each, 'grant') && isServerSetup(each));
+  const spans = statements.flatMap((statement) => {
+    const { tokens } = statement;
+    if (isServerSetup(statement) || isAdministration(statement) || schemas.isSetup(tokens)) return [statement];
+    if (grantsFunctions && isFunctionPrivilege(statement, 'revoke')) return [statement];
+    const qualifiers = [...findPublicQualifiers(tokens), ...schemas.qualifiersIn(tokens)];
+    return [...findSearchPaths(tokens, schemas.names, qualifiers), ...qualifiers, ...findConcurrently(tokens)];
+  });
+  return withoutNotifications(blankOut(text, spans));
+}
+
+/**
+ * No session can LISTEN, and a transaction that has notified cannot be parked. `num_nulls` takes any arguments, has no
+ * effect, and its name has the same length.
+ */
+function withoutNotifications(text: string): string {
+  if (!/pg_notify/i.test(text)) return text;
+  return replaceInCode(text, /\bpg_notify(?=\s*\()/gi, () => 'num_nulls');
+}
+
+/** Replaces CURRENT_TIMESTAMP, which cannot be shadowed, with `now()`, which reads the virtual clock. */
+export function withVirtualClock(text: string): string {
+  return replaceInCode(text, /\bcurrent_timestamp\b(?:\(\d\))?/gi, (found) =>
+    found.endsWith(')') ? `now()::timestamptz${found.slice(-3)}` : 'now()',
   );
-  return blankOut(text, spans);
 }
 
-function blankOut(text: string, spans: readonly Span[]): string {
-  const pieces: string[] = [];
-  let at = 0;
-  for (const { start, end } of spans.toSorted((one, other) => one.start - other.start)) {
-    if (start < at) continue;
-    pieces.push(text.slice(at, start), toSpaces(text.slice(start, end)));
-    at = end;
-  }
-  return pieces.join('') + text.slice(at);
+/** Replaces matches in statements and function bodies, but not in strings, quoted names or comments. */
+function replaceInCode(text: string, pattern: RegExp, replace: (found: string) => string): string {
+  const code = splitStatements(text).flatMap((statement) => [...statement.tokens, ...blockTokens(statement)]);
+  const starts = new Set(code.filter(({ kind }) => kind === 'word').map(({ start }) => start));
+  return text.replace(pattern, (found, at: number) => (starts.has(at) ? replace(found) : found));
 }
 
-function toSpaces(text: string): string {
-  return text.replace(/[^\n]/g, ' ');
+/** A definition runs in a transaction, which CONCURRENTLY forbids. Without other sessions, the result is the same. */
+function findConcurrently(tokens: readonly Token[]): Span[] {
+  if (!isWord(tokens[0], 'create', 'drop', 'alter')) return [];
+  return tokens.filter(
+    (token, index) =>
+      isWord(token, 'concurrently') &&
+      (isWord(tokens[index - 1], 'index') || (index === tokens.length - 1 && isWord(tokens[0], 'alter'))),
+  );
+}
+
+function isFunctionPrivilege({ tokens }: StatementTokens, verb: 'grant' | 'revoke'): boolean {
+  return isWord(tokens[0], verb) && tokens.some((token) => isWord(token, 'function', 'functions', 'procedure'));
+}
+
+/** Whether a statement manages publications, roles, storage or installed extensions. None of these changes a row. */
+function isAdministration({ tokens }: StatementTokens): boolean {
+  const [first, second, third] = tokens;
+  if (isWord(first, 'analyze', 'vacuum', 'reindex')) return true;
+  // pg_dump 17 writes this setting, which older servers do not know.
+  if (isWord(first, 'set')) return isWord(second, 'transaction_timeout') && tokens.at(-1)?.value === '0';
+  if (isWord(first, 'comment')) return isWord(third, 'extension', 'publication');
+  if (isWord(second, 'extension')) return isWord(first, 'alter', 'drop') && !isWord(tokens.at(-1), 'cascade');
+  if (isWord(second, 'role', 'user')) return isWord(first, 'create', 'drop');
+  return isWord(first, 'create', 'alter', 'drop') && isWord(second, 'publication');
 }
 
 /** Whether a dump statement only sets up the search path, owners, privileges, the schema "public" or plpgsql. */
@@ -51,7 +112,9 @@ function isServerSetup({ tokens }: StatementTokens): boolean {
     const isPath = path > 1 && tokens[path]?.value === 'search_path' && tokens.length === path + 6;
     return isPath && isPublicOrEmpty(tokens[path + 2]);
   }
-  if (isWord(first, 'alter') && isWord(tokens.at(-3), 'owner') && isWord(tokens.at(-2), 'to')) return true;
+  if (isWord(first, 'alter') && isWord(tokens.at(-3), 'owner') && isWord(tokens.at(-2), 'to')) {
+    return !isWord(tokens.at(-4), 'rename', 'column');
+  }
   if (isWord(first, 'alter') && isWord(second, 'default') && isWord(third, 'privileges')) return true;
   if (isWord(first, 'grant', 'revoke')) return !isWord(tokens.at(-1), 'public') || isWord(tokens.at(-4), 'schema');
   if (isWord(first, 'create') && isWord(second, 'schema')) return tokens.at(-1)?.value === 'public';
@@ -64,22 +127,25 @@ function isServerSetup({ tokens }: StatementTokens): boolean {
 const ignoredPathTokens = [',', 'pg_catalog', 'pg_temp', '$user'];
 
 /** Finds `SET search_path = public, pg_catalog`, as a statement or as a clause of a function. */
-function findSearchPaths(tokens: readonly Token[]): Span[] {
+function findSearchPaths(tokens: readonly Token[], merged: ReadonlySet<string>, qualifiers: readonly Span[]): Span[] {
   return tokens.flatMap((token, index) => {
-    if (!isWord(token, 'set') || tokens[index + 1]?.value !== 'search_path') return [];
-    let last = index + 3;
+    const name = index + (isWord(tokens[index + 1], 'local', 'session') ? 2 : 1);
+    if (!isWord(token, 'set') || tokens[name]?.value !== 'search_path') return [];
+    let last = name + 2;
     while (isOperator(tokens[last + 1], ',')) last += 2;
-    const others = tokens.slice(index + 3, last + 1).filter(({ value }) => !ignoredPathTokens.includes(value));
+    const others = tokens.slice(name + 2, last + 1).filter(({ value }) => !ignoredPathTokens.includes(value));
     const end = tokens[last]?.end;
-    return others.length > 0 && others.every(isPublicOrEmpty) && end !== undefined ? [{ start: token.start, end }] : [];
+    // A body that loses its qualifiers needs the session's path, even if the function asks for `pg_catalog` alone.
+    const body = tokens.find(({ kind }) => kind === 'dollar-string');
+    const needsPath = body && qualifiers.some(({ start }) => body.start < start && start < body.end);
+    const isOwn = others.every((other) => isPublicOrEmpty(other) || merged.has(other.value));
+    return (others.length > 0 || needsPath) && isOwn && end !== undefined ? [{ start: token.start, end }] : [];
   });
 }
 
 function isPublicOrEmpty(token: Token | undefined): boolean {
   return token?.value === '' || token?.value === 'public';
 }
-
-const sequenceFunctions = ['nextval', 'setval', 'currval', 'to_regclass', 'pg_get_serial_sequence'];
 
 /** Finds `public.` before a name: in the statement, in a function body, or in a string such as nextval's argument. */
 function findPublicQualifiers(tokens: readonly Token[]): Span[] {
@@ -93,10 +159,7 @@ function findPublicQualifiers(tokens: readonly Token[]): Span[] {
     }
     const [prefix] = token.kind === 'string' ? (/^'(?:public|"public")\./i.exec(token.text) ?? []) : [];
     if (prefix !== undefined) {
-      const isCast = isOperator(next, '::') && /^reg/.test(tokens[index + 2]?.value ?? '');
-      const isArgument =
-        isOperator(tokens[index - 1], '(') && sequenceFunctions.includes(tokens[index - 2]?.value ?? '');
-      return isCast || isArgument ? [{ start: token.start + 1, end: token.start + prefix.length }] : [];
+      return isObjectName(tokens, index) ? [{ start: token.start + 1, end: token.start + prefix.length }] : [];
     }
     const isName = (token.kind === 'word' || token.kind === 'identifier') && token.value === 'public';
     if (!isName || !next || !isOperator(next, '.') || isOperator(tokens[index - 1], '.')) return [];

@@ -22,6 +22,8 @@ export function tablesOf(definition: string): DefinedTables {
   const tables = new Map<string, DefinedTable>();
   let complete = true;
   for (const { tokens } of splitStatements(definition)) {
+    // An unclosed quote hides the statements after it.
+    if (!tokens.at(-1)?.closed) complete = false;
     const words = tokens.slice(0, 4).map(({ value }) => value);
     if (words[0] === 'create') {
       const created = parseCreateTable(tokens);
@@ -45,12 +47,12 @@ function nameAt(tokens: readonly Token[], at: number): { token: Token; next: num
   return isName(token) ? { token, next: last + 1 } : null;
 }
 
-function isName(token: Token | undefined): token is Token {
+export function isName(token: Token | undefined): token is Token {
   return token?.kind === 'word' || token?.kind === 'identifier';
 }
 
 /** Skips IF EXISTS, IF NOT EXISTS and ONLY. */
-function skipModifiers(tokens: readonly Token[], at: number): number {
+export function skipModifiers(tokens: readonly Token[], at: number): number {
   let next = at;
   while (isWord(tokens[next], 'if', 'not', 'exists', 'only')) next++;
   return next;

@@ -2,6 +2,7 @@
 // make runs differ.
 
 import type { RefusalCode } from '../../model/refusal.js';
+import { createdExtension, extensionBundles } from './extensions.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord, type StatementTokens } from './split.js';
 import { losesIdType } from './transaction-ids.js';
@@ -118,6 +119,12 @@ function checkCommand(tokens: readonly Token[], place: Place): Refusal | null {
 function checkSchemaChange(tokens: readonly Token[], place: Place): Refusal | null {
   const [first] = tokens;
   let words = tokens.slice(0, 2);
+  if (place === 'definition' && isWord(first, 'create') && isWord(tokens[1], 'extension')) {
+    const name = createdExtension(tokens);
+    // A statement without a readable name is a syntax error, which PostgreSQL reports.
+    if (!name || extensionBundles.has(name.value)) return null;
+    return { ...refuse('extension', [...words, name]), words: `CREATE EXTENSION ${name.text}` };
+  }
   if (isWord(first, 'create', 'alter', 'drop')) {
     const object = tokens.findIndex(
       (token, index) => index > 0 && !isWord(token, 'or', 'replace', 'global', 'local', 'unlogged'),

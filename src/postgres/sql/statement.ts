@@ -119,7 +119,7 @@ function isolationOf(tokens: readonly Token[]): IsolationLevel | null {
 }
 
 /** The tokens inside the quoted body of a DO block or a function definition. */
-function blockTokens({ tokens }: StatementTokens): Token[] {
+export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[] {
   if (!isWord(tokens[0], 'do', 'create')) return [];
   const bodies = tokens.filter(
     ({ kind }, index) =>

@@ -11,6 +11,7 @@ export const walPositionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_inser
 const unrepeatableFunctions = new Set([
   ...['clock_timestamp', 'statement_timestamp', 'transaction_timestamp', 'timeofday', 'pg_postmaster_start_time'],
   ...['pg_conf_load_time', 'random', 'random_normal', 'uuidv4', 'uuidv7', 'pg_backend_pid'],
+  ...['uuid_generate_v1', 'uuid_generate_v1mc', 'gen_random_bytes', 'gen_salt'],
   ...walPositionFunctions,
 ]);
 /** These have deterministic replacements, so they differ between runs only if qualified with `pg_catalog`. */

@@ -2,6 +2,7 @@ import { formatDuration } from '../../base/time.js';
 import { StepRefused } from '../../engine/player.js';
 import type { ErrorNote } from '../../engine/recorder.js';
 import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../../engine/scenario-failed.js';
+import { textOffset } from '../../model/sql.js';
 import { LimitExceeded } from '../../postgres/ports.js';
 import type { RunStopped, StopReason } from '../../trace/end-event.js';
 import type { TraceWords } from '../stored-words/words.js';
@@ -33,6 +34,8 @@ function problemText(problem: ScenarioProblem, { failure }: Wording): string {
       return failure.noQuery;
     case 'transaction-left-open':
       return failure.transactionLeftOpen;
+    case 'extension-in-use':
+      return failure.extensionInUse(problem.extension, problem.schema);
     case 'no-table':
       return failure.noTable(problem.table, problem.known.join(', '));
     case 'no-column':
@@ -112,5 +115,13 @@ function frameLines(statement: FailedStatement | null): string[] {
   // Without a position, show the first line that is not blank.
   const sql = position === null ? text.replace(/^\s*\n/, '') : text;
   const [line = '', caret = ''] = statementFrame(sql, position ?? 1, frameColumns - frameIndent.length);
-  return (position === null ? [line] : [line, caret]).map((each) => frameIndent + each);
+  return (position === null ? [line] : [...headLines(statement), line, caret]).map((each) => frameIndent + each);
+}
+
+/** The first line of a statement from a file, if the error is further down. */
+function headLines({ text, position, isFromFile }: FailedStatement): string[] {
+  const linesAbove = text.slice(0, textOffset(text, position ?? 1)).split('\n').length - 1;
+  if (!isFromFile || linesAbove === 0) return [];
+  const [head = ''] = statementFrame(text, 1, frameColumns - frameIndent.length);
+  return linesAbove === 1 ? [head] : [head, '  ...'];
 }

@@ -19,7 +19,7 @@ export const refusalExamples: Readonly<Record<RefusalCode, string>> = {
   library: "LOAD 'auto_explain'",
   maintenance: 'VACUUM inbox',
   server: 'CREATE DATABASE tickets',
-  extension: 'CREATE EXTENSION pgcrypto',
+  extension: 'CREATE EXTENSION postgis',
   schema: 'CREATE SCHEMA tickets',
   'server-file': "SELECT pg_read_file('inbox.csv')",
   sleep: 'SELECT pg_sleep(5)',

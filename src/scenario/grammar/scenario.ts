@@ -23,6 +23,7 @@ import { row, stateExpectation } from './expectation.js';
 import { actorName, databaseName, name, offset, partitionKey, rememberedName, topicName } from './names.js';
 import { consumerFields, process } from './process.js';
 import { initialRecords, recordFields } from './record.js';
+import { schemaSource } from './schema-source.js';
 import { steps } from './step.js';
 
 // The grammar checks only the shape of a scenario. `src/scenario/link` resolves the names afterwards.
@@ -59,7 +60,10 @@ const lag: Rule<Located<number | 'manual'>> = {
 
 const database = mapping({
   schema: optional(
-    described('The name of a built-in schema, SQL statements, or ./file.sql relative to the scenario.', text),
+    described(
+      'A built-in schema, SQL, or paths from the scenario: ./dump.sql, a folder of migrations, or a list of these.',
+      schemaSource,
+    ),
   ),
   'replica-of': optional(
     described('Makes this database a read-only replica (hot standby) of the named database.', databaseName),

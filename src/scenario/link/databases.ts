@@ -1,17 +1,19 @@
 import { limits } from '../../base/limits.js';
-import type { FileProblem } from '../../model/diagnostic.js';
 import { type RoleBinding, TABLE_ROLES } from '../../model/sql.js';
-import { adaptDefinition, mentionsPublic } from '../../postgres/sql/adapted-sql.js';
+import { adaptDefinition, unqualifierFor, withoutPsqlCommands } from '../../postgres/sql/adapted-sql.js';
+import { MergedSchemas } from '../../postgres/sql/merged-schemas.js';
+import { splitStatements } from '../../postgres/sql/split.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { DatabaseSpec, SchemaSource } from '../setup.js';
-import type { Located, Reader } from '../yaml/reader.js';
+import type { Reader } from '../yaml/reader.js';
+import type { ReadFile } from './read-file.js';
 import { linkRows } from './rows.js';
+import { linkSchema, locateInFiles, type WrittenSchema } from './schema-source.js';
 import { linkSchemaTables } from './statement.js';
 import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
-/** Reads a file by its path relative to the scenario. */
-export type ReadFile = (name: string) => { readonly text: string } | { readonly problem: FileProblem };
+export type { ReadFile };
 
 type ReadDatabase = NonNullable<ReadScenario['databases']>[number];
 
@@ -47,7 +49,7 @@ export function linkDatabases(
       tables,
       isReplica: replica !== null,
       hasWalPosition: replica !== null || hasReplica,
-      usesPublicSchema: spec.schema.kind === 'custom' && mentionsPublic(spec.schema.sql),
+      unqualify: unqualifierFor(spec.schema.kind === 'custom' ? spec.schema.sql : ''),
     };
   });
   return { databases: all.map(({ spec }) => spec), files };
@@ -79,7 +81,7 @@ function linkPrimary(
     spec: {
       name: name.value,
       line: reader.lineOf(name),
-      schema: schema ?? { kind: 'custom', sql: '', from: null },
+      schema: schema ?? { kind: 'custom', sql: '', from: null, files: [] },
       replica: null,
       bindings: value.roles ? linkRoles(value.roles, tables, read, reader) : null,
       rows: linkRows(value.rows ?? [], tables, schema?.kind === 'custom' ? adaptDefinition(schema.sql) : null, reader),
@@ -125,26 +127,24 @@ function linkReplica(
   };
 }
 
-/** A single word is the name of a built-in schema, a path names a file, everything else is SQL. */
-function linkSchema(schema: Located<string>, readFile: ReadFile, reader: Reader): SchemaSource | undefined {
-  const { value, span } = schema;
-  if (/^[\w-]+$/.test(value)) {
-    if (Object.hasOwn(builtInSchemas, value)) return { kind: 'built-in', name: value };
-    return reader.unknownName('schema', schema, Object.keys(builtInSchemas));
-  }
-  // No SQL statement starts with `./` or `../`, so such a path may contain spaces.
-  const isPath = /^\.{1,2}[/\\][^\n]*$/.test(value) || (/\.sql$/i.test(value) && !/\s|;/.test(value));
-  if (!isPath) return { kind: 'custom', sql: value, from: null };
-  const file = readFile(value);
-  if ('text' in file) return { kind: 'custom', sql: file.text, from: value };
-  return reader.report('schema-file', span, { file: value, problem: file.problem });
-}
-
 /** Null if the schema is invalid, or if only running it would reveal its tables. */
-function linkTables(schema: SchemaSource | undefined, at: Located<string>, reader: Reader): readonly string[] | null {
+function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader: Reader): readonly string[] | null {
   if (!schema) return null;
   if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];
-  return linkSchemaTables({ value: adaptDefinition(schema.sql), span: at.span }, schema.from, reader);
+  const locate = (offset: number) => locateInFiles(schema, offset);
+  const { clash } = new MergedSchemas(splitStatements(withoutPsqlCommands(schema.sql)));
+  if (clash) {
+    const file = locate(clash.start);
+    const words = `CREATE SCHEMA (${clash.first}, ${clash.second})`;
+    reader.report('refused-statement', at.span, {
+      why: 'schema',
+      words,
+      place: 'definition',
+      ...(file ? { file } : {}),
+    });
+    return null;
+  }
+  return linkSchemaTables({ value: adaptDefinition(schema.sql), span: at.span }, locate, reader);
 }
 
 function linkRoles(

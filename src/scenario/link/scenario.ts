@@ -3,7 +3,6 @@ import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/s
 import type { Span } from '../../model/diagnostic.js';
 import { INVARIANTS, type InvariantName, RESERVED_WORDS, type ResetPolicy } from '../../model/names.js';
 import type { Headers } from '../../model/record.js';
-import { withoutPublic } from '../../postgres/sql/adapted-sql.js';
 import { isQuery } from '../../postgres/sql/statement.js';
 import { programOf } from '../../programs/registry.js';
 import type { ExpandedScenario } from '../expand/scenario.js';
@@ -267,7 +266,7 @@ export class Linker {
       name: name.value,
       line: reader.lineOf(name),
       database: found.name,
-      sql: found.usesPublicSchema ? withoutPublic(sql.value) : sql.value,
+      sql: found.unqualify(sql.value),
       message: toLocalText(message),
     };
   }

@@ -1,7 +1,6 @@
 import type { Span } from '../../model/diagnostic.js';
 import type { SqlOperation } from '../../model/names.js';
 import { SERVER_ONLY } from '../../model/refusal.js';
-import { withoutPublic } from '../../postgres/sql/adapted-sql.js';
 import { tablesOf } from '../../postgres/sql/defined-tables.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
 import type { Refusal } from '../../postgres/sql/refusal.js';
@@ -20,23 +19,21 @@ export interface Statement {
 }
 
 /**
- * Reports unsupported SQL in a schema and returns its table names, or null if only running it would reveal them. `file`
- * is the schema's file name; null for inline SQL.
+ * Reports unsupported SQL in a schema and returns its table names, or null if only running it would reveal them.
+ * `locate` gives the file and the line of an offset; null for inline SQL.
  */
 export function linkSchemaTables(
   definition: Located<string>,
-  file: string | null,
+  locate: (offset: number) => string | null,
   reader: Reader,
 ): readonly string[] | null {
   const { refusal, unrepeatable } = describeDefinition(definition.value);
-  if (refusal) {
-    const line = definition.value.slice(0, refusal.start).split('\n').length;
-    reportRefusal(definition, refusal, 'definition', reader, file === null ? null : `${file}:${line}`);
-  }
+  if (refusal) reportRefusal(definition, refusal, 'definition', reader, locate(refusal.start));
   for (const span of unrepeatable) reportUnrepeatable(definition, span, reader);
   for (const column of idColumnsIn(tokensOf(definition.value))) reader.idColumns.add(column);
   const { tables, complete } = tablesOf(definition.value);
-  return complete ? tables.map(({ name }) => name) : null;
+  // The data after a refused COPY is not SQL, and hides the statements that follow.
+  return complete && !refusal ? tables.map(({ name }) => name) : null;
 }
 
 /**
@@ -73,9 +70,9 @@ export function linkStatement(
   return { statement: bound, operation: kind === 'begin' || kind === 'commit' || kind === 'rollback' ? kind : 'sql' };
 }
 
-/** Removes `public.` qualifiers if the schema uses them: at run time the tables are in another schema. */
-export function adaptStatement(statement: Statement, usesPublicSchema = false): Statement {
-  return usesPublicSchema ? { ...statement, text: withoutPublic(statement.text) } : statement;
+/** Removes qualifiers such as `public.`: at run time the tables are in another schema. */
+export function adaptStatement(statement: Statement, unqualify?: (sql: string) => string): Statement {
+  return unqualify ? { ...statement, text: unqualify(statement.text) } : statement;
 }
 
 /** Reports each `$n` that is not in `params`. It could otherwise silently get the value of a `${...}` expression. */

@@ -13,8 +13,8 @@ export interface DatabaseSymbol {
   readonly isReplica: boolean;
   /** True for a replica and for its primary. Only these track a WAL position. */
   readonly hasWalPosition: boolean;
-  /** Whether its schema qualifies tables with `public.`. If so, statements may do the same. */
-  readonly usesPublicSchema: boolean;
+  /** Removes the schema names of its definition, such as `public.`, from a statement. */
+  readonly unqualify: (sql: string) => string;
 }
 
 /**

@@ -60,7 +60,7 @@ export function describeDefinitions(server: ServerOf): void {
 
     it.each([
       ['CREATE TABLE t(a int); COPY t FROM STDIN', 'copy', 'COPY t FROM STDIN'],
-      ['CREATE EXTENSION hstore', 'extension', 'CREATE EXTENSION hstore'],
+      ['CREATE EXTENSION postgis', 'extension', 'CREATE EXTENSION postgis'],
       ['CREATE SCHEMA other', 'schema', 'CREATE SCHEMA other'],
       ['DROP SCHEMA d CASCADE', 'schema', 'DROP SCHEMA d CASCADE'],
     ])('because of what it may not hold names that: %s', async (definition, code, failing) => {

@@ -77,7 +77,8 @@ function loadSuiteFile(
   const { path, name, text } = scenarioFile;
   const lineIndex = new LineIndex(normalizeSource(text));
   const file = path === target ? displayPathOf(path) : name;
-  const loaded = parseFile({ path, text });
+  const named = new Set<string>();
+  const loaded = parseFile({ path, text }, (each) => named.add(each));
   if (loaded.kind === 'diagnostics') {
     const findings = loaded.diagnostics
       .filter(({ code }) => !isWarning(code))
@@ -89,7 +90,7 @@ function loadSuiteFile(
           frame: spanFrame(lineIndex, diagnostic.span, limits.frameColumns),
         }),
       );
-    const inputs = [path, ...(loaded.includes ?? []).map((each) => resolve(path, '..', each))];
+    const inputs = [path, ...(loaded.includes ?? []).map((each) => resolve(path, '..', each)), ...named];
     return { inputs, entries: invalidFile(file, path, ...findings).entries.map((entry) => ({ ...entry, inputs })) };
   }
   const { scenario } = loaded;
@@ -103,7 +104,7 @@ function loadSuiteFile(
   const variantCase = variant === undefined ? null : caseOfVariant(scenario, variant);
   const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
   const source = { file, path, lineIndex };
-  const inputs = inputPathsOf({ file: scenarioFile, scenario });
+  const inputs = [...inputPathsOf({ file: scenarioFile, scenario }), ...named];
   return {
     inputs,
     entries: cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, inputs, source, suiteCase })),

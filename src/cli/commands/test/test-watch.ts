@@ -44,6 +44,7 @@ export async function watchSuite(
   try {
     for (let trigger: Trigger = 'all'; trigger !== 'quit'; trigger = await triggers.next()) {
       const { entries, inputs } = await selectEntries(paths, flags, lang, trigger, notPassed);
+      triggers.follow(inputs);
       if (entries.length > 0) {
         const outputs = openOutputs(inputs, flags, lang);
         const stopSignal = AbortSignal.any([signal, triggers.quitSignal]);
@@ -78,7 +79,10 @@ async function selectEntries(
     const suite = await withoutSignalHandlers(() => loadSuite(expandTargets(paths), flags, lang));
     const entries = suite.entries.filter(({ name, inputs }) => {
       if (trigger === 'not-passed') return notPassed.has(name);
-      return typeof trigger === 'string' || inputs.some((path) => trigger.changed.has(resolve(path)));
+      return (
+        typeof trigger === 'string' ||
+        inputs.some((path) => [...trigger.changed].some((changed) => isWatchedIn(resolve(path), changed)))
+      );
     });
     return { ...suite, entries };
   } catch (error) {
@@ -108,15 +112,16 @@ function isWatchedIn(folder: string, path: string): boolean {
 class TriggerQueue {
   readonly #quit = new AbortController();
   readonly #changed = new Set<string>();
+  readonly #parents = new Set<string>();
   readonly #watcher: ReturnType<typeof watch>;
   #pendingCommand: Exclude<Trigger, object> | null = null;
   #wake: (() => void) | null = null;
   #debounceTimer: NodeJS.Timeout | null = null;
 
-  constructor(folders: readonly string[]) {
+  constructor(readonly folders: string[]) {
     this.#watcher = watch([...folders], {
       ignoreInitial: true,
-      ignored: (path) => !folders.some((folder) => isWatchedIn(folder, path)),
+      ignored: (path) => !this.#parents.has(resolve(path)) && !folders.some((folder) => isWatchedIn(folder, path)),
     });
     this.#watcher.on('all', (_, path) => {
       if (!isYaml(path) && !/\.sql$/i.test(path)) return;
@@ -124,6 +129,17 @@ class TriggerQueue {
       if (this.#debounceTimer) clearTimeout(this.#debounceTimer);
       this.#debounceTimer = setTimeout(() => this.#wake?.(), debounceMilliseconds);
     });
+  }
+
+  /** Also watches the files and folders that scenarios name elsewhere in the project. */
+  follow(inputs: readonly string[]): void {
+    for (const path of inputs.map((input) => resolve(input)).sort()) {
+      if (this.folders.some((folder) => isWatchedIn(folder, path))) continue;
+      this.folders.push(path);
+      this.#parents.add(dirname(path));
+      // Watching the parent also catches a file that is created later, or deleted and written again.
+      this.#watcher.add([path, dirname(path)]);
+    }
   }
 
   /** Aborted as soon as the user quits. */

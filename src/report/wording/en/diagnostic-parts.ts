@@ -276,10 +276,13 @@ export const parts = {
       'an idempotent producer allows at most 5 requests in flight (max.in.flight.requests.per.connection)',
   } satisfies Record<SettingConflict, string>,
   fileProblem: {
-    outside: "it is outside the scenario's folder; move it next to the scenario",
+    outside:
+      "it is outside the project (the nearest folder with .git, else with package.json, else the scenario's); use a relative path inside it",
     missing: 'no such file next to the scenario; check the name',
     unreadable: 'it is not readable; check that it is a file and that you have read permission',
     'too-large': 'it is larger than 2 MiB; remove what the scenario does not need',
+    'no-migrations': 'the folder has no .sql files to apply; check the path',
+    'too-many-files': 'the folder has more than 10,000 entries; name the folder of the migrations itself',
     'not-text': 'it is not UTF-8 text; save it as UTF-8',
     'not-available': 'files are not available here; put the SQL in the scenario',
   } satisfies Record<FileProblem, string>,

@@ -135,8 +135,8 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'A crash, a lock or another session can come between two statements. A single step cannot be interrupted that way, so it would hide these failures.',
   },
   'schema-file': {
-    means: 'The SQL file with the database schema cannot be read from the folder of the scenario.',
-    why: 'People share a scenario together with its folder, so a file outside it would be missing. A path out of the folder could also read any file on the machine.',
+    means: 'A SQL file or a folder of migrations cannot be read from the project of the scenario.',
+    why: 'People share a scenario together with its project, so a file outside it would be missing. A path out of the project could also read any file on the machine.',
   },
   'not-simulated': {
     means: 'Kafka has this setting or value, but inbox-sim does not simulate it.',

@@ -20,6 +20,8 @@ export const failure = {
   noQuery: 'an invariant must be a query, but this statement has no result set',
   /** Replaces `postgresSays` at the end of an aborted report. */
   postgresRefuses: 'PostgreSQL rejects this SQL; see stderr for its message.',
+  extensionInUse: (extension: string, schema: string) =>
+    `the server has the extension ${extension} in the schema ${schema}, next to objects that a scenario must not touch; give --postgres an empty database`,
   transactionLeftOpen: 'the schema leaves a transaction open',
   noTable: (table: string, known: string) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,
   noColumn: (table: string, column: string, known: string) => `${table} has no column "${column}"; it has ${known}`,

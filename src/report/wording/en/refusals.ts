@@ -58,8 +58,14 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
   library: { why: 'it loads a library file on the server', instead: removeIt },
   maintenance: { why: 'the simulator handles maintenance, and no scenario depends on it', instead: removeIt },
   server: { why: "it affects the whole server, not just the scenario's database", instead: removeIt },
-  extension: { why: 'extensions are not available', instead: 'use built-in PostgreSQL features' },
-  schema: { why: 'each database in a scenario is a single schema', instead: 'add another entry to "databases"' },
+  extension: {
+    why: 'only the extensions that PGlite ships are available, and only in "schema"',
+    instead: 'leave it out (pg_dump has --exclude-extension)',
+  },
+  schema: {
+    why: 'each database in a scenario is a single schema, so names cannot repeat',
+    instead: 'add another entry to "databases"',
+  },
   'server-file': {
     why: 'it reads files on the server',
     instead: 'list the rows in the database\'s "rows"',

@@ -9,6 +9,8 @@ export const failure = {
     `инвариант должен только читать, а этот запрос меняет данные; PostgreSQL сообщает: ${message}`,
   noQuery: 'инвариант должен быть выборкой, а эта команда строк не возвращает',
   postgresRefuses: 'PostgreSQL вернул ошибку; её текст выведен в stderr.',
+  extensionInUse: (extension, schema) =>
+    `на сервере расширение ${extension} стоит в схеме ${schema}, где есть объекты, которые сценарию трогать нельзя; укажите в --postgres пустую базу`,
   transactionLeftOpen: 'в SQL схемы не закрыта транзакция',
   noTable: (table, known) => `таблицы "${table}" нет${known === '' ? '' : `; есть ${known}`}`,
   noColumn: (table, column, known) => `в ${table} нет столбца "${column}"; есть ${known}`,

@@ -57,8 +57,14 @@ export const refusals = {
   library: { why: 'она загружает библиотеку на сервере', instead: removeIt },
   maintenance: { why: 'базу обслуживает сам симулятор, и сценарий от этого не зависит', instead: removeIt },
   server: { why: 'она затрагивает весь сервер, а не только базу сценария', instead: removeIt },
-  extension: { why: 'расширения недоступны', instead: 'обойдитесь тем, что есть в самом PostgreSQL' },
-  schema: { why: 'база сценария — это одна схема', instead: 'добавьте ещё одну базу в "databases"' },
+  extension: {
+    why: 'доступны только расширения из поставки PGlite и только в "schema"',
+    instead: 'уберите его (у pg_dump есть --exclude-extension)',
+  },
+  schema: {
+    why: 'база сценария — это одна схема, имена в ней не могут повторяться',
+    instead: 'добавьте ещё одну базу в "databases"',
+  },
   'server-file': { why: 'она читает файлы на сервере', instead: 'задайте строки в "rows" базы' },
   sleep: { why: 'время в сценарии виртуальное', instead: 'добавьте шаг "advance: 5s"' },
   'other-server': {

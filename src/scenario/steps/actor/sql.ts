@@ -37,7 +37,7 @@ export const sql = defineActorWord({
       database?.hasWalPosition ? walPositionFunctions : [],
     );
     if (!linked) return undefined;
-    const statement = adaptStatement(linked.statement, database?.usesPublicSchema);
+    const statement = adaptStatement(linked.statement, database?.unqualify);
     for (const template of statement.parameters) context.checkReferences(template, source.span);
     return { actor, session, statement, operation: linked.operation };
   },

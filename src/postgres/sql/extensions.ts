@@ -1,0 +1,58 @@
+import { blankOut } from './blank-out.js';
+import { isName, skipModifiers } from './defined-tables.js';
+import type { Span, Token } from './lexer.js';
+import { identifier } from './quote.js';
+import { isWord, splitStatements } from './split.js';
+
+/** An extension exists once in a real database, so all databases of a scenario find theirs in this schema. */
+export const extensionSchema = 'inbox_sim_extensions';
+
+/** The extensions that PGlite ships, each with the name of its archive. */
+export const extensionBundles: ReadonlyMap<string, string> = new Map([
+  ...[
+    ...['amcheck', 'bloom', 'btree_gin', 'btree_gist', 'citext', 'cube', 'dict_int', 'dict_xsyn', 'earthdistance'],
+    ...['file_fdw', 'fuzzystrmatch', 'hstore', 'intarray', 'isn', 'lo', 'ltree', 'pageinspect', 'pg_buffercache'],
+    ...['pg_freespacemap', 'pg_logicalinspect', 'pg_stat_statements', 'pg_surgery', 'pg_trgm', 'pg_visibility'],
+    ...['pg_walinspect', 'pgcrypto', 'seg', 'tablefunc', 'tcn', 'tsm_system_rows', 'tsm_system_time', 'unaccent'],
+    'uuid-ossp',
+  ].map((name) => [name, name] as const),
+  ...['autoinc', 'insert_username', 'moddatetime', 'refint'].map((name) => [name, 'spi'] as const),
+]);
+
+/** An extension, with the place of the statement that asks for it. */
+export interface Extension extends Span {
+  readonly name: string;
+}
+
+/** The name in a CREATE EXTENSION; null for other statements. */
+export function createdExtension(tokens: readonly Token[]): Token | null {
+  if (!isWord(tokens[0], 'create') || !isWord(tokens[1], 'extension')) return null;
+  const name = tokens[skipModifiers(tokens, 2)];
+  // Without a semicolon, the next statement would be removed together with this one.
+  const runsOn = tokens.slice(2).some((token) => isWord(token, 'create', 'table', 'into'));
+  return isName(name) && !runsOn ? name : null;
+}
+
+/** Separates the extensions, which the engine installs first, from the SQL that the database's owner may run. */
+export function splitExtensions(definition: string): { extensions: Extension[]; sql: string } {
+  if (!/extension/i.test(definition)) return { extensions: [], sql: definition };
+  const extensions = splitStatements(definition).flatMap(({ tokens, start, end }) => {
+    const name = createdExtension(tokens)?.value;
+    if (name === undefined) return [];
+    return (name === 'earthdistance' ? ['cube', name] : [name]).map((each) => ({ name: each, start, end }));
+  });
+  return { extensions, sql: blankOut(definition, extensions) };
+}
+
+export function installExtensionSql(name: string): string {
+  return `CREATE SCHEMA IF NOT EXISTS ${extensionSchema}; GRANT USAGE ON SCHEMA ${extensionSchema} TO PUBLIC;
+    CREATE EXTENSION IF NOT EXISTS ${identifier(name)} SCHEMA ${extensionSchema}`;
+}
+
+export const dropExtensionsSql = `DROP SCHEMA IF EXISTS ${extensionSchema} CASCADE`;
+
+/** Shadows the random UUIDs of `uuid-ossp` in `schema` with the repeatable ones of the schema `shared`. */
+export function repeatableUuidSql(schema: string, shared: string): string {
+  return `CREATE OR REPLACE FUNCTION ${identifier(schema)}.uuid_generate_v4() RETURNS uuid LANGUAGE sql VOLATILE
+    RETURN ${shared}.gen_random_uuid()`;
+}
