@@ -76,6 +76,17 @@ describe('a use equals its steps written out', () => {
     expect(script(short)).toEqual(script(`steps: [${long}]`));
   });
 
+  test.each([
+    ['claim: []', 'handle', '{claim: lost-reply}', `C1: BEGIN, ${pay}, C1: COMMIT`],
+    ['claim: []', 'handle', '{claim: crash-after}', 'C1: BEGIN, crash: C1'],
+    ['claim: []', 'claim', 'crash-before', 'crash: C1'],
+    ['claim: []', 'claim', 'lost-reply', ''],
+    ['handle: [pay]', 'handle', '{commit: lost-reply}', pay],
+  ])('the variant {%s} removes the step of %s with the fault %s', (variant, name, fault, long) => {
+    const text = `variants: {v: {${variant}}}\nsteps: [C1: fetch, {C1: {do: ${name}}, params: [e1], fault: ${fault}}]`;
+    expect(script(text, 'v')).toEqual(script(`steps: [C1: fetch, ${long}]`));
+  });
+
   test('a step that a variant removes still marks its place', () => {
     const text = 'steps: [C1: {do: handle, until: claim}, {C1: {do: handle, from: claim}, params: [e1]}]';
     expect(script(text, 'no-claim')).toEqual(script(`steps: [C1: BEGIN, ${pay}, C1: COMMIT]`));
@@ -98,7 +109,7 @@ test('each mistake gives one error at its place', () => {
       errors('steps: [do: handle]'),
       errors('steps: [{C1: {do: handle}, each: x}]'),
       errors('steps: [{C1: {do: handle}, fault: lost-reply}]'),
-      errors('steps: [{C1: {do: handle}, params: [e1], fault: {claim: lost-reply}}]'),
+      errors('variants: {v: {handle: {do: pay, fault: {pai: lost-reply}}}}\nsteps: [C1: {do: handle}]'),
       errors('steps: [C1: {do: a}]\ndefine: {a: [b], b: [a]}'),
       errors(`steps: [C1: {do: d60}]\ndefine:\n  d0: SELECT '${'x'.repeat(9000)}'\n${doubling}`),
       errors('variants: {v: {clam: []}}'),
@@ -117,7 +128,7 @@ test('each mistake gives one error at its place', () => {
     a/pay.yaml:12:9 error wrong-value: expected an actor to run this definition, as in C1: {do: handle}
     a/pay.yaml:12:28 error modifier-not-here: "each" does not apply to do: handle; remove it or move it to the right step
     a/pay.yaml:12:35 error wrong-value: expected a mapping from operations to faults, such as {commit: lost-reply}
-    a/pay.yaml:12:50 error unknown-name: there is no step "claim" of handle (--variant no-claim); available: begin, sql, pay, commit
+    a/pay.yaml:12:42 error unknown-name: there is no step "pai" of pay (--variant v); did you mean pay?
     a/pay.yaml:13:22 error wrong-value: expected a definition that does not use itself; found "a → b → a"
     a/pay.yaml:12:9 error wrong-value: expected at most 2 MiB and 100000 steps with all definitions and variants written out
     a/pay.yaml:12:16 error unknown-name: there is no definition "clam"; did you mean claim?

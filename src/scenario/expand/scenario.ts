@@ -33,9 +33,10 @@ export function readExpanded(
   if (reader.errorCount > 0) return undefined;
   const hasDefinitions = define.length + variants.length > 0 || hasActorUse(root);
   const budget = new ExpansionBudget(reader);
+  const defaultUses = new Set<Node>();
   const readWith = (replacements: readonly Entry<Node[]>[], variant: string | null) => {
     const definitions = new Map([...define, ...replacements].map(({ name, value }) => [name.value, value]));
-    const expander = new StepExpander(definitions, variant, budget, reader);
+    const expander = new StepExpander(definitions, variant, defaultUses, budget, reader);
     const errorsBefore = reader.errorCount;
     const expanded = hasDefinitions ? expandAll(root, expander) : root;
     const isComplete = reader.errorCount === errorsBefore;

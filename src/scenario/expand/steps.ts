@@ -45,6 +45,8 @@ export class StepExpander {
     readonly definitions: ReadonlyMap<string, readonly Node[]>,
     /** Null for the scenario as written. */
     readonly variant: string | null,
+    /** The uses in the scenario as written. Its expander fills the set, and those of the variants read it. */
+    readonly defaultUses: Set<Node>,
     readonly budget: ExpansionBudget,
     readonly reader: Reader,
   ) {}
@@ -54,7 +56,11 @@ export class StepExpander {
     if (!isSeq(list)) return list;
     const steps = (list.items as Node[]).flatMap((origin) => {
       const expanded = this.#expandUse(origin, { origin, actor: null, path: [] });
-      return expanded?.flatMap(({ node }) => (node ? [newMap(pairsOf(node), origin)] : [])) ?? [origin];
+      return (
+        expanded?.flatMap(({ node, crash }) => node ?? crash ?? []).map((node) => newMap(pairsOf(node), origin)) ?? [
+          origin,
+        ]
+      );
     });
     return newList(steps, list);
   }
@@ -83,10 +89,9 @@ export class StepExpander {
     if (!steps || (params && !this.budget.spend(params, scope.origin, steps.length))) return [];
     steps[0]?.starts.push(use.do.value);
     const [only, second] = steps.filter(({ node }) => node);
-    if (!second) only?.names.push(use.do.value);
-    // A variant may replace the statements that took the values.
-    const ignoresParams = this.variant !== null && !steps.some(({ sql }) => /\$\d/.test(sql));
-    applyModifiers(steps, ignoresParams ? modifiers.filter(({ value }) => value !== params) : modifiers, of, reader);
+    if (!second) (only ?? steps[0])?.names.push(use.do.value);
+    if (this.variant === null) this.defaultUses.add(step);
+    applyModifiers(steps, modifiers, { of, isRepeated: this.variant !== null && this.defaultUses.has(step) }, reader);
     return steps;
   }
 
@@ -100,7 +105,10 @@ export class StepExpander {
     if (scope.path.length > limits.scenarioDepthLevels) {
       return reader.report('too-deep', name.span, { limit: limits.scenarioDepthLevels });
     }
-    if (items.length === 0) return [{ node: null, actor: '', sql: '', names: [], starts: [] }];
+    if (items.length === 0) {
+      const actor = scope.actor ? parseSessionName(textOf(scope.actor)).actor : '';
+      return [{ node: null, actor, sql: '', names: [], starts: [] }];
+    }
     const parts: ExpandedStep[][] = [];
     for (const item of items) {
       if (!this.budget.spend(item, scope.origin)) return undefined;
