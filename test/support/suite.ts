@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { filesBeside } from '../../src/app/scenario-files.js';
+import { hasOnlyDefinitions } from '../../src/scenario/expand/definitions.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { declaredCases, type SuiteCase } from '../../src/suite/cases.js';
 
@@ -9,7 +10,9 @@ export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
   const files = readdirSync(folder).filter((file) => file.startsWith(prefix) && file.endsWith('.yaml'));
   return files.sort().flatMap((file) => {
     const path = fileURLToPath(new URL(file, folder));
-    const loaded = loadScenario(readFileSync(path, 'utf8'), filesBeside(path));
+    const source = readFileSync(path, 'utf8');
+    if (hasOnlyDefinitions(source)) return [];
+    const loaded = loadScenario(source, filesBeside(path));
     // What runs only on a server stops a run on the embedded one, so that nobody needs the warning here.
     const found = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
     const diagnostics = found.filter(({ code }) => code !== 'server-only');
