@@ -73,6 +73,8 @@ test.each([
   ['restart:', ['step restart', 'word crash']],
   ['occurrence', ['key occurrence', 'key occurrence']],
   ['earliest', ['value earliest']],
+  ['tickets', ['value tickets']],
+  ['billing', ['program billing', 'value billing']],
   ['linger.ms', ['setting linger.ms']],
   ['constructor', []],
 ])('%s shows all its meanings, aliases last', (word, meanings) => {

@@ -2,6 +2,8 @@ import { FAULT_KINDS } from '../../model/fault.js';
 import { ACTOR_STEPS, INVARIANTS, OUTCOMES, RESET_POLICIES, WORLD_STEPS } from '../../model/names.js';
 import { allOperations, operationsOf } from '../../programs/operations.js';
 import { programs } from '../../programs/registry.js';
+import { builtInSchemas } from '../../programs/schemas.js';
+import { oneWordStatements } from '../../scenario/grammar/step.js';
 import type { ExplainWording } from '../wording/en/explain.js';
 import { type GrammarKey, grammarKeys } from './grammar-keys.js';
 import { stepExamples } from './step-examples.js';
@@ -14,6 +16,8 @@ const sharesKeysWith: Readonly<Record<string, string | readonly string[]>> = {
   records: ['produce', 'events'],
   expect: 'end',
   accept: 'refuse',
+  'once-per-fact': 'copy-matches-source',
+  'counter-matches-events': 'copy-matches-source',
   seek: 'commit-offset',
 };
 
@@ -44,6 +48,11 @@ export function grammarTerms(wording: ExplainWording): Term[] {
       ...plainTerm('step', 'sql', [wording.keys['steps.sql'] ?? ''], ['steps.<actor>', 'define.<name>.sql']),
       right: stepExamples.sql ?? null,
     },
+    ...oneWordStatements.map((name) => plainTerm('value', name, [wording.oneWordSql], [`steps.<actor>: ${name}`])),
+    ...Object.entries(builtInSchemas).map(([name, { sql, tables }]) => ({
+      ...plainTerm('value', name, [wording.builtInSchema(tables.join(', '))], [`databases.<name>.schema: ${name}`]),
+      right: `schema: |\n  ${sql.replace(/\n+/g, '\n  ')}`,
+    })),
     plainTerm('value', 'later', [wording.later], lasting),
     ...Object.entries(wording.selectors).map(([name, text]) => plainTerm('word', name, [text])),
   ];

@@ -135,7 +135,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'A crash, a lock or another session can come between two statements. A single step cannot be interrupted that way, so it would hide these failures.',
   },
   'schema-file': {
-    means: 'A SQL file or a folder of migrations cannot be read from the project of the scenario.',
+    means: 'A file or folder named in "schema" or "include" cannot be read from the project of the scenario.',
     why: 'People share a scenario together with its project, so a file outside it would be missing. A path out of the project could also read any file on the machine.',
   },
   'not-simulated': {
@@ -189,7 +189,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'repeated-event-id': {
     means:
-      'Records that look like different events share an event id: "count" is used twice for one event, "each" sends a constant id, or two events have the same event_id.',
+      'Records that look like different events share an event id: "count" is used twice for one event, "each" sends a constant id, or two events have the same event_id. The "records" of a topic count too.',
     why: 'An inbox and the invariants take such records for duplicates of one event. For a deliberate duplicate, send the same event in two steps, without "count".',
   },
   'wall-clock': {

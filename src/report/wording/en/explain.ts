@@ -58,6 +58,8 @@ export const en = {
     last: `In an expression, the last row or record of a variable: \${batch.last.offset}.`,
     next: `In an expression, the offset after a record, which is the one to commit: \${batch.last.next}.`,
   },
+  oneWordSql: "An SQL statement of one word. In an actor's step it is read as SQL, not as a misspelt operation.",
+  builtInSchema: (tables: string) => `A built-in schema. Its tables: ${tables}. The example creates the same tables.`,
   later: 'With "later", the fault lasts until the steps end.',
   unknown: (term: string, nearest: readonly string[]) =>
     `unknown term "${term}"; ${nearest.length > 0 ? `did you mean ${nearest.join(', ')}?` : '"inbox-sim explain" lists all terms.'}`,
