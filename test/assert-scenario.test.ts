@@ -49,3 +49,12 @@ test('an inconclusive run fails too', async () => {
 test('a scenario that cannot be played gives a ScenarioError', async () => {
   await expect(assertScenario('./missing.yaml')).rejects.toBeInstanceOf(ScenarioError);
 });
+
+test("PostgreSQL's message comes first if a step gets another SQLSTATE than it expects", async () => {
+  const lines = await failureOf(
+    '  - { A: SELECT 1/0, expect: { error: "22012" } }\n  - { A: SELECT * FROM tt, expect: { error: "23505" } }',
+  );
+  expect(lines[0]).toContain('relation "tt" does not exist');
+  expect(lines.join('\n')).toContain('expected 23505');
+  expect(lines.join('\n')).not.toContain('division by zero');
+});

@@ -22,7 +22,20 @@ export function errorNotes(
 }
 
 function failedOperations(step: Step, operations: readonly OperationDone[]): readonly OperationDone[] {
-  if (step.action !== 'run') return unexpectedErrors(step, operations);
+  const mismatched = errorsWithOtherCode(step, operations);
+  if (step.action !== 'run') return [...unexpectedErrors(step, operations), ...mismatched];
   // Programs handle their errors. Class 42 is the exception: the program's SQL does not fit the schema.
-  return operations.filter(({ fault, error }) => fault === null && error?.code.startsWith('42'));
+  return operations.filter(
+    (each) => mismatched.includes(each) || (each.fault === null && each.error?.code.startsWith('42')),
+  );
+}
+
+/** The errors that differ from `expect.error`. For a `run` step, only the program's first error counts. */
+function errorsWithOtherCode({ action, expect }: Step, operations: readonly OperationDone[]): OperationDone[] {
+  const codes = expect?.error?.value;
+  if (!codes) return [];
+  const compared = action === 'run' ? operations.filter(({ error }) => error !== null).slice(0, 1) : operations;
+  return compared.filter(
+    ({ fault, error }, index) => error && fault === null && error.code !== codes[codes.length === 1 ? 0 : index],
+  );
 }
