@@ -83,6 +83,22 @@ describe('a gap', () => {
     expect(await logOf(waiting(steps))).toBe(log);
   });
 
+  test('is in the report while the relay waits, and not when it skips the gap', async () => {
+    const skip = ['advance: 3s', 'run: { process: relay, until: produce }', 'run: relay', 'A: ROLLBACK'];
+    const steps = [insert('B', 'e0'), ...gap, 'run: relay', ...skip];
+    const { out } = await command('run', scenario('strategy: id-cursor, gap-timeout: 3s', steps));
+    const wait = 'relay waits for the missing seq 2 until gap-timeout expires';
+    expect(out.match(/poll: e\d|produce e\d|relay waits for the.*/g)).toEqual([
+      'poll: e0',
+      'produce e0',
+      wait,
+      'poll: e2',
+      wait,
+      'poll: e2',
+      'produce e2',
+    ]);
+  });
+
   test('keeps its deadline when it partly fills, and the next gap gets its own', () => {
     const memory: GapMemory = {};
     const poll = (now: number, cursor: number, found: readonly number[]) => {

@@ -5,6 +5,7 @@ import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { stopText } from '../errors/failures.js';
 import { differenceLines } from '../findings/difference.js';
+import { awaitedGap } from '../run-facts/awaited-gap.js';
 import { backgroundEventText } from '../run-facts/background-events.js';
 import {
   checkpointStatus,
@@ -122,6 +123,8 @@ class EventWriter {
     this.#addLines(returnedRowLines(operation, format));
     if (this.#appended?.event === operation.subject) this.#addLines(payloadLines(this.#appended, world, format));
     this.#appended = null;
+    const gap = awaitedGap(operation, this.step);
+    if (gap !== null) this.#addLines(format.item(format.words.awaitsGap(actor, gap)).map(format.paint.warning));
   }
 
   #addOutcome(concluded: RecordConcluded): void {

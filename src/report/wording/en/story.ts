@@ -80,6 +80,7 @@ export const story = {
   ledgerColumns: ['effect', 'event', 'done by'],
   initialKafka: 'Kafka at the start',
   rebalancing: (group: string) => `group ${group} is still rebalancing`,
+  awaitsGap: (relay: string, seq: string) => `${relay} waits for the missing seq ${seq} until gap-timeout expires`,
   awaitsReplication: (record: string) => `${record} is not replicated yet`,
   groupAt: (group: string, offset: number | null) =>
     `group ${group} ${offset === null ? 'has no offset' : `at offset ${offset}`}`,

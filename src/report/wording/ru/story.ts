@@ -79,6 +79,7 @@ export const story = {
   ledgerColumns: ['эффект', 'событие', 'кто'],
   initialKafka: 'Kafka до первого шага',
   rebalancing: (group) => `в группе ${group} ещё идёт ребаланс`,
+  awaitsGap: (relay, seq) => `${relay} ждёт недостающий seq ${seq}, пока не истечёт gap-timeout`,
   awaitsReplication: (record) => `запись с ${record} ещё не дошла до реплики`,
   groupAt: (group, offset) => `группа ${group} ${offset === null ? 'без offset' : `на offset ${offset}`}`,
   lags: (replica, commits) => `${replica} отстаёт на ${pluralize(commits, 'коммит', 'коммита', 'коммитов')}`,
