@@ -36,3 +36,19 @@ test.each([
       : loaded.diagnostics;
   expect(found.map(({ args }) => args)).toEqual(expected);
 });
+
+test.each([
+  ['{event: e1, count: 2}', batch, [{ id: 'e1-1', why: 'count', line: 3 }]],
+  ['{event: e1, count: 2}, {event: e1, count: 3}', 'P: BEGIN', [{ id: 'e1-1', why: 'count', line: 3 }]],
+  ['e1', 'P: {produce: e2}', [{ id: 'e1', why: 'events', line: 3 }]],
+  ['e1, e2', 'P: BEGIN', [{ id: 'e1', why: 'events', line: 3 }]],
+  ['e1, e1', 'P: {produce: copy}', []],
+])('the initial records %s and %s warn of %j, once for all branches', (records, step, expected) => {
+  const text = setup.replace('partitions: 2', `partitions: 2, records: [${records}]`);
+  const loaded = loadScenario(`${text}  - {${step}}\nbranches: {a: {steps: [say: a]}, b: {steps: [say: b]}}`);
+  const found =
+    loaded.kind === 'scenario'
+      ? loaded.warnings.filter(({ code }) => code === 'repeated-event-id')
+      : loaded.diagnostics;
+  expect(found.map(({ args }) => args)).toEqual(expected);
+});

@@ -1,43 +1,84 @@
+import type { Span } from '../../model/diagnostic.js';
 import { eventIdOf } from '../../model/record.js';
+import type { ReadScenario } from '../grammar/scenario.js';
 import { constantPayload, isJson, type Payload } from '../grammar/values.js';
+import type { TopicSpec } from '../setup.js';
 import type { Reader } from '../yaml/reader.js';
 import type { StepPair } from './step-warnings.js';
 
+/** A step or an initial record with a constant event id. */
+interface Send {
+  readonly id: string;
+  /** One id in two topics is no repeat: retry topics work that way. */
+  readonly idInTopic: string;
+  /** The name of the declared event; null for an inline record. */
+  readonly event: string | null;
+  /** The key and the payload. */
+  readonly content: string;
+  readonly count: number;
+  readonly span: Span;
+  readonly line: number;
+  readonly hasEach?: boolean;
+  readonly mayFail?: boolean;
+}
+
 /** Warns of an `each` or a `count` that repeats event ids in one branch. A plain second send is a deliberate duplicate. */
-export function warnOfRepeatedIds(steps: readonly StepPair[], reader: Reader): void {
+export function warnOfRepeatedIds(sends: readonly Send[], reader: Reader): void {
   const countedAt = new Map<string, number>();
-  for (const { step, span, id, idInTopic } of sendsOf(steps)) {
-    if (step.each !== null) reader.report('repeated-event-id', span, { id, why: 'each', line: step.line });
-    if (step.count === 1) continue;
-    const line = countedAt.get(idInTopic);
-    if (line !== undefined) reader.report('repeated-event-id', span, { id: `${id}-1`, why: 'count', line });
+  for (const { span, line, id, idInTopic, count, hasEach, mayFail } of sends) {
+    if (hasEach) reader.report('repeated-event-id', span, { id, why: 'each', line });
+    if (count === 1) continue;
+    const first = countedAt.get(idInTopic);
+    if (first !== undefined) reader.report('repeated-event-id', span, { id: `${id}-1`, why: 'count', line: first });
     // Sending a batch again after it has failed is a retry.
-    else if (step.faults.length === 0 && !step.expect?.error) countedAt.set(idInTopic, step.line);
+    else if (!mayFail) countedAt.set(idInTopic, line);
   }
 }
 
 /** Warns if one branch sends two declared events that differ in key or payload, but not in their id. */
-export function warnOfSharedIds(steps: readonly StepPair[], reader: Reader): void {
-  const firstSends = new Map<string, { event: string; content: string; line: number }>();
-  for (const { step, span, id, idInTopic } of sendsOf(steps)) {
-    const { event, key, value } = step.record;
-    if (event === null || step.count > 1) continue;
-    const content = JSON.stringify([key, constantPayload(value)]);
+export function warnOfSharedIds(sends: readonly Send[], reader: Reader): void {
+  const firstSends = new Map<string, Send>();
+  for (const send of sends) {
+    const { span, id, idInTopic, event, content, count } = send;
+    if (event === null || count > 1) continue;
     const first = firstSends.get(idInTopic);
-    if (!first) firstSends.set(idInTopic, { event, content, line: step.line });
+    if (!first) firstSends.set(idInTopic, send);
     else if (first.event !== event && first.content !== content)
       reader.report('repeated-event-id', span, { id, why: 'events', line: first.line });
   }
 }
 
-/** The steps that send a constant event id. One id in two topics is no repeat: retry topics work that way. */
-function sendsOf(steps: readonly StepPair[]) {
+export function initialSends(topics: readonly TopicSpec[], read: ReadScenario, reader: Reader): Send[] {
+  return topics.flatMap(({ name, records = [] }) => {
+    const written = read.topics?.find((topic) => topic.name.value === name)?.value.records;
+    return records.flatMap(({ event, key, value, count }, index) => {
+      const id = eventIdOf(value);
+      const span = written?.[index]?.span;
+      if (id === null || !span) return [];
+      const content = JSON.stringify([key, value]);
+      return { id, idInTopic: `${name} ${id}`, event, content, count, span, line: reader.lineAt(span.start) };
+    });
+  });
+}
+
+export function sendsOf(steps: readonly StepPair[]): Send[] {
   return steps.flatMap(({ read, step }) => {
     if (step.action !== 'produce' && step.action !== 'enqueue') return [];
-    const id = constantId(step.record.value);
-    return id === null
-      ? []
-      : [{ step, span: read.action?.span ?? read.span, id, idInTopic: `${step.record.topic} ${id}` }];
+    const { topic, event, key, value } = step.record;
+    const id = constantId(value);
+    if (id === null) return [];
+    const constantKey = constantPayload(key);
+    return {
+      id,
+      idInTopic: `${topic} ${id}`,
+      event,
+      content: JSON.stringify([constantKey === undefined ? key : constantKey, constantPayload(value)]),
+      count: step.count,
+      span: read.action?.span ?? read.span,
+      line: step.line,
+      hasEach: step.each !== null,
+      mayFail: step.faults.length > 0 || Boolean(step.expect?.error),
+    };
   });
 }
 

@@ -7,7 +7,7 @@ import type { BranchSpec, Scenario, Step } from '../scenario.js';
 import { branchInVariant } from '../variants.js';
 import type { ReadText } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
-import { warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
+import { initialSends, sendsOf, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
 
 /** Warns of things that are legal but probably mistakes. The scenario must have no errors. */
@@ -17,8 +17,12 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
     ...variants.flatMap((variant) => branchSteps(scenario, variant.read, variant.name.value)),
   ];
   for (const steps of branches) addStepWarnings(steps, scenario.processes, reader);
-  for (const steps of branches) warnOfRepeatedIds(steps, reader);
-  for (const steps of branches) warnOfSharedIds(steps, reader);
+  const initial = initialSends(scenario.topics, read, reader);
+  for (const steps of branches) {
+    const sends = [...initial, ...sendsOf(steps)];
+    warnOfRepeatedIds(sends, reader);
+    warnOfSharedIds(sends, reader);
+  }
   const all = branches.flat();
   warnOfUnused(all, scenario, read, reader);
   warnOfLabels(all, reader);
