@@ -109,6 +109,48 @@ test.each<[string, string, string[], string[]]>([
   expect(await verdictTexts(server, shop(invariant, steps))).toEqual(expected);
 });
 
+test.each([
+  ['is behind', [], waits('replica copy is behind its primary')],
+  ['has caught up', ['replay: copy'], ['holds']],
+])('judges a copy in a replica that %s', async (_, steps, expected) => {
+  const text = shop(copy.replace('app.', 'copy.'), [write('(1, 2)'), ...steps]);
+  const withReplica = text.replace('topics:', '  copy: { replica-of: shop, lag: manual }\ntopics:');
+  expect(await verdictTexts(server, withReplica)).toEqual(expected);
+});
+
+const lacksTicket = ['violated', 'ticket_id=k is in db.tickets, but has no row in app.tickets.'];
+
+test.each([
+  ['has yet to poll', 0, '', 'advance: 1s', waits('e1 waits in db.outbox to be published')],
+  ['has sent the event', 0, '', 'run: relay', lacksTicket],
+  ['skips the event even in the drain', 1, 'drained, ', 'run: relay', lacksTicket],
+])('judges a copy whose cursor relay %s', async (_, cursor, drained, step, expected) => {
+  const text = `id: own
+databases: { db: { schema: tickets }, app: { schema: tickets } }
+topics: { t: { partitions: 1 } }
+processes: { relay: { program: relay, database: db, topic: t, strategy: id-cursor, start-after-seq: ${cursor} } }
+actors: { W: { database: db } }
+invariants: [${drained}copy-matches-source: { copy: app.tickets, source: db.tickets, key: ticket_id }]
+steps:
+  - W: INSERT INTO tickets VALUES ('k', 'new')
+  - W: INSERT INTO outbox(event_id, ticket_id, payload) VALUES ('e1', 'k', '{}')
+  - ${step}`;
+  expect((await verdictTexts(server, text)).slice(-2)).toEqual(expected);
+});
+
+test.each([
+  ['adds only the unread record', [set(10.1), commit(2)], ['holds']],
+  ['adds the old record again', [set(15.1), commit(2)], miscounted(15.1)],
+  ['ignores a duplicate of the old record', [send('old', 'id: 1, n: 5'), set(10.1), commit(3)], ['holds']],
+  ['is behind', [set(10)], waits('group main has yet to process orders-0@1 and commit its offset')],
+])('judges a counter that starts at a committed offset and %s', async (_, steps, expected) => {
+  const records = '{ value: { event_id: old, id: 1, n: 5 } }, { value: { event_id: e1, id: 1, n: 0.1 } }';
+  const text = shop(counter(), steps)
+    .replace('partitions: 1', `partitions: 1, records: [${records}]`)
+    .replace('reset: earliest', 'reset: earliest, committed: { 0: 1 }');
+  expect(await verdictTexts(server, text)).toEqual(expected);
+});
+
 test('values are compared exactly, whatever their spelling', () => {
   expect(fieldsOf('{"id":9007199254740993}')('id')).toBe('9007199254740993');
   expect(isSameValue('2026-10-03 09:00:00+00', '2026-10-03T12:00:00.000+03:00')).toBe(true);
