@@ -189,7 +189,7 @@ const cases: Case[] = [
     'fault-not-in-step',
     'commit: lost-reply',
     'comit: lost-reply',
-    '16:13 error fault-not-in-step: this step never sends "comit"; its operations are begin, tryInbox, saveHistory, commit, rollback, fetch, commit-offset, join',
+    '16:13 error fault-not-in-step: this step never sends "comit"; its operations are begin, tryInbox, saveHistory, commit, rollback, sql, fetch, commit-offset, join',
   ],
   [
     'impossible-fault',

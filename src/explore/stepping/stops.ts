@@ -25,12 +25,11 @@ export function stopsOf(trace: readonly TraceEvent[]): Stop[] {
     if (began.kind !== 'step-began' || began.line === null) continue;
     const { actor, action, step } = began;
     const end = trace.findIndex((event, at) => at > index && event.kind === 'step-ended');
-    const sent = trace.slice(index, end < 0 ? trace.length : end).flatMap((event, offset) => {
-      // A scenario cannot refer to a program's unnamed `sql` operations.
-      return isSentBy(event, actor) && !(action === 'run' && event.name === 'sql')
-        ? [{ name: event.name, unit: event.unit, at: index + offset }]
-        : [];
-    });
+    const sent = trace
+      .slice(index, end < 0 ? trace.length : end)
+      .flatMap((event, offset) =>
+        isSentBy(event, actor) ? [{ name: event.name, unit: event.unit, at: index + offset }] : [],
+      );
     const names = sent.map(({ name }) => name);
     const resumesUnit = trace.slice(0, index).some((event) => isSentBy(event, actor) && event.unit === sent[0]?.unit);
     const addStop = (number: number, at: number) => {

@@ -71,6 +71,7 @@ export const historyVariants: readonly HistoryVariant[] = [
     },
     design: { ...correctDesign, repository: checkThenInsertRepository },
     claims: [],
+    sends: { sql: 1 },
   },
   {
     name: 'offset-first',
