@@ -610,7 +610,7 @@ test('a frame shows the line with a caret under the place, tabs and control char
  11 |   p: {program: "a\\tb",  x: 1, group: g, database: history}
     |                ^^^^^^
 
-x.yaml:11:24 error unknown-key: unknown key "\\u{7}x"; available: program, variant, database, group, partitions, subscribe, discover-partitions, consumer, topic, producer, on-unknown, strategy, batch, interval, mark, event-id, write, remembers
+x.yaml:11:24 error unknown-key: unknown key "\\u{7}x"; available: program, variant, database, group, partitions, subscribe, discover-partitions, consumer, topic, producer, on-unknown, strategy, batch, interval, mark, event-id, publishes, mark-after, gap-timeout, start-after-seq, start-after-time, write, remembers
  11 |   p: {program: "a\\tb",  x: 1, group: g, database: history}
     |                        ^^
 
