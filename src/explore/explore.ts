@@ -12,6 +12,7 @@ import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import { type Counterexample, shrink } from './counterexample/counterexample.js';
 import { ScheduleRecorder } from './counterexample/schedule-recorder.js';
 import { shortestPaths } from './counterexample/shortest-paths.js';
+import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
 import {
   branchOf,
   finishAndJudge,
@@ -80,6 +81,7 @@ export interface Exploration {
   readonly refused: ReadonlyMap<EngineRefusal['reason'], number>;
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
   readonly endless: number;
+  readonly actors: readonly ExploredActor[];
   /** The scenario's steps that a free run cannot take. */
   readonly omittedSteps: readonly Step[];
   /** The expected result: `breaks` if a variant is wrong on purpose. Null if there are no processes. */
@@ -111,7 +113,13 @@ export async function explore(
     : null;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
   const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];
-  const { byOperation: cells, byCallSite: callSites } = cellsOf(root, programs, faultFreeViolations, states);
+  const { byOperation: cells, byCallSite: callSites } = cellsOf(
+    root,
+    programs,
+    faultFreeViolations,
+    states,
+    actorCallSites(setup),
+  );
   return {
     base,
     branch: branchOf(base),
@@ -130,6 +138,7 @@ export async function explore(
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
     refused: space.refused,
     endless: space.endless,
+    actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,
     expected: setup.scenario.processes.length === 0 ? null : runsWrongVariant(setup) ? 'breaks' : 'holds',
     notGuaranteed: notGuaranteedBy(setup),

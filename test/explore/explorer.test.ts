@@ -7,6 +7,7 @@ import { Explorer } from '../../src/explore/search/explorer.js';
 import { endsOf } from '../../src/explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
+import { consumer, outbox, steps } from '../support/actor-services.js';
 import { scenarioOf, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
@@ -205,4 +206,16 @@ describe('an exploration', () => {
     },
     300_000,
   );
+
+  it.each([
+    ['an inbox consumer', consumer(steps.inbox), FAULT_KINDS, 1],
+    ['a consumer without an inbox', consumer([steps.fetch, steps.save, steps.commitOffset], 2), ['lost-reply'], 2],
+    ['a writer and a relay', outbox([steps.write, steps.poll, steps.mark, steps.send]), ['crash-after', 'delay'], 1],
+  ] as const)('comes to the same as playing every schedule of actors: %s', async (_, world, faults, maxFaults) => {
+    const bound = { faults, maxFaults, crashes: maxFaults };
+    const naive = await explored(world, bound, naively(new CachingServer(server)));
+    const quick = await explored(world, bound, new CachingServer(server));
+    expect([quick.ends, quick.endless]).toEqual([naive.ends, 0]);
+    expect(quick.states).toBeLessThan(naive.states);
+  });
 });

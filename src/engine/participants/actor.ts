@@ -14,7 +14,7 @@ import { type ClientResult, sendWithFault } from '../operations/send-with-fault.
 import { type ActorRequest, runActorStep } from '../steps/actor-steps.js';
 import { originOf, type StepOrigin, skipStep } from '../steps/skip-step.js';
 import type { ActorLife } from './actor-life.js';
-import { ActorMemory, evaluateRecords, type MemoryValue, NoValue, type Scope } from './memory.js';
+import { ActorMemory, evaluateQueued, evaluateRecords, type MemoryValue, NoValue, type Scope } from './memory.js';
 import { type Life, type LifeState, Participant, type ParticipantWorld } from './participant.js';
 
 interface StepInProgress {
@@ -22,6 +22,7 @@ interface StepInProgress {
   readonly origin: StepOrigin;
   readonly plan: FaultPlan;
   readonly life: ActorLife;
+  readonly onFaultError: (() => void) | undefined;
   /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
   items: ItemAccess | undefined;
   /** Whether a request of the current iteration has failed without a fault, at once or after a lock wait. */
@@ -72,14 +73,40 @@ export class Actor extends Participant<ActorLife> {
     return action.action === 'sql' && this.waitsIn(action.session) ? 'waiting' : 'ready';
   }
 
+  /** How many requests the step would send now. It counts as one if a value is missing. */
+  countRequests(step: Step & ActorAction): number {
+    if (!this.life) return 1;
+    const { memory, lastFetched } = this.life;
+    try {
+      const items = step.each === null ? [null] : memory.itemsOf(step.each);
+      if (step.action === 'ack')
+        return items.flatMap((item) => evaluateQueued(step.name, step.each, { memory, item, lastFetched })).length;
+      if (step.action === 'commit-offset') return items.length * step.offsets.length;
+      return items.length * (step.action === 'produce' ? step.count : 1);
+    } catch (error) {
+      if (error instanceof NoValue) return 1;
+      throw error;
+    }
+  }
+
   /**
    * Returns early if the actor dies or a statement has to wait. A waiting step continues when the reply arrives.
+   * `onFaultError` is called when a fault makes a request return an error.
    * @throws NoValue if an expression has no value.
    */
-  async runStep(step: Step & ActorAction, plan: FaultPlan): Promise<void> {
+  async runStep(step: Step & ActorAction, plan: FaultPlan, onFaultError?: () => void): Promise<void> {
     const life = this.requireLife();
     const origin = originOf(this.world.recorder, step);
-    const progress: StepInProgress = { step, origin, plan, life, items: undefined, failed: false, hasStored: false };
+    const progress: StepInProgress = {
+      step,
+      origin,
+      plan,
+      life,
+      onFaultError,
+      items: undefined,
+      failed: false,
+      hasStored: false,
+    };
     await this.#sendAll(progress, this.#requestsOf(progress));
   }
 
@@ -107,6 +134,7 @@ export class Actor extends Participant<ActorLife> {
       const receive = (result: ClientResult) => {
         // An error is expected if a fault hit the request.
         if (result.kind === 'error' && plan.unfired().length === unfiredBefore) progress.failed = true;
+        else if (result.kind === 'error') progress.onFaultError?.();
         this.#handleResult(progress, request, result);
       };
       const sender = this.createSender(life, { unit: 0, items: progress.items });

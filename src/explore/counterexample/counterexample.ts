@@ -1,4 +1,5 @@
 import { assert, present } from '../../base/assert.js';
+import { operationsOf, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
 import { StepRefused } from '../../engine/player.js';
 import { type Run, runBranch } from '../../engine/run.js';
 import type { EvidenceCode } from '../../invariants/registry.js';
@@ -103,11 +104,12 @@ function* shrinkCandidates(
   scenario: Scenario,
   mayDropScript: boolean,
 ): Generator<Schedule> {
+  const belongsToActor = (step: ScheduledStep) =>
+    'step' in step || ('restart' in step && scenario.actors.some(({ name }) => name === step.restart));
   for (let count = steps.length - 1; count > 0; count--) {
     for (let from = 0; from + count <= steps.length; from++) {
       const removed = steps.slice(from, from + count);
-      if (mayDropScript || removed.every((step) => !('step' in step)))
-        yield { steps: steps.toSpliced(from, count), without };
+      if (mayDropScript || !removed.some(belongsToActor)) yield { steps: steps.toSpliced(from, count), without };
     }
   }
   for (const [index, step] of steps.entries()) {
@@ -179,14 +181,24 @@ export async function toScenario(
   const steps = schedule.steps.map((step, index) => {
     const outcome = 'run' in step ? outcomeOf(first.run, index + 1) : null;
     const errors = 'step' in step || 'yaml' in step ? errorsOf(first.run, index + 1) : null;
-    return { ...step, ...(outcome ? { outcome } : {}), ...(errors ? { errors } : {}) };
+    // A step that expects its error would apply `concludes`, which this run did not.
+    const interrupted = errors && !errors.includes('-') && first.run.branch.steps[index]?.concludes;
+    return {
+      ...step,
+      ...(outcome ? { outcome } : {}),
+      ...(errors ? { errors } : {}),
+      ...(interrupted ? { interrupted: true } : {}),
+    };
   });
-  const violated = first.run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+  // If only some items of `each` fail, `concludes` stays and now applies to all of them.
+  const failsInPart = steps.some(({ errors }) => errors?.includes('-'));
+  const { run } = failsInPart ? await playAgain(scheduleToYaml(base, { steps, without }, {}), server) : first;
+  const violated = run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
   const end = { ...finalStateOf(first.run.world), violates: violated };
-  const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, first.scenario, first.run));
+  const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, first.scenario, run));
   const second = await playAgain(text, server);
   if (second.run.verdict !== 'as-announced') return null;
-  const faults = steps.reduce((sum, step) => sum + ('run' in step ? (step.faults?.length ?? 0) : 0), 0);
+  const faults = steps.reduce((sum, step) => sum + countFaults(step), 0);
   return { schedule: { steps, without }, violated, faults, text, ...second };
 }
 
@@ -199,13 +211,27 @@ function outcomeOf({ trace }: Run, step: number): Outcome | null {
 }
 
 /** The errors of a step, one per operation and `-` for none. Null if the step had no unexpected error. */
-function errorsOf({ trace }: Run, step: number): readonly string[] | null {
-  let number = 0;
-  for (const event of trace) {
-    if (event.kind === 'step-began') number = event.step;
-    if (event.kind === 'expectation' && number === step && event.subject === 'error' && !event.met) return event.found;
+function errorsOf({ trace, branch }: Run, number: number): readonly string[] | null {
+  const step = branch.steps[number - 1];
+  if (!step || !('actor' in step)) return null;
+  const events = trace.slice(trace.findIndex((event) => event.kind === 'step-began' && event.step === number));
+  // After a lock wait, `each` sends its statement during later steps.
+  const sentIds = new Set<number>();
+  for (const event of events.slice(1)) {
+    if (step.action !== 'sql') break;
+    const later = event.kind === 'step-began' ? branch.steps[event.step - 1] : undefined;
+    if (later?.action === 'sql' && later.actor === step.actor && later.statement.source === step.statement.source)
+      break;
+    if (event.kind === 'operation' && !event.arrived && event.subject === step.statement.source) sentIds.add(event.id);
   }
-  return null;
+  const operations = operationsOf(step, events, sentIds);
+  return unexpectedErrors(step, operations).length === 0 ? null : operations.map(({ error }) => error?.code ?? '-');
+}
+
+/** An actor's step has one injected fault. A second one only stops the step; see `StepFault`. */
+function countFaults(step: ScheduledStep): number {
+  const count = 'faults' in step ? (step.faults?.length ?? 0) : 0;
+  return step.interrupted ? Math.min(count, 1) : count;
 }
 
 /** Tables, offsets, logs and effects, in the form of a scenario's final expectations. */

@@ -4,7 +4,7 @@ import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { FreeRun } from '../free-run/free-run.js';
-import { faultOf, type Move } from '../free-run/move.js';
+import { faultOf, isDelay, type Move } from '../free-run/move.js';
 
 /** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
 interface Turn {
@@ -25,8 +25,9 @@ interface Turn {
 }
 
 interface DelayedOperation {
-  readonly turn: Turn;
-  readonly fault: ScheduledFault;
+  /** The faults of its step, and its place among them. */
+  readonly faults: ScheduledFault[];
+  readonly index: number;
   readonly kind: 'delay' | 'late-reply';
 }
 
@@ -55,7 +56,11 @@ export class ScheduleRecorder {
     } else if (operation) this.#addOperation(actor, operation, move.fault);
     const { firstPartition } = move;
     if (firstPartition !== undefined) Object.assign(present(this.#steps.at(-1), 'step'), { firstPartition });
-    await run.take(move);
+    const { stepFaults: faults } = await run.take(move);
+    if (move.site) {
+      Object.assign(present(this.#steps.at(-1), 'step'), { faults }, isDelay(move.fault) ? {} : { interrupted: true });
+      if (isDelay(move.fault)) this.#inFlight.set(actor, { faults, index: 0, kind: move.fault });
+    }
     for (const step of this.#steps) {
       if (!('operations' in step) || step.next !== undefined) continue;
       step.next = this.#nextOf(step);
@@ -79,8 +84,8 @@ export class ScheduleRecorder {
   #add(step: ScheduledStep | Turn): void {
     if (this.#arrived.length > 0) {
       const label = `arrives-${this.#steps.length + 1}`;
-      for (const { turn, fault, kind } of this.#arrived) {
-        turn.faults[turn.faults.indexOf(fault)] = { ...fault, fault: { kind, until: { at: 'step', label } } };
+      for (const { faults, index, kind } of this.#arrived) {
+        faults[index] = { ...present(faults[index], 'fault'), fault: { kind, until: { at: 'step', label } } };
       }
       this.#arrived = [];
       Object.assign(step, { label });
@@ -116,7 +121,7 @@ export class ScheduleRecorder {
     const occurrence = turn.operations.filter((name) => name === operation).length;
     const fault = { operation, occurrence, fault: faultOf(kind, operation) };
     turn.faults.push(fault);
-    if (kind === 'delay' || kind === 'late-reply') this.#inFlight.set(process, { turn, fault, kind });
+    if (isDelay(kind)) this.#inFlight.set(process, { faults: turn.faults, index: turn.faults.length - 1, kind });
   }
 
   #nextOf({ process, unit }: Turn): Operation | null | undefined {

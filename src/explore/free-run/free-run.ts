@@ -9,14 +9,15 @@ import { StepExecutor } from '../../engine/steps/step-executor.js';
 import type { World } from '../../engine/world/world.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
 import type { FaultKind } from '../../model/fault.js';
-import { ACTOR_STEPS, type Operation } from '../../model/names.js';
+import type { Operation } from '../../model/names.js';
 import { recordName } from '../../model/record.js';
 import { sessionName } from '../../model/session-name.js';
 import { rowCountOf } from '../../model/sql.js';
 import type { Request } from '../../programs/ports.js';
-import type { Step } from '../../scenario/scenario.js';
-import type { ActorAction } from '../../scenario/steps/registry.js';
+import type { ScheduledFault } from '../../scenario/generate/schedule.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import { ActorLoop } from './actor-loop.js';
+import type { ActorPlan } from './actor-plan.js';
 import { faultOf, type Move } from './move.js';
 import { initialLoopState, type ProcessLoop } from './process-loop.js';
 import { RepliesSeen } from './replies-seen.js';
@@ -29,7 +30,7 @@ import {
   readsChanges,
   type SharedState,
 } from './run-state.js';
-import type { Script, ScriptedStep } from './script.js';
+import type { Script } from './script.js';
 
 /** The step refers to something that does not exist yet, such as a value that another actor's step provides. */
 export class StepNotReady extends Error {
@@ -40,6 +41,8 @@ export interface MoveResult {
   readonly events: readonly TraceEvent[];
   /** Whether idle processes should look for work again. */
   readonly wakesIdle: boolean;
+  /** The faults that fired in an actor's step. The list may grow after a lock wait. */
+  readonly stepFaults: ScheduledFault[];
 }
 
 export interface ProcessStatus {
@@ -56,7 +59,7 @@ export interface ProcessStatus {
 export class FreeRun {
   readonly #executor: StepExecutor;
   readonly #loops = new Map<string, ProcessLoop>();
-  readonly #scripts = new Map<string, readonly ScriptedStep[]>();
+  readonly #actors = new Map<string, ActorLoop>();
   readonly #replies = new RepliesSeen();
   /** The last unit of work in which each participant read or wrote rows. */
   readonly #lastUnitWithRows = new Map<string, number>();
@@ -64,10 +67,14 @@ export class FreeRun {
   constructor(
     readonly world: World,
     expectations: ExpectationChecker,
-    { steps, requests }: Script,
+    { requests }: Script,
+    plans: ReadonlyMap<string, ActorPlan>,
   ) {
     this.#executor = new StepExecutor(world, expectations);
-    for (const [actor, script] of steps) this.#scripts.set(actor, script);
+    for (const [name, plan] of plans) {
+      const actor = world.participant(name);
+      if (actor instanceof Actor) this.#actors.set(name, new ActorLoop(actor, plan, this.#executor, this.#replies));
+    }
     for (const process of world.processes.values()) {
       this.#loops.set(process.name, {
         ...initialLoopState,
@@ -85,7 +92,7 @@ export class FreeRun {
 
   /** Actors first, then processes, in a fixed order. */
   get participants(): readonly ParticipantSessions[] {
-    return [...this.#scripts.keys(), ...this.#loops.keys()].map((name) => {
+    return [...this.#actors.keys(), ...this.#loops.keys()].map((name) => {
       const participant = this.world.participant(name);
       const sessions = participant instanceof Actor ? [...participant.databases.keys()] : [''];
       return { name, sessions: sessions.map((session) => sessionName(name, session)) };
@@ -107,34 +114,38 @@ export class FreeRun {
 
   localStateOf(name: string): LocalState {
     const { world: state } = this.world.recorder.monitor;
-    const loop = this.#loops.get(name);
-    const script = this.#scripts.get(name) ?? [];
-    const progress = loop ? this.#fingerprintOf(loop) : [script.length, this.#replies.fingerprint(name, 0)];
-    const next = loop ? nextActionOf(loop.process) : this.#canStep(name, script[0]) ? 'step' : null;
-    const step = next === 'step' ? script[0]?.step : undefined;
+    const actor = this.#actors.get(name);
     const isGroupMember = state.processes.get(name)?.partitions === null;
-    const participant = this.world.participant(name);
+    const { isIdle } = actor ?? this.#loopOf(name);
+    const { waiting } = this.world.participant(name);
+    const changedBy = isGroupMember ? 'anything' : isIdle ? 'wake-up' : waiting ? 'unblocking' : 'nothing';
+    if (actor) {
+      const mayStartElsewhere = !this.#replies.hasPolled(name) && mayStartAtOtherOffset(state, name);
+      const fingerprint = [actor.fingerprint, state.fingerprintOf(name), mayStartElsewhere];
+      return { fingerprint, ...actor.nextMove, occurrence: 1, changedBy };
+    }
+    const loop = this.#loopOf(name);
+    const next = nextActionOf(loop.process);
     return {
-      fingerprint: [
-        progress,
-        state.fingerprintOf(name),
-        !loop && !this.#replies.hasPolled(name) && mayStartAtOtherOffset(state, name),
-      ],
+      fingerprint: [this.#fingerprintOf(loop), state.fingerprintOf(name)],
       next,
-      occurrence: loop ? this.#replies.count(name, loop.process.unit, next) + 1 : 1,
-      fetchPositions: next === 'fetch' || step?.action === 'fetch' ? positionsOf(state, name) : null,
-      fetchesAnyPartition: step?.action !== 'fetch' || step.partition === null,
-      changedBy: isGroupMember ? 'anything' : loop?.isIdle ? 'wake-up' : participant.waiting ? 'unblocking' : 'nothing',
+      occurrence: this.#replies.count(name, loop.process.unit, next) + 1,
+      fetchPositions: next === 'fetch' ? positionsOf(state, name) : null,
+      fetchesAnyPartition: true,
+      changedBy,
     };
   }
 
   /** @throws StepNotReady if the step cannot be taken yet. The caller must then discard this run. */
-  async take({ actor, action, fault, firstPartition }: Move): Promise<MoveResult> {
+  async take(move: Move): Promise<MoveResult> {
+    const { actor, action, fault, firstPartition } = move;
     const { world } = this;
     const from = world.recorder.events.length;
     if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
-    if (action === 'step') await this.#step(actor, firstPartition ?? null);
+    let stepFaults: ScheduledFault[] = [];
+    if (action === 'step') stepFaults = await this.#step(move);
     else if (action === 'arrival') await world.inFlight.deliverNextFrom(actor);
+    else if (action === 'restart' && this.#actors.has(actor)) await this.#actors.get(actor)?.restart();
     else if (action === 'restart') {
       const loop = this.#loopOf(actor);
       loop.process.start();
@@ -151,7 +162,11 @@ export class FreeRun {
     }
     const events = world.recorder.events.slice(from);
     for (const event of events) this.#replies.record(event);
-    return { events, wakesIdle };
+    for (const [name, loop] of this.#actors) {
+      if (wakesIdle && name !== actor) loop.isIdle = false;
+      loop.advance(events);
+    }
+    return { events, wakesIdle, stepFaults };
   }
 
   /** Delivers all requests in flight, restarts every process once and runs until all are idle. */
@@ -184,7 +199,7 @@ export class FreeRun {
 
   /** The index of the actor's next step in the original branch. */
   nextStep(actor: string): number | null {
-    return this.#scripts.get(actor)?.[0]?.index ?? null;
+    return this.#actors.get(actor)?.nextStep?.index ?? null;
   }
 
   /** Everything in a process that can affect its later moves. The search ignores any other difference. */
@@ -207,22 +222,9 @@ export class FreeRun {
     return present(this.#loops.get(name), `process ${name}`);
   }
 
-  /** Whether the actor's state allows the step. A fetch also needs an unread record, which the search checks. */
-  #canStep(name: string, next: ScriptedStep | undefined): boolean {
-    const actor = this.world.participant(name);
-    if (!next || !(actor instanceof Actor)) return false;
-    const { step } = next;
-    if (step.action === 'restart' || step.action === 'crash') return true;
-    if (step.action === 'thaw') return actor.state === 'frozen';
-    if (step.action === 'freeze' || step.action === 'kill-session') return actor.state !== 'dead';
-    return (isActorStep(step) ? actor.stateFor(step) : actor.state) === 'ready';
-  }
-
-  async #step(actor: string, firstPartition: number | null): Promise<void> {
-    const [next, ...rest] = this.#scripts.get(actor) ?? [];
-    this.#scripts.set(actor, rest);
+  async #step(move: Move): Promise<ScheduledFault[]> {
     try {
-      await this.#executor.execute({ ...present(next, `step of ${actor}`).step, firstPartition }, new FaultPlan([]));
+      return await present(this.#actors.get(move.actor), `actor ${move.actor}`).step(move);
     } catch (error) {
       if (error instanceof NoValue || error instanceof KafkaRefusal) throw new StepNotReady(error.message);
       throw error;
@@ -254,6 +256,8 @@ export class FreeRun {
       return event.kind === 'rows-committed' || event.kind === 'process' || event.kind === 'session-ended';
     }
     if (event.name !== 'rollback' && event.name !== 'commit') return false;
+    const actor = this.#actors.get(event.actor);
+    if (actor?.plan.role) return actor.mayHoldLocks;
     // The end of a transaction releases row locks only if it touched rows.
     return this.#lastUnitWithRows.get(event.actor) === event.unit;
   }
@@ -282,8 +286,4 @@ export class FreeRun {
 
 function touchedRows({ name, result }: OperationDone): boolean {
   return name !== 'fetch' && result?.kind === 'sql' && (result.rows.length > 0 || (rowCountOf(result.tag) ?? 0) > 0);
-}
-
-function isActorStep(step: Step): step is Step & ActorAction {
-  return ACTOR_STEPS.some((action) => action === step.action);
 }

@@ -4,13 +4,24 @@ import type { Operation } from '../../model/names.js';
 /** A process's next operation, an actor's next step, a restart after a crash, or the arrival of a delayed message. */
 export type MoveAction = Operation | 'step' | 'restart' | 'arrival';
 
+/** An actor's step that faults can hit. */
+export interface StepSite {
+  /** The index of the step in the original branch. */
+  readonly step: number;
+  readonly operation: Operation;
+  /** How many times the step sends the operation. */
+  readonly count: number;
+}
+
 /** One action of one participant, as plain data. A schedule is a sequence of moves. */
 export interface Move {
   readonly actor: string;
   readonly action: MoveAction;
   /** The fault injected into the operation, if any. */
   readonly fault: FaultKind | null;
-  /** Counts operations of this name within the unit of work; absent for the first. */
+  /** Present if the fault is in an actor's step. */
+  readonly site?: StepSite;
+  /** Counts operations of this name within the unit of work, or within an actor's step; absent for the first. */
   readonly occurrence?: number;
   /** The partition that a fetch reads first; absent unless several have a record. */
   readonly firstPartition?: number;
@@ -33,11 +44,16 @@ const statementErrorCode = '53200';
 /** The concrete fault that a free run injects. A delay lasts until an `arrival` move or the end of the run. */
 export function faultOf(kind: FaultKind, operation: Operation): Fault {
   if (kind === 'error') return { kind, code: errorCodes[operation] ?? statementErrorCode };
-  if (kind === 'delay' || kind === 'late-reply') return { kind, until: { at: 'end' } };
+  if (isDelay(kind)) return { kind, until: { at: 'end' } };
   return { kind };
 }
 
-export function moveText({ actor, action, fault, firstPartition }: Move): string {
+export function isDelay(kind: FaultKind | null): kind is 'delay' | 'late-reply' {
+  return kind === 'delay' || kind === 'late-reply';
+}
+
+export function moveText({ actor, action, fault, firstPartition, site, occurrence = 1 }: Move): string {
+  if (site) return `${actor} ${action} ${fault} at ${site.operation} ${occurrence}`;
   if (firstPartition !== undefined) return `${actor} ${action} partition ${firstPartition}`;
   return fault === null ? `${actor} ${action}` : `${actor} ${action} ${fault}`;
 }

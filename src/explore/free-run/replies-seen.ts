@@ -40,6 +40,12 @@ export class RepliesSeen {
     history.partition = fetchedRecords(event).at(-1)?.partition ?? history.partition;
   }
 
+  /** Call when an actor starts a unit of work that does not depend on earlier replies. */
+  forget(name: string): void {
+    const history = this.#histories.get(name);
+    if (history) history.replies = [];
+  }
+
   hasPolled(name: string): boolean {
     return this.#histories.get(name)?.hasPolled ?? false;
   }

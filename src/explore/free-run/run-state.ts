@@ -2,7 +2,7 @@ import type { Process } from '../../engine/participants/process.js';
 import { isSqlOperation } from '../../model/names.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { MoveAction } from './move.js';
+import type { MoveAction, StepSite } from './move.js';
 
 /** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
 export interface SharedState {
@@ -37,6 +37,8 @@ export interface LocalState {
   readonly fingerprint: unknown;
   /** Null if the participant cannot move. */
   readonly next: MoveAction | null;
+  /** Present if `next` is a step that faults can hit. */
+  readonly sends?: StepSite;
   /** Which call of `next` this is in the unit of work, from 1. It adds no states: `fingerprint` implies it. */
   readonly occurrence: number;
   /** Null unless the next action is a fetch. The fetch is enabled once a position differs from the end offset. */

@@ -10,6 +10,7 @@ import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { branchInVariant } from '../../scenario/variants.js';
+import { type ActorPlan, plansOf } from './actor-plan.js';
 import { FreeRun } from './free-run.js';
 import { type Script, scriptOf } from './script.js';
 
@@ -20,6 +21,7 @@ export interface RunSetup {
   readonly scenario: Scenario;
   readonly branch: BranchSpec;
   readonly script: Script;
+  readonly plans: ReadonlyMap<string, ActorPlan>;
 }
 
 /** The selected branch of the original scenario. */
@@ -62,17 +64,22 @@ export function prepareSetup(base: BaseScenario): RunSetup {
       all.map(({ index, step }) => ({ index: present(scripted[index], 'step').index, step })),
     ]),
   );
-  return { base, scenario, branch, script: { ...reloaded, steps: reindexed, omitted: original.omitted } };
+  const script = { ...reloaded, steps: reindexed, omitted: original.omitted };
+  return { base, scenario, branch, script, plans: plansOf(scenario, branch, script) };
 }
 
 /** Starts a free run, with every participant paused before its first move. */
-export async function startRun({ scenario, branch, script }: RunSetup, server: DatabaseServer): Promise<FreeRun> {
+export async function startRun(
+  { scenario, branch, script, plans }: RunSetup,
+  server: DatabaseServer,
+): Promise<FreeRun> {
   const recorder = new Recorder(branch);
   const options = { scenario, branch, variant: undefined, server, recorder };
   const run = new FreeRun(
     await World.create(options),
     new ExpectationChecker(recorder, undefined, undefined, null),
     script,
+    plans,
   );
   await run.begin();
   return run;

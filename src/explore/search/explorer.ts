@@ -138,7 +138,7 @@ export class Explorer {
   }
 }
 
-const emptyResult: MoveResult = { events: [], wakesIdle: false };
+const emptyResult: MoveResult = { events: [], wakesIdle: false, stepFaults: [] };
 
 async function tryMove(run: FreeRun, move: Move): Promise<MoveResult | MoveFailure> {
   try {

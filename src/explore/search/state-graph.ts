@@ -102,6 +102,8 @@ export interface CallSite {
   readonly program: string;
   readonly operation: Operation;
   readonly occurrence: number;
+  /** Present for an actor. `program` is then its name, and `occurrence` counts through all its steps. */
+  readonly step?: { readonly number: number; readonly line: number; readonly label: string };
 }
 
 export type CallSiteCell = Cell & CallSite;
@@ -115,6 +117,7 @@ export function cellsOf(
   programs: ReadonlyMap<string, string>,
   known: readonly string[] = [],
   states = postOrder(root),
+  actorSites: ReadonlyMap<number, CallSite> = new Map(),
 ): { readonly byOperation: Cell[]; readonly byCallSite: CallSiteCell[] } {
   const violated = violatedWithoutFaults(states);
   const faultFreeViolations = new Set([...present(violated.get(root), 'root'), ...known]);
@@ -132,17 +135,19 @@ export function cellsOf(
       if (!to) continue;
       if (move.fault === null) reached.add(to);
       else {
-        const key = `${move.action} ${move.fault}`;
+        const key = `${move.site?.operation ?? move.action} ${move.fault}`;
         add(byOperation, key, move, to);
-        add(byCallSite, `${key} ${programs.get(move.actor)} ${move.occurrence}`, move, to);
+        const place = move.site?.step ?? `${programs.get(move.actor)} ${move.occurrence}`;
+        add(byCallSite, `${key} ${place}`, move, to);
       }
     }
   }
   return {
     byOperation: [...byOperation.values()].map((results) => cellOf(results, faultFreeViolations)),
     byCallSite: [...byCallSite.values()].map((results) => {
-      const { actor, occurrence = 1 } = results.move;
+      const { actor, site, occurrence = 1 } = results.move;
       const { operation, ...cell } = cellOf(results, faultFreeViolations);
+      if (site) return { ...present(actorSites.get(site.step), 'call site'), ...cell };
       return { program: present(programs.get(actor), 'program'), operation, occurrence, ...cell };
     }),
   };
@@ -158,7 +163,7 @@ interface FaultResults {
 function cellOf({ move, violated, isIncomplete }: FaultResults, faultFreeViolations: ReadonlySet<string>): Cell {
   const causedByFault = [...violated].filter((invariant) => !faultFreeViolations.has(invariant));
   return {
-    operation: move.action as Operation,
+    operation: move.site?.operation ?? (move.action as Operation),
     fault: present(move.fault, 'fault'),
     verdict: causedByFault.length > 0 ? 'violated' : violated.size > 0 ? 'masked' : isIncomplete ? 'unknown' : 'held',
     violated: causedByFault.length > 0 ? causedByFault : [...violated],

@@ -1,6 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { EngineRefusal } from '../../postgres/ports.js';
-import type { Move, MoveAction } from '../free-run/move.js';
+import type { Move, MoveAction, StepSite } from '../free-run/move.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
 import { type Bound, countFault, type FaultsUsed, withFaults } from './bound.js';
 import type { GlobalState } from './global-state.js';
@@ -171,7 +171,8 @@ export class StateSpace {
   /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */
   #movesFrom({ locals, shared }: GlobalState, faultsUsed: FaultsUsed): Move[] {
     const { endOffsets, senders } = shared.state;
-    const moves = locals.flatMap(({ state: { next, occurrence, fetchPositions, fetchesAnyPartition } }, index) => {
+    const moves = locals.flatMap(({ state }, index) => {
+      const { next, occurrence, sends, fetchPositions, fetchesAnyPartition } = state;
       const ready = fetchPositions?.filter(({ log, offset }) => offset !== endOffsets[log]);
       if (next === null || ready?.length === 0) return [];
       const options = this.#movesWithFaults(
@@ -179,6 +180,7 @@ export class StateSpace {
         next,
         faultsUsed,
         occurrence,
+        sends,
       );
       if (!fetchesAnyPartition || !ready || ready.length === 1) return options;
       // After a fault the consumer sees no record, so the order of partitions does not matter.
@@ -190,11 +192,22 @@ export class StateSpace {
   }
 
   /** Memoizes {@link withFaults}, so that the many states share their move objects. */
-  #movesWithFaults(actor: string, action: MoveAction, faultsUsed: FaultsUsed, occurrence = 1): readonly Move[] {
-    const key = `${actor} ${action} ${occurrence} ${faultsUsed.faults} ${faultsUsed.crashes}`;
+  #movesWithFaults(
+    actor: string,
+    action: MoveAction,
+    faultsUsed: FaultsUsed,
+    occurrence = 1,
+    site?: StepSite,
+  ): readonly Move[] {
+    const key = `${actor} ${action} ${occurrence} ${site?.step} ${site?.count} ${faultsUsed.faults} ${faultsUsed.crashes}`;
     const known =
       this.#moveLists.get(key) ??
-      withFaults({ actor, action, fault: null, ...(occurrence > 1 ? { occurrence } : {}) }, faultsUsed, this.bound);
+      withFaults(
+        { actor, action, fault: null, ...(occurrence > 1 ? { occurrence } : {}) },
+        faultsUsed,
+        this.bound,
+        site,
+      );
     this.#moveLists.set(key, known);
     return known;
   }

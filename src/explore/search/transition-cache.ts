@@ -204,9 +204,9 @@ function mayBeLocal({ locals }: GlobalState, mover: number): boolean {
 function localKeys(
   { locals, shared }: GlobalState,
   mover: number,
-  { actor: name, action, fault, firstPartition }: Move,
+  { actor: name, action, fault, firstPartition, occurrence }: Move,
 ): [string, string] {
-  const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition}`;
+  const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition} ${occurrence}`;
   // A request in flight belongs to its sender, so other participants cannot reuse the entry.
   const needsName = shared.state.dependsOnNames || fault === 'delay' || fault === 'late-reply';
   return [move, `${move} ${shared.id} ${needsName ? name : ''}`];

@@ -19,7 +19,7 @@ export interface StepSummary {
 
 /** Summarizes the schedule's steps. Omits those that the engine appends, such as the drain. */
 export function summarizeSteps(
-  { run, scenario }: Counterexample,
+  { run, scenario, schedule }: Counterexample,
   sites: readonly CallSite[],
   wording: Wording,
   language: Language,
@@ -36,13 +36,16 @@ export function summarizeSteps(
   };
   return stepsOf(run.trace)
     .filter(({ began }) => began.line !== null)
-    .map((step) => {
+    .map((step, index) => {
+      const scheduled = schedule.steps[index];
+      const site = scheduled && 'step' in scheduled && sites.find((each) => each.step?.number === scheduled.step + 1);
+      const label = site ? numberedOperation(site, sites) : null;
       const operations = eventsOf(step.events, 'operation').filter(({ arrived }) => !arrived);
       return {
         heading: stepHeading(step, wording, language),
         operations: step.began.action === 'run' ? operations.map(nameOf).join(', ') : '',
         faults: operations.flatMap((each) =>
-          each.fault ? `${faultTexts[each.fault.kind].sentence(each.actor, nameOf(each))[language]}.` : [],
+          each.fault ? `${faultTexts[each.fault.kind].sentence(each.actor, label ?? nameOf(each))[language]}.` : [],
         ),
       };
     });

@@ -1,4 +1,5 @@
 import type { Exploration } from '../../explore/explore.js';
+import type { CallSite } from '../../explore/search/state-graph.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
 import { stepText } from '../show/step-text.js';
@@ -29,7 +30,7 @@ interface VariantDocument {
   /** One cell per operation name and fault. */
   readonly matrix: readonly CellDocument[];
   /** Like `matrix`, but split by program and by the operation's 1-based occurrence in a unit of work. */
-  readonly callSites: readonly (CellDocument & { readonly program: string; readonly occurrence: number })[];
+  readonly callSites: readonly (CellDocument & CallSite)[];
   readonly counterexample: {
     readonly violated: readonly string[];
     readonly faults: number;

@@ -1,6 +1,7 @@
 import type { Exploration } from '../../explore/explore.js';
 import type { CallSite, Cell } from '../../explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../model/fault.js';
+import { visible } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
 
 /** The fault matrix: which invariants a single fault on each operation can violate. */
@@ -30,11 +31,15 @@ export function matrixOf(
   const several = explorations.length > 1;
   const sites = sitesInOrder(explorations.map(({ exploration }) => exploration.callSites));
   const heading = [wording.operation, ...(several ? [''] : []), ...kinds];
-  const programRows = ({ program }: CallSite, place: number) =>
-    sites.some((site) => site.program !== program) && sites[place - 1]?.program !== program
-      ? [{ cells: heading.map((_, column) => (column === 0 ? `${program}:` : '')), isViolated: null }]
+  const programRows = (site: CallSite, place: number) =>
+    sites.some((each) => ownerOf(each) !== ownerOf(site)) && ownerOf(sites[place - 1]) !== ownerOf(site)
+      ? [{ cells: heading.map((_, column) => (column === 0 ? `${site.program}:` : '')), isViolated: null }]
       : [];
-  const repeated = sites.find(({ occurrence }) => occurrence === 2);
+  const repeated = sites.find(({ occurrence, step }) => occurrence === 2 && !step);
+  const lines = sites.flatMap((site) => {
+    const name = numberedOperation(site, sites);
+    return site.step && namesakesOf(site, sites).length > 1 ? wording.stepLine(site.program, name, site.step.line) : [];
+  });
   return {
     heading,
     rows: sites.flatMap((site, place) => [
@@ -54,6 +59,7 @@ export function matrixOf(
     invariants,
     notes: [
       ...(repeated ? [wording.repeated(repeated.operation)] : []),
+      ...lines,
       ...(['masked', 'unknown'] as const).flatMap((word) =>
         all.some(({ verdict }) => verdict === word) ? [wording.cellNotes[word]] : [],
       ),
@@ -62,19 +68,38 @@ export function matrixOf(
 }
 
 /** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */
-export function numberedOperation({ program, operation, occurrence }: CallSite, sites: readonly CallSite[]): string {
-  const repeats = sites.some((site) => site.program === program && site.operation === operation && site.occurrence > 1);
+export function numberedOperation(target: CallSite, sites: readonly CallSite[]): string {
+  const { operation, occurrence, step } = target;
+  if (step) {
+    const numbers = namesakesOf(target, sites);
+    return visible(numbers.length > 1 ? `${step.label} ${numbers.indexOf(step.number) + 1}` : step.label);
+  }
+  const repeats = sites.some(
+    (site) => ownerOf(site) === ownerOf(target) && site.operation === operation && site.occurrence > 1,
+  );
   return repeats ? `${operation} ${occurrence}` : operation;
+}
+
+/** The numbers of the actor's steps that have the same label as `site`, in order. */
+function namesakesOf(site: CallSite, sites: readonly CallSite[]): number[] {
+  const same = sites.filter(({ program, step }) => program === site.program && step?.label === site.step?.label);
+  return [...new Set(same.flatMap(({ step }) => step?.number ?? []))].toSorted((one, other) => one - other);
+}
+
+/** An actor may have the name of a program. */
+function ownerOf(site: CallSite | undefined): string | undefined {
+  return site?.step ? `actor ${site.program}` : site?.program;
 }
 
 /** Grouped by program. The variant with the most operations sets the order, so that `begin 2` does not come last. */
 function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
   const all = variants.toSorted((one, other) => other.length - one.length).flat();
   const sites = all.filter((site, index) => all.findIndex((each) => isSameSite(each, site)) === index);
-  const programs = sites.map(({ program }) => program);
-  return sites.toSorted((one, other) => programs.indexOf(one.program) - programs.indexOf(other.program));
+  sites.sort((one, other) => (one.step?.number ?? 0) - (other.step?.number ?? 0));
+  const owners = sites.map(ownerOf);
+  return sites.toSorted((one, other) => owners.indexOf(ownerOf(one)) - owners.indexOf(ownerOf(other)));
 }
 
 function isSameSite(one: CallSite, other: CallSite): boolean {
-  return one.program === other.program && one.operation === other.operation && one.occurrence === other.occurrence;
+  return ownerOf(one) === ownerOf(other) && one.operation === other.operation && one.occurrence === other.occurrence;
 }

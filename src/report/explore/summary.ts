@@ -29,13 +29,17 @@ export function verdictText(exploration: Exploration, { exploration: wording }: 
   if (violated !== '') {
     const result =
       expected === null ? outcome.actorsBreak : expected === 'holds' ? outcome.breaks : outcome.breaksAsExpected;
-    return `${result} ${outcome.violated(violated)}`;
+    const hasActorFault = exploration.counterexample?.schedule.steps.some((step) => 'step' in step && step.faults);
+    const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => wording.hints[kind](line)));
+    const cause = hasActorFault && expected !== 'breaks' ? outcome.actorFaultBreaks : result;
+    return [cause, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])].join(' ');
   }
   if (ends.some((end) => end.violated.length > 0)) {
     return [outcome.holdsBut(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])].join(' ');
   }
   if (!complete) return `${expected === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar} ${outcome.incomplete}`;
-  return expected === null ? outcome.actorsHold : expected === 'holds' ? outcome.holds : outcome.holdsThoughWrong;
+  if (expected === 'breaks') return outcome.holdsThoughWrong;
+  return expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds;
 }
 
 /** Adds thousands separators, regardless of the machine's locale. */
@@ -50,6 +54,14 @@ export function headingOf({ base, branch }: Exploration, name: string, language:
   return parts.filter((part) => part !== null).join(' · ');
 }
 
+/** Says what each actor does after a fault. */
+function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: Wording): string[] {
+  return (['writer', 'relay', 'consumer', null] as const).flatMap((role) => {
+    const names = actors.filter((actor) => actor.role === role).map(({ name }) => name);
+    return names.length === 0 ? [] : recovery[role ?? 'none'](names.join(', '));
+  });
+}
+
 /** Describes the bound of the search and how much of it was covered. */
 export function coverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
   const { bound, complete, hitStateLimit, schedules, states, played, queries, refused, omittedSteps, fired, scenario } =
@@ -58,11 +70,12 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   const format = (count: bigint | number) => formatCount(count, language);
   const counts = [format(schedules), format(states), format(played), format(queries)] as const;
   const crashes = bound.crashes < bound.maxFaults ? bound.crashes : null;
-  // The explorer injects faults only into processes. Actors follow their script.
-  const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && scenario.processes.length > 0;
+  const canFail = scenario.processes.length > 0 || exploration.actors.some(({ role }) => role !== null);
+  const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && canFail;
   const unfired = bound.faults.filter((kind) => !fired.includes(kind));
   return [
     hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults,
+    ...(bound.maxFaults > 0 ? recoveryTexts(exploration, wording) : []),
     complete ? texts.complete(...counts) : texts.incomplete(...counts),
     ...(hitStateLimit ? [texts.stateLimitReached(formatCount(limits.explore.states, language))] : []),
     ...(complete && hasFaults && unfired.length > 0 ? [texts.inapplicableFaults(unfired.join(', '))] : []),

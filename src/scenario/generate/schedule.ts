@@ -18,6 +18,8 @@ export type ScheduledStep = {
   readonly firstPartition?: number;
   /** Drops the author's `say` and `ask`, which may no longer be true. */
   readonly silent?: boolean;
+  /** Drops the author's `concludes`, because a fault keeps the step from finishing. */
+  readonly interrupted?: boolean;
 } & (
   | {
       readonly run: string;

@@ -20,6 +20,7 @@ export function stepNode(
   if ('step' in step) {
     const node = mapOf(originalSteps[step.step]?.clone());
     for (const key of asWritten ? stateDependentKeys : orderDependentKeys) node.delete(key);
+    if (step.interrupted) node.delete('concludes');
     if (step.silent) for (const key of ['say', 'ask']) node.delete(key);
     if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
     if (step.faults) setFaults(node, step.faults, document);

@@ -19,6 +19,20 @@ export const exploration = {
     `The search gave up on ${pluralize(count, 'schedule')} in which a process keeps repeating the same work.`,
   skippedSteps: (steps: string) => `These steps depend on time or on a fixed order and were skipped: ${steps}.`,
   inapplicableFaults: (kinds: string) => `These faults apply to no operation here: ${kinds}.`,
+  /** What actors do after a fault. */
+  recovery: {
+    writer: (names: string) => `After a fault, a writer (${names}) restarts and does not retry.`,
+    relay: (names: string) => `After a fault, a relay (${names}) restarts and queries its outbox again.`,
+    consumer: (names: string) => `After a fault, a consumer (${names}) restarts and fetches again.`,
+    none: (names: string) => `Actors without faults: ${names}.`,
+  },
+  /** Steps that fit only the author's own schedule. */
+  hints: {
+    fixedOffset: (line: number) =>
+      `Line ${line} commits a fixed offset, whatever was fetched; \${batch.last.next} fits any batch.`,
+    ignoredConflict: (line: number) =>
+      `The step after line ${line} runs for a duplicate too; to skip it, use RETURNING with "as" and "each".`,
+  },
   nothingExplored: 'Nothing was explored.',
 
   statistics: 'Statistics',
@@ -31,6 +45,7 @@ export const exploration = {
   operation: 'operation',
   /** Explains the number in a row such as `begin 2`. */
   repeated: (operation: string) => `${operation} 2: the second ${operation} for the same record, batch or request`,
+  stepLine: (actor: string, row: string, line: number) => `${row} of ${actor}: line ${line}`,
   cell: { held: 'ok', masked: 'masked', unknown: '?' },
   cellNotes: {
     masked: 'masked: the same invariants are violated even without this fault',
@@ -58,6 +73,7 @@ export const exploration = {
     notBrokenYet: 'Nothing is violated so far, although the variant has a deliberate bug.',
     actorsHold: "It holds in every order of the actors' steps.",
     actorsBreak: "It breaks in at least one order of the actors' steps.",
+    actorFaultBreaks: "It breaks when a fault hits an actor's step.",
     /** These two follow one of the sentences above. */
     violated: (invariants: string) => `Violated: ${invariants}.`,
     incomplete: 'The search is not complete; a larger --budget may find more.',

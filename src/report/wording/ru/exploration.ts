@@ -18,6 +18,18 @@ export const exploration = {
   endless: (count) => `Прервано прогонов, в которых процесс зациклился: ${count}. Их результат неизвестен.`,
   skippedSteps: (steps) => `Пропущены шаги, завязанные на время или на порядок: ${steps}.`,
   inapplicableFaults: (kinds) => `Для этих сбоев не нашлось подходящей операции: ${kinds}.`,
+  recovery: {
+    writer: (names) => `После сбоя пишущий сервис (${names}) перезапускается и запрос не повторяет.`,
+    relay: (names) => `После сбоя relay (${names}) перезапускается и заново читает outbox.`,
+    consumer: (names) => `После сбоя консьюмер (${names}) перезапускается и заново делает fetch.`,
+    none: (names) => `Акторы без сбоев: ${names}.`,
+  },
+  hints: {
+    fixedOffset: (line) =>
+      `В строке ${line} offset задан числом и не зависит от прочитанного; для любого батча подойдёт \${batch.last.next}.`,
+    ignoredConflict: (line) =>
+      `Шаг после строки ${line} выполняется и для дубля; чтобы его пропустить, нужен RETURNING с "as" и "each".`,
+  },
   nothingExplored: 'Ничего не проверено.',
 
   statistics: 'Статистика',
@@ -28,6 +40,7 @@ export const exploration = {
   oneFault: 'К чему приводит один сбой на каждой операции',
   operation: 'операция',
   repeated: (operation) => `${operation} 2 — второй ${operation} при обработке одной записи, батча или запроса`,
+  stepLine: (actor, row, line) => `${row} у ${actor} — строка ${line}`,
   cell: { held: 'ок', masked: 'скрыто', unknown: '?' },
   cellNotes: {
     masked: 'скрыто — те же инварианты нарушаются и без этого сбоя',
@@ -52,6 +65,7 @@ export const exploration = {
     notBrokenYet: 'В вариант заложен баг, но пока он не проявился.',
     actorsHold: 'В каком бы порядке ни шли шаги акторов, нарушений нет.',
     actorsBreak: 'Ломается как минимум при одном порядке шагов акторов.',
+    actorFaultBreaks: 'Ломается при сбое на шаге актора.',
     violated: (invariants) => `Нарушено: ${invariants}.`,
     incomplete: 'Перебор неполный, попробуйте увеличить --budget.',
   },

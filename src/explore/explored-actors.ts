@@ -1,0 +1,59 @@
+import { present } from '../base/assert.js';
+import type { Step } from '../scenario/scenario.js';
+import { type ActorRole, commitsFixedOffset } from './free-run/actor-plan.js';
+import { branchOf, type RunSetup } from './free-run/setup.js';
+import { operationOf, tableOf, verbOf, wordsOf } from './free-run/step-facts.js';
+import type { CallSite } from './search/state-graph.js';
+
+/** How the search treated an actor. */
+export interface ExploredActor {
+  readonly name: string;
+  /** Null if it got no faults. */
+  readonly role: ActorRole | null;
+  /** The first step of each kind that fits only the author's own schedule, and so may explain a violation. */
+  readonly hints: readonly { readonly kind: 'fixedOffset' | 'ignoredConflict'; readonly line: number }[];
+}
+
+/** Leaves out actors that only feed records in. */
+export function exploredActors({ base, script, plans }: RunSetup): ExploredActor[] {
+  const written = branchOf(base).steps;
+  return [...plans].flatMap(([name, { role }]) => {
+    const steps = (script.steps.get(name) ?? []).map(({ index }) => present(written[index], 'step'));
+    const found = [
+      ['fixedOffset', steps.find(commitsFixedOffset)],
+      ['ignoredConflict', steps.find((step, at) => ignoresConflict(step, steps[at + 1]))],
+    ] as const;
+    const hints = found.flatMap(([kind, step]) => (step && role === 'consumer' ? { kind, line: step.line } : []));
+    return steps.every((step) => (operationOf(step) ?? 'produce') === 'produce') ? [] : { name, role, hints };
+  });
+}
+
+function ignoresConflict(step: Step, next: Step | undefined): boolean {
+  const skipsDuplicate = (each: Step) => verbOf(each) === 'insert' && wordsOf(each).includes('nothing');
+  if (!next || step.as !== null || !skipsDuplicate(step) || skipsDuplicate(next)) return false;
+  return verbOf(next) === 'insert' || verbOf(next) === 'update';
+}
+
+/** The row of the fault table for each step of an actor, by the step's index in the original branch. */
+export function actorCallSites({ base, script }: RunSetup): Map<number, CallSite> {
+  const written = branchOf(base).steps;
+  const sites = new Map<number, CallSite>();
+  for (const [program, steps] of script.steps) {
+    const counts = new Map<string, number>();
+    for (const { index, step } of steps) {
+      const operation = operationOf(step);
+      if (operation === null) continue;
+      const occurrence = (counts.get(operation) ?? 0) + 1;
+      counts.set(operation, occurrence);
+      const { line } = present(written[index], 'step');
+      sites.set(index, { program, operation, occurrence, step: { number: index + 1, line, label: labelOf(step) } });
+    }
+  }
+  return sites;
+}
+
+/** `INSERT inbox`, `COMMIT` or `fetch`. */
+function labelOf(step: Step): string {
+  const [verb] = wordsOf(step);
+  return verb === undefined ? step.action : `${verb.toUpperCase()} ${tableOf(step) ?? ''}`.trim();
+}

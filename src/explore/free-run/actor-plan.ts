@@ -1,0 +1,171 @@
+// Reads an actor's steps as a program: its units of work, and which of them it can repeat. See docs/exploring.md.
+
+import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
+import type { Script, ScriptedStep } from './script.js';
+import { isSend, namesReadBy, tableOf, verbOf, wordsOf } from './step-facts.js';
+
+/** A consumer and a relay find their work again after a restart. A writer does not: its request is gone. */
+export type ActorRole = 'consumer' | 'relay' | 'writer';
+
+export interface ActorUnit {
+  readonly role: ActorRole;
+  readonly steps: readonly ScriptedStep[];
+  /** The fetch or the outbox query that finds the work; null for a writer. */
+  readonly poll: ScriptedStep | null;
+}
+
+export interface ActorPlan {
+  /** Null if the actor gets no faults and takes each step once. */
+  readonly role: ActorRole | null;
+  readonly units: readonly ActorUnit[];
+  /** The steps before the first poll that a restarted actor needs again, such as `seek`. */
+  readonly startup: readonly ScriptedStep[];
+  /** Whether the last unit repeats while there is work. */
+  readonly loops: boolean;
+  /** Whether a unit may depend on the replies in an earlier one. */
+  readonly carriesState: boolean;
+}
+
+interface ActorSurroundings {
+  /** The topic that the actor consumes, if any. */
+  readonly topic: string | undefined;
+  readonly isOutbox: (table: string) => boolean;
+}
+
+export function plansOf(
+  { actors, databases }: Scenario,
+  { groups }: BranchSpec,
+  { steps }: Script,
+): Map<string, ActorPlan> {
+  const sources = databases.flatMap(({ bindings }) => bindings ?? []).filter(({ role }) => role === 'source');
+  return new Map(
+    actors.map(({ name, consumer }) => {
+      const script = steps.get(name) ?? [];
+      const emptied = script.flatMap(({ step }) => (verbOf(step) === 'delete' ? tableOf(step) : []));
+      const queues = sources.filter(({ table, pendingColumns }) => pendingColumns || emptied.includes(table));
+      const isOutbox = (table: string) => /outbox/i.test(table) || queues.some((each) => each.table === table);
+      return [name, planOf(script, { topic: groups.find((group) => group.name === consumer?.group)?.topic, isOutbox })];
+    }),
+  );
+}
+
+function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings): ActorPlan {
+  const fetches = fetchesOf(script);
+  const polls = fetches.length > 0 ? fetches : outboxQueriesOf(script, surroundings);
+  const role = fetches.length > 0 ? 'consumer' : polls.length > 0 ? 'relay' : 'writer';
+  if (!canRecover(script, role, surroundings)) {
+    const units = [{ role: 'writer', steps: script, poll: null }] as const;
+    return { role: null, units, startup: [], loops: false, carriesState: true };
+  }
+  const units = splitIntoUnits(script, polls, role);
+  // A final fetch only shows that nothing is left. In another order it would take a record and drop it.
+  if (units.at(-1)?.poll && units.at(-1)?.steps.length === 1) {
+    const working = units.findLastIndex(({ steps }) => steps.length > 1);
+    if (canLoop(units[working], surroundings)) units.length = working + 1;
+  }
+  const [first] = units;
+  return {
+    role,
+    units,
+    startup: role === 'writer' || !first || first.poll ? [] : first.steps.filter(({ step }) => preparesClient(step)),
+    loops: canLoop(units.at(-1), surroundings),
+    carriesState: units.some(dependsOnEarlierUnit),
+  };
+}
+
+function canRecover(script: readonly ScriptedStep[], role: ActorRole, { isOutbox }: ActorSurroundings): boolean {
+  const has = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
+  // A group waits for the session timeout of a crashed member, and the clock does not advance.
+  if (has(({ action }) => action === 'join')) return false;
+  if (role !== 'writer') return true;
+  // A relay that never queries its outbox cannot tell what is left to send.
+  if (has(isSend) && !has(inserts) && has((step) => isOutbox(tableOf(step) ?? ''))) return false;
+  return has((step) => step.action === 'effect' || mayWrite(step));
+}
+
+/** A fetch starts a new unit only after an offset commit or a restart: until then, a restart reads everything again. */
+function fetchesOf(script: readonly ScriptedStep[]): ScriptedStep[] {
+  const relevant = script.filter(({ step }) => ['fetch', 'commit-offset', 'restart'].includes(step.action));
+  return relevant.filter(({ step }, at) => step.action === 'fetch' && relevant[at - 1]?.step.action !== 'fetch');
+}
+
+/** For each send, the outbox query that supplies its rows, or else the last one before it. */
+function outboxQueriesOf(script: readonly ScriptedStep[], { isOutbox }: ActorSurroundings): ScriptedStep[] {
+  const found = script.flatMap(({ step: send }, at) => {
+    if (!isSend(send)) return [];
+    const names = namesReadBy(send);
+    const queries = script.slice(0, at).filter(({ step }) => !inserts(step) && wordsOf(step).some(isOutbox));
+    const supplier = queries.findLast(({ step }) => step.as !== null && names.includes(step.as));
+    return supplier ?? queries.findLast(({ step }) => !mayWrite(step)) ?? [];
+  });
+  return [...new Set(found)];
+}
+
+function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly ScriptedStep[], role: ActorRole): ActorUnit[] {
+  const starts = new Set(polls.map((poll) => startOf(script, poll)));
+  const groups: ScriptedStep[][] = [];
+  for (const [at, each] of script.entries()) {
+    if (at === 0 || starts.has(at) || endsLife(each) || endsLife(script[at - 1])) groups.push([]);
+    groups.at(-1)?.push(each);
+  }
+  return groups.map((steps) => {
+    const poll = steps.find((each) => polls.includes(each)) ?? null;
+    return { role: poll ? role : 'writer', steps, poll };
+  });
+}
+
+/** A unit includes the BEGIN around its poll. A relay's also includes what leads up to it, such as a claim of rows. */
+function startOf(script: readonly ScriptedStep[], poll: ScriptedStep): number {
+  const before = script.slice(0, script.indexOf(poll));
+  const born = before.findLastIndex(endsLife) + 1;
+  const isFirstWork = before.slice(born).every(({ step }) => !isSend(step) && !inserts(step));
+  if (poll.step.action === 'sql' && isFirstWork) return born;
+  const last = (...verbs: string[]) => before.findLastIndex(({ step }) => verbs.includes(verbOf(step) ?? ''));
+  if (last('begin') >= born && last('begin') > last('commit', 'rollback')) return last('begin');
+  const previous = before.at(-1)?.step;
+  const readsCursor = previous?.as && tableOf(previous) && namesReadBy(poll.step).includes(previous.as);
+  return readsCursor && !mayWrite(previous) ? before.length - 1 : before.length;
+}
+
+/** Whether the unit fits any batch, and does not make new work for itself. */
+function canLoop(unit: ActorUnit | undefined, { topic, isOutbox }: ActorSurroundings): boolean {
+  if (!unit?.poll) return false;
+  const steps = unit.steps.map(({ step }) => step);
+  if (!steps.flatMap(namesReadBy).includes(unit.poll.step.as ?? '')) return false;
+  return !steps.some((step) => {
+    if (unit.role === 'relay') return inserts(step) && isOutbox(tableOf(step) ?? '');
+    return step.action === 'seek' || commitsFixedOffset(step) || ('record' in step && step.record.topic === topic);
+  });
+}
+
+export function commitsFixedOffset(step: Step): boolean {
+  return step.action === 'commit-offset' && namesReadBy(step).length === 0;
+}
+
+function dependsOnEarlierUnit({ steps }: ActorUnit): boolean {
+  const defined = new Set<string | null>(['']);
+  for (const { step } of steps) {
+    if (step.action === 'kill-session' || namesReadBy(step).some((name) => !defined.has(name))) return true;
+    defined.add(step.as);
+  }
+  return false;
+}
+
+function preparesClient(step: Step): boolean {
+  return step.action === 'seek' || wordsOf(step)[0] === 'set' || (verbOf(step) === 'select' && step.as !== null);
+}
+
+function endsLife(scripted: ScriptedStep | undefined): boolean {
+  return scripted?.step.action === 'crash' || scripted?.step.action === 'restart';
+}
+
+function inserts(step: Step): boolean {
+  return wordsOf(step).includes('insert');
+}
+
+/** A SELECT without a table may call a function that writes. */
+function mayWrite(step: Step): boolean {
+  const verb = verbOf(step);
+  if (verb === 'select') return tableOf(step) === null;
+  return verb === 'insert' || verb === 'update' || verb === 'delete' || verb === 'other';
+}
