@@ -2,7 +2,7 @@ import { present } from '../base/assert.js';
 import type { Step } from '../scenario/scenario.js';
 import { type ActorRole, commitsFixedOffset } from './free-run/actor-plan.js';
 import { branchOf, type RunSetup } from './free-run/setup.js';
-import { operationOf, tableOf, verbOf, wordsOf } from './free-run/step-facts.js';
+import { ignoresConflict, operationOf, tableOf, wordsOf } from './free-run/step-facts.js';
 import type { CallSite } from './search/state-graph.js';
 
 /** How the search treated an actor. */
@@ -23,15 +23,10 @@ export function exploredActors({ base, script, plans }: RunSetup): ExploredActor
       ['fixedOffset', steps.find(commitsFixedOffset)],
       ['ignoredConflict', steps.find((step, at) => ignoresConflict(step, steps[at + 1]))],
     ] as const;
-    const hints = found.flatMap(([kind, step]) => (step && role === 'consumer' ? { kind, line: step.line } : []));
+    const consumes = steps.some(({ action }) => action === 'fetch');
+    const hints = found.flatMap(([kind, step]) => (step && consumes ? { kind, line: step.line } : []));
     return steps.every((step) => (operationOf(step) ?? 'produce') === 'produce') ? [] : { name, role, hints };
   });
-}
-
-function ignoresConflict(step: Step, next: Step | undefined): boolean {
-  const skipsDuplicate = (each: Step) => verbOf(each) === 'insert' && wordsOf(each).includes('nothing');
-  if (!next || step.as !== null || !skipsDuplicate(step) || skipsDuplicate(next)) return false;
-  return verbOf(next) === 'insert' || verbOf(next) === 'update';
 }
 
 /** The row of the fault table for each step of an actor, by the step's index in the original branch. */

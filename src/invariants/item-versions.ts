@@ -27,6 +27,11 @@ export function newItemVersions(): ItemVersions {
   };
 }
 
+/** Operation ids depend on the path to a state, so they must stay out of its fingerprint. */
+export function withoutOperationIds(state: { readonly versions: ItemVersions }): unknown {
+  return { ...state, versions: { ...state.versions, byOperation: null } };
+}
+
 /** Updates `versions`. Returns the version that the event's operation wrote, now or earlier; otherwise null. */
 export function trackWrites(versions: ItemVersions, event: TraceEvent, world: WorldState): number | null {
   if (event.kind === 'rows-committed') {

@@ -8,6 +8,7 @@ import {
   newItemVersions,
   readText,
   trackWrites,
+  withoutOperationIds,
 } from './item-versions.js';
 
 const texts = {
@@ -65,5 +66,6 @@ export const monotonicReads: BuiltInInvariant<State, Code> = {
     addEvidence(findings, { code: 'read-went-back', step: world.step, args });
   },
   verdict: ({ findings }) => verdictOf(findings),
+  fingerprint: withoutOperationIds,
   interest: interestInItems,
 };

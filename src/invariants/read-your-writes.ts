@@ -9,6 +9,7 @@ import {
   readText,
   trackWrites,
   versionText,
+  withoutOperationIds,
 } from './item-versions.js';
 
 const texts = {
@@ -64,5 +65,6 @@ export const readYourWrites: BuiltInInvariant<State, Code> = {
     addEvidence(findings, { code: 'own-write-unseen', step: world.step, args });
   },
   verdict: ({ findings }) => verdictOf(findings),
+  fingerprint: withoutOperationIds,
   interest: interestInItems,
 };

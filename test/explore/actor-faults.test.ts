@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { runBranch } from '../../src/engine/run.js';
 import type { Exploration } from '../../src/explore/explore.js';
+import { prepareSetup } from '../../src/explore/free-run/setup.js';
 import { applyReplayToken, encodeReplayToken } from '../../src/explore/replay.js';
 import { FAULT_KINDS, type FaultKind } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
@@ -9,6 +10,7 @@ import { matrixOf } from '../../src/report/explore/matrix.js';
 import { verdictText } from '../../src/report/explore/summary.js';
 import { wordings } from '../../src/report/wording/wordings.js';
 import { consumer, outbox, steps } from '../support/actor-services.js';
+import { bundledText } from '../support/bundled.js';
 import { explored } from '../support/explore.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
@@ -78,9 +80,24 @@ describe('faults in actors', () => {
   });
 
   it('save a step in which only some items fail', async () => {
-    const source = consumer([fetch, claim.replace(' ON CONFLICT DO NOTHING', ''), saveFresh, commitOffset], 2);
-    const { counterexample } = await withOneFault(source, ['crash-before']);
-    expect(counterexample?.schedule.steps).toContainEqual({ step: 3, errors: ['23505', '-'] });
+    const plainClaim = claim.replace(' ON CONFLICT DO NOTHING', '');
+    const source = consumer(["C: INSERT INTO inbox VALUES ('e1')", fetch, plainClaim, saveFresh, commitOffset], 2);
+    const { counterexample } = await withOneFault(source, []);
+    expect(counterexample?.schedule.steps).toContainEqual({ step: 4, errors: ['23505', '-'] });
+  });
+
+  it.each([
+    ['relay-crash-after-ack', { 'ticket-service': null }],
+    ['concurrent-duplicate', { observer: null, publisher: null }],
+    ['commit-without-answer', { C1: null, publisher: null }],
+    ['ticket-db-cannot-tell', { W1: 'writer', R1: null, C1: 'consumer' }],
+    ['stale-dashboard', { anna: 'writer', relay: 'relay', projection: 'consumer' }],
+  ])('spare actors that only feed input or cannot recover: %s', (id, roles) => {
+    const source = bundledText(id);
+    const scenario = scenarioOf(source);
+    const branch = scenario.branches[0]?.name ?? null;
+    const { plans } = prepareSetup({ source, scenario, branch, variant: null, processes: 1 });
+    expect(Object.fromEntries([...plans].map(([name, { role }]) => [name, role]))).toEqual(roles);
   });
 
   it('have a row for each step but those of the publisher, and point at steps that fit one schedule', async () => {

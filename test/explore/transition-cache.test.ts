@@ -36,6 +36,7 @@ describe('what an exploration knows of a move is what comes of it', () => {
   it.each([
     ['duplicate-900', 'inbox', 2],
     ['relay-marks-first', 'claim', 2],
+    ['stale-dashboard', null, 1],
     ['retry-is-not-the-cure', 'charge-once', 1],
   ] as const)('%s with %s', async (id, variant, processes) => {
     const source = bundledText(id);

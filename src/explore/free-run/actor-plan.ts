@@ -2,7 +2,7 @@
 
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 import type { Script, ScriptedStep } from './script.js';
-import { isSend, namesReadBy, tableOf, verbOf, wordsOf } from './step-facts.js';
+import { ignoresConflict, isSend, namesReadBy, tableOf, verbOf, wordsOf } from './step-facts.js';
 
 /** A consumer and a relay find their work again after a restart. A writer does not: its request is gone. */
 export type ActorRole = 'consumer' | 'relay' | 'writer';
@@ -29,11 +29,12 @@ export interface ActorPlan {
 interface ActorSurroundings {
   /** The topic that the actor consumes, if any. */
   readonly topic: string | undefined;
+  readonly hasProcesses: boolean;
   readonly isOutbox: (table: string) => boolean;
 }
 
 export function plansOf(
-  { actors, databases }: Scenario,
+  { actors, databases, processes }: Scenario,
   { groups }: BranchSpec,
   { steps }: Script,
 ): Map<string, ActorPlan> {
@@ -44,7 +45,8 @@ export function plansOf(
       const emptied = script.flatMap(({ step }) => (verbOf(step) === 'delete' ? tableOf(step) : []));
       const queues = sources.filter(({ table, pendingColumns }) => pendingColumns || emptied.includes(table));
       const isOutbox = (table: string) => /outbox/i.test(table) || queues.some((each) => each.table === table);
-      return [name, planOf(script, { topic: groups.find((group) => group.name === consumer?.group)?.topic, isOutbox })];
+      const topic = groups.find((group) => group.name === consumer?.group)?.topic;
+      return [name, planOf(script, { topic, isOutbox, hasProcesses: processes.length > 0 })];
     }),
   );
 }
@@ -73,14 +75,30 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
   };
 }
 
-function canRecover(script: readonly ScriptedStep[], role: ActorRole, { isOutbox }: ActorSurroundings): boolean {
+function canRecover(
+  script: readonly ScriptedStep[],
+  role: ActorRole,
+  { isOutbox, hasProcesses }: ActorSurroundings,
+): boolean {
   const has = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
   // A group waits for the session timeout of a crashed member, and the clock does not advance.
   if (has(({ action }) => action === 'join')) return false;
+  // The author has chosen which pass meets the duplicate, so neither pass fits another crash.
+  if (script.some(endsLife) && script.some(({ step }, at) => ignoresConflict(step, script[at + 1]?.step))) return false;
   if (role !== 'writer') return true;
+  // Such a writer only feeds the programs: with any fault, its input is either there or not.
+  if (hasProcesses && isOneTransaction(script)) return false;
   // A relay that never queries its outbox cannot tell what is left to send.
   if (has(isSend) && !has(inserts) && has((step) => isOutbox(tableOf(step) ?? ''))) return false;
   return has((step) => step.action === 'effect' || mayWrite(step));
+}
+
+function isOneTransaction(script: readonly ScriptedStep[]): boolean {
+  const verbs = script.map(({ step }) => verbOf(step));
+  const sessions = new Set(script.map(({ step }) => step.action === 'sql' && step.session));
+  if (verbs.includes(null) || sessions.size > 1) return false;
+  const end = verbs.findIndex((verb) => verb === 'commit' || verb === 'rollback');
+  return verbs.length === 1 || (verbs[0] === 'begin' && end === verbs.length - 1);
 }
 
 /** A fetch starts a new unit only after an offset commit or a restart: until then, a restart reads everything again. */

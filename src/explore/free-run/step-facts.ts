@@ -41,3 +41,10 @@ function referencesIn(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [];
   return 'name' in value && 'path' in value ? [String(value.name)] : Object.values(value).flatMap(referencesIn);
 }
+
+/** Whether `next` writes even if the ON CONFLICT DO NOTHING of `step` finds a duplicate. */
+export function ignoresConflict(step: Step, next: Step | undefined): boolean {
+  const skipsDuplicate = (each: Step) => verbOf(each) === 'insert' && wordsOf(each).includes('nothing');
+  if (!next || step.as !== null || !skipsDuplicate(step) || skipsDuplicate(next)) return false;
+  return verbOf(next) === 'insert' || verbOf(next) === 'update';
+}
