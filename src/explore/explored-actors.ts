@@ -38,10 +38,11 @@ export function actorCallSites({ base, script }: RunSetup): Map<number, CallSite
     for (const { index, step } of steps) {
       const operation = operationOf(step);
       if (operation === null) continue;
-      const occurrence = (counts.get(operation) ?? 0) + 1;
-      counts.set(operation, occurrence);
+      const label = labelOf(step);
+      const occurrence = (counts.get(label) ?? 0) + 1;
+      counts.set(label, occurrence);
       const { line } = present(written[index], 'step');
-      sites.set(index, { program, operation, occurrence, step: { number: index + 1, line, label: labelOf(step) } });
+      sites.set(index, { program, operation, occurrence, step: { number: index + 1, line, label } });
     }
   }
   return sites;

@@ -100,6 +100,18 @@ describe('faults in actors', () => {
     expect(Object.fromEntries([...plans].map(([name, { role }]) => [name, role]))).toEqual(roles);
   });
 
+  it('share a row between variants only for the same statement', async () => {
+    const a = await withOneFault(consumer([fetch, save, commitOffset]));
+    const b = await withOneFault(consumer([fetch, claim, saveFresh, commitOffset]));
+    const { rows } = matrixOf(
+      Object.entries({ a, b }).map(([name, exploration]) => ({ name, exploration })),
+      wordings.en,
+    );
+    expect(rows.flatMap(({ cells }) => cells.filter(Boolean)).join(' ')).toBe(
+      'fetch a ok b ok INSERT inbox a - b ✗ 2 INSERT charges a ✗ 1 b ok commit-offset a ok b ok',
+    );
+  });
+
   it('have a row for each step but those of the publisher, and point at steps that fit one schedule', async () => {
     const ignored = "C: INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING";
     const exploration = await withOneFault(consumer([fetch, ignored, save, ignored, 'C: {commit-offset: 1}']));

@@ -102,7 +102,7 @@ export interface CallSite {
   readonly program: string;
   readonly operation: Operation;
   readonly occurrence: number;
-  /** Present for an actor. `program` is then its name, and `occurrence` counts through all its steps. */
+  /** Present for an actor. `program` is then its name, and `occurrence` counts its steps with this label. */
   readonly step?: { readonly number: number; readonly line: number; readonly label: string };
 }
 

@@ -36,9 +36,9 @@ export function matrixOf(
       ? [{ cells: heading.map((_, column) => (column === 0 ? `${site.program}:` : '')), isViolated: null }]
       : [];
   const repeated = sites.find(({ occurrence, step }) => occurrence === 2 && !step);
-  const lines = sites.flatMap((site) => {
+  const lines = all.flatMap((site) => {
     const name = numberedOperation(site, sites);
-    return site.step && namesakesOf(site, sites).length > 1 ? wording.stepLine(site.program, name, site.step.line) : [];
+    return site.step && isRepeated(site, sites) ? wording.stepLine(site.program, name, site.step.line) : [];
   });
   return {
     heading,
@@ -59,7 +59,7 @@ export function matrixOf(
     invariants,
     notes: [
       ...(repeated ? [wording.repeated(repeated.operation)] : []),
-      ...lines,
+      ...new Set(lines),
       ...(['masked', 'unknown'] as const).flatMap((word) =>
         all.some(({ verdict }) => verdict === word) ? [wording.cellNotes[word]] : [],
       ),
@@ -69,21 +69,17 @@ export function matrixOf(
 
 /** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */
 export function numberedOperation(target: CallSite, sites: readonly CallSite[]): string {
-  const { operation, occurrence, step } = target;
-  if (step) {
-    const numbers = namesakesOf(target, sites);
-    return visible(numbers.length > 1 ? `${step.label} ${numbers.indexOf(step.number) + 1}` : step.label);
-  }
-  const repeats = sites.some(
-    (site) => ownerOf(site) === ownerOf(target) && site.operation === operation && site.occurrence > 1,
-  );
-  return repeats ? `${operation} ${occurrence}` : operation;
+  const name = visible(target.step?.label ?? target.operation);
+  return isRepeated(target, sites) ? `${name} ${target.occurrence}` : name;
 }
 
-/** The numbers of the actor's steps that have the same label as `site`, in order. */
-function namesakesOf(site: CallSite, sites: readonly CallSite[]): number[] {
-  const same = sites.filter(({ program, step }) => program === site.program && step?.label === site.step?.label);
-  return [...new Set(same.flatMap(({ step }) => step?.number ?? []))].toSorted((one, other) => one - other);
+/** Whether the program or actor has several rows with the name of `target`. */
+function isRepeated(target: CallSite, sites: readonly CallSite[]): boolean {
+  return sites.some((site) => hasSameName(site, target) && site.occurrence > 1);
+}
+
+function hasSameName(one: CallSite, other: CallSite): boolean {
+  return ownerOf(one) === ownerOf(other) && one.operation === other.operation && one.step?.label === other.step?.label;
 }
 
 /** An actor may have the name of a program. */
@@ -101,5 +97,5 @@ function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
 }
 
 function isSameSite(one: CallSite, other: CallSite): boolean {
-  return ownerOf(one) === ownerOf(other) && one.operation === other.operation && one.occurrence === other.occurrence;
+  return hasSameName(one, other) && one.occurrence === other.occurrence;
 }
