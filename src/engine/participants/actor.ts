@@ -62,6 +62,10 @@ export class Actor extends Participant<ActorLife> {
     return (this.life?.waitingSessions.size ?? 0) > 0;
   }
 
+  get openSessions(): string[] {
+    return [...this.databases.keys()].filter((name) => this.life?.connections.latest(name)?.sessionEnded === false);
+  }
+
   waitsIn(session: string): boolean {
     return this.life?.waitingSessions.has(session) ?? false;
   }

@@ -73,7 +73,7 @@ export class ActorLoop {
     const isOver = this.#mustRestart || (this.plan.role !== null && !this.#unit);
     const replies = isOver ? null : this.replies.fingerprint(this.actor.name, 0);
     const position = [this.#unitIndex, queue.length, queue[0]?.index];
-    return [position, round, sent, replies, this.#mustRestart, this.isIdle, this.#lastBatch];
+    return [position, round, sent, replies, this.actor.openSessions, this.#mustRestart, this.isIdle, this.#lastBatch];
   }
 
   get nextMove(): Pick<LocalState, 'next' | 'sends' | 'fetchPositions' | 'fetchesAnyPartition'> {
