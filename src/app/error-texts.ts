@@ -1,6 +1,7 @@
 import { StepRefused } from '../engine/player.js';
 import { ScenarioFailed, SetupStopped } from '../engine/scenario-failed.js';
 import type { PlayFailure } from '../explore/stepping/by-hand.js';
+import type { FileLine } from '../model/file-line.js';
 import type { Language } from '../model/text.js';
 import { LimitExceeded } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
@@ -18,11 +19,11 @@ import { NothingPlayed, UsageError } from './errors.js';
 import { serverErrorText } from './words.js';
 
 /** Converts an error of a run to a {@link UsageError} or {@link NothingPlayed}. Returns any other error unchanged. */
-export function explainError(error: unknown, file: string, lang: Language): unknown {
+export function explainError(error: unknown, file: string, lang: Language, included?: FileLine): unknown {
   const wording = wordings[lang];
   if (error instanceof StepRefused) return new UsageError(refusalText(error, file, wording), { cause: error });
   if (error instanceof ScenarioFailed)
-    return new UsageError(scenarioFailedText(error, file, wording), { cause: error });
+    return new UsageError(scenarioFailedText(error, file, wording, included), { cause: error });
   if (error instanceof SetupStopped) return new NothingPlayed(setupStoppedText(error, file, wording));
   // No database exists yet, so there is no scenario line to point at.
   if (error instanceof LimitExceeded) return new NothingPlayed(limitText(error, wording));

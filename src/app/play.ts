@@ -1,6 +1,7 @@
 import type { Run } from '../engine/run.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import { notesText } from '../report/errors/failures.js';
+import { includedEntry, includedStatement } from '../report/errors/included-place.js';
 import { rebalancingNotes } from '../report/findings/rebalancing.js';
 import { wordings } from '../report/wording/wordings.js';
 import { type PlayOptions, playScenario } from '../suite/play.js';
@@ -16,12 +17,15 @@ export async function playLoaded(
   try {
     return await playScenario(scenario, server, options);
   } catch (error) {
-    throw explainError(error, file.name, lang);
+    throw explainError(error, file.name, lang, includedEntry(error, scenario, file.name));
   }
 }
 
 /** PostgreSQL's messages for unexpected errors, and notes on unfinished rebalances; empty if there are none. */
 export function renderNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
-  const errors = runs.map(({ notes }) => notesText(notes, file.name, wordings[lang])).join('');
+  const notes = runs.flatMap((run) =>
+    run.notes.map((note) => ({ ...note, included: includedStatement(run, note.step, file.name) })),
+  );
+  const errors = notesText(notes, file.name, wordings[lang]);
   return errors + rebalancingNotes(runs, file.name, wordings[lang]);
 }

@@ -84,7 +84,9 @@ export function filesBeside(scenarioPath: string, onPath?: (path: string) => voi
     try {
       const path = resolve(name);
       if (path === null) return { problem: 'outside' };
-      return files.exists(path) && files.stat(path).kind === 'folder' ? { names: files.list(path) } : null;
+      return files.exists(path) && files.stat(path).kind === 'folder'
+        ? { names: files.list(path), realPath: path }
+        : null;
     } catch {
       return { problem: 'unreadable' };
     }

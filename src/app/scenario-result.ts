@@ -35,7 +35,7 @@ export function toScenarioResult(suiteCase: SuiteCase, runs: readonly Run[], var
 /** Why the runs did not pass. The cause comes first, because a test runner's summary may show only one line. */
 export function failureMessage(loaded: LoadedScenario, runs: readonly Run[], variant: string | null): string {
   const wording = wordings[loaded.lang];
-  const causes = groupByCause(linkedFindings(runs, wording));
+  const causes = groupByCause(linkedFindings(runs, loaded.file.name, wording));
   const reasons = causes.map((cause) => causeText(cause, wording)).join('\n');
   const line = causes[0]?.finding.line ?? null;
   const place = line === null ? loaded.file.name : `${loaded.file.name}:${line}`;

@@ -28,6 +28,7 @@ export interface CheckedInvariant {
   /** How many pieces of evidence were left out. */
   readonly furtherEvidence: number;
   readonly reason?: NamedVerdict['reason'];
+  readonly columns?: NamedVerdict['columns'];
 }
 
 export type RunVerdict = 'as-announced' | 'not-as-announced' | 'inconclusive';

@@ -23,6 +23,8 @@ export interface Verdict<Code extends string = string> {
   readonly furtherEvidence: number;
   /** Why a data invariant is not exercised. */
   readonly reason?: Omit<Evidence<Code>, 'step'>;
+  /** The columns of a copy that holds, if the scenario does not list them. */
+  readonly columns?: { readonly compared: readonly string[]; readonly skipped: readonly string[] };
 }
 
 /**

@@ -160,6 +160,7 @@ export interface WarningArgs {
   readonly 'never-produced': { readonly event: string };
   readonly 'postgres-spelling': { readonly found: string; readonly right: string };
   readonly 'unused-actor': { readonly name: string; readonly process: boolean };
+  readonly 'keyless-outbox': { readonly process: string; readonly database: string };
   readonly 'unused-label': { readonly label: string };
   /** YAML reads part of a text as a comment or an anchor. */
   readonly 'lost-words': { readonly sign: '#' | '&'; readonly lost: string };
@@ -235,6 +236,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'never-produced': true,
   'postgres-spelling': true,
   'unused-actor': true,
+  'keyless-outbox': true,
   'unused-label': true,
   'lost-words': true,
   'missing-translation': true,

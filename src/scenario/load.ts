@@ -39,17 +39,22 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
   }
   const reader = new Reader(text, (offset) => lines.linePos(offset).line);
   const definitions = readDefinitions(document.contents, reader, readFile);
-  const expanded = readExpanded(document.contents, definitions, reader);
+  const { sharedSetup } = definitions;
+  const expanded = readExpanded(sharedSetup?.root ?? document.contents, definitions, reader);
   const hashOf = (files: readonly string[]) => platform.sha256([reader.text, ...files].join('\0'));
   const scenario = expanded && new Linker(expanded, reader, readFile).link(hashOf);
   const isValid = scenario && reader.diagnostics.every(({ code }) => isWarning(code));
   if (isValid) addWarnings(scenario, expanded, reader);
   for (const each of lost) if (!isAlreadyReported(each, reader)) reader.diagnostics.push(each);
   if (!isValid) reportOddCharacters(text, reader);
-  const sorted = sortAndDeduplicate(reader.diagnostics).map((each) => locateInFile(each, definitions.files));
-  const includes = definitions.files.length > 0 ? { includes: definitions.files.map(({ name }) => name.value) } : {};
+  const sorted = sortAndDeduplicate(reader.diagnostics).map((each) => locateInFile(each, reader));
+  const includes = reader.files.length > 0 ? { includes: reader.files.map(({ name }) => name.value) } : {};
   return isValid
-    ? { kind: 'scenario', scenario: { ...scenario, ...includes }, warnings: sorted }
+    ? {
+        kind: 'scenario',
+        scenario: { ...scenario, ...includes, ...(sharedSetup && { sharedSetup }) },
+        warnings: sorted,
+      }
     : { kind: 'diagnostics', diagnostics: sorted, ...includes };
 }
 

@@ -1,8 +1,10 @@
 import type { Node } from 'yaml';
 import type { DataInvariantSpec } from '../invariants/data/spec.js';
 import type { Fault } from '../model/fault.js';
+import type { FileLine } from '../model/file-line.js';
 import type { InvariantName, Operation, Outcome } from '../model/names.js';
 import type { LocalText, Quiz } from '../model/text.js';
+import type { SharedSetup } from './expand/shared-setup.js';
 import type { StateExpectation, StepExpectation } from './expectation.js';
 import type {
   ActorSpec,
@@ -37,6 +39,7 @@ export interface Scenario {
   readonly branches: readonly BranchSpec[];
   /** The included files, relative to the scenario. */
   readonly includes?: readonly string[];
+  readonly sharedSetup?: SharedSetup;
   /** The scenario's own variants, each with the names of the definitions that it replaces. */
   readonly variants?: readonly { readonly name: string; readonly replaces: readonly string[] }[];
 }
@@ -89,6 +92,8 @@ export interface ReadsItem {
 
 export type Step = StepAction & {
   readonly line: number;
+  /** Where the step's SQL is written, if that is an included file. The path is relative to the scenario. */
+  readonly included?: FileLine;
   readonly label: string | null;
   /** A question for the user, shown before the step. */
   readonly ask: LocalText | null;

@@ -137,7 +137,7 @@ test('each mistake gives one error at its place', () => {
     a/common.yaml:2:16 error several-statements: a step can have only one SQL statement; move this one to a separate step
     a/common.yaml:2:7 error unknown-name: there is no definition "fetc"; did you mean fetch?
     a/common.yaml:2:6 error yaml-syntax: invalid YAML: unclosed quote; add the closing quote
-    a/common.yaml:1:1 error unknown-key: unknown key "include"; available: define, variants"
+    a/common.yaml:1:1 error unknown-key: unknown key "include"; available: databases, topics, events, groups, processes, actors, invariants, define, variants"
   `);
 });
 

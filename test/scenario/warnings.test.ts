@@ -130,6 +130,10 @@ const rows: Row[] = [
   ],
   ['invariants: [one-row-per-event]\nsteps:\n  - restart: history'],
   [
+    'databases: {shop: {schema: CREATE TABLE outbox (sku text)}}\nprocesses: {relay: {program: relay, database: shop, topic: tickets}}',
+    '7:13 keyless-outbox: relay sends records without a key, because shop.outbox has no column aggregate_id or ticket_id; add one',
+  ],
+  [
     'steps:\n  - run: history\n    fault: {commit: {kind: lost-reply, noticed: there}}\n  - {say: here, label: here}\n  - {say: there, label: there}',
     '12:24 unused-label: no fault waits for the label "here"; leave it out, or name it in a "delay", "late-reply" or "noticed"',
   ],

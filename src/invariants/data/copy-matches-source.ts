@@ -114,7 +114,10 @@ function judge(spec: CopySpec, state: State, world: WorldState): Verdict<Code> {
   if (newest.size === 0 && (all.length > 0 || !state.sourceHadRows))
     return notJudged({ code: 'source-lacks-values', args: { ...names, names: keyNames.join(', ') } });
   if (columns.length === 0 && candidates.length > 0) return notJudged({ code: 'no-shared-columns', args: names });
-  return verdictOf({ ...findings, exercised: true });
+  const compared = [...spec.key, ...columns].map(({ column }) => column);
+  const skipped = candidates.map(({ column }) => column).filter((column) => !compared.includes(column));
+  const holds = verdictOf({ ...findings, exercised: true });
+  return spec.columns || all.length === 0 ? holds : { ...holds, columns: { compared, skipped } };
 }
 
 function namesOf({ copy, source }: CopySpec) {

@@ -2,22 +2,29 @@ import { formatDuration } from '../../base/time.js';
 import { StepRefused } from '../../engine/player.js';
 import type { ErrorNote } from '../../engine/recorder.js';
 import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../../engine/scenario-failed.js';
+import type { FileLine } from '../../model/file-line.js';
 import { textOffset } from '../../model/sql.js';
 import { LimitExceeded } from '../../postgres/ports.js';
 import type { RunStopped, StopReason } from '../../trace/end-event.js';
 import type { TraceWords } from '../stored-words/words.js';
 import { visible } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
+import { placePrefix } from './included-place.js';
 import { statementFrame } from './statement-frame.js';
 
 const frameIndent = '  ';
 const frameColumns = 80;
 
 /** A definition that PostgreSQL rejects: `file:line: subject: message`, then the position in the statement. */
-export function scenarioFailedText(failed: ScenarioFailed, file: string, wording: Wording): string {
+export function scenarioFailedText(
+  failed: ScenarioFailed,
+  file: string,
+  wording: Wording,
+  included?: FileLine,
+): string {
   const { subject, line, problem, statement } = failed;
   return [
-    `${file}:${line}: ${visible(subject)}: ${visible(problemText(problem, wording))}`,
+    `${placePrefix(included ?? { file, line })}${visible(subject)}: ${visible(problemText(problem, wording))}`,
     ...frameLines(statement),
   ].join('\n');
 }
@@ -99,10 +106,14 @@ export function abortText(error: StepRefused | ScenarioFailed, file: string, wor
 }
 
 /** PostgreSQL's messages for unexpected errors, for the scenario's author. */
-export function notesText(notes: readonly ErrorNote[], file: string, { failure }: Wording): string {
+export function notesText(
+  notes: readonly (ErrorNote & { readonly included?: FileLine | undefined })[],
+  file: string,
+  { failure }: Wording,
+): string {
   return notes
-    .flatMap(({ step, line, message, statement, position }) => [
-      `${file}:${line}: ${failure.stepLabel(step)}: ${visible(failure.postgresSays(message))}`,
+    .flatMap(({ step, line, message, statement, position, included }) => [
+      `${file}:${line}: ${failure.stepLabel(step)}: ${placePrefix(included)}${visible(failure.postgresSays(message))}`,
       ...(position === null ? [] : frameLines(statement === null ? null : { text: statement, position })),
     ])
     .map((line) => `${line}\n`)

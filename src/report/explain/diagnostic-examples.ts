@@ -184,6 +184,12 @@ steps:
     wrong: 'actors:\n  W1: {database: history}\nsteps:\n  - run: history',
     right: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT event_id FROM inbox\n  - run: history',
   },
+  'keyless-outbox': {
+    wrong:
+      'databases:\n  shop:\n    schema: CREATE TABLE outbox (seq serial, event_id text,\n      sku text, payload jsonb, published_at timestamptz)\nprocesses:\n  relay: {program: relay, database: shop, topic: tickets}',
+    right:
+      'databases:\n  shop:\n    schema: CREATE TABLE outbox (seq serial, event_id text,\n      aggregate_id text, payload jsonb, published_at timestamptz)\nprocesses:\n  relay: {program: relay, database: shop, topic: tickets}',
+  },
   'unused-label': {
     wrong: 'steps:\n  - run: history\n    label: here',
     right: 'steps:\n  - run: history\n    fault: {commit: {delay: here}}\n  - advance: 5s\n    label: here',

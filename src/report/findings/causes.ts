@@ -1,4 +1,5 @@
 import type { Run } from '../../engine/run.js';
+import type { FileLine } from '../../model/file-line.js';
 import { visibleLines } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
 import { type Symptom, symptomsOf } from './symptoms.js';
@@ -7,6 +8,8 @@ export interface LinkedFinding<Code extends string = string> {
   readonly code: Code;
   /** The line of the scenario, from 1; null if the finding has no location. */
   readonly line: number | null;
+  /** Where the rejected SQL is written, if that is an included file. */
+  readonly included?: FileLine;
   /** A one-line message, optionally followed by a diff. */
   readonly text: string;
   /** Findings of one file with the same key have one cause. Without a key, only equal findings do. */
@@ -24,20 +27,21 @@ export interface Cause<F extends LinkedFinding> {
 }
 
 /** `runFindings` plus PostgreSQL's messages. Those come first, and each cause precedes its consequences. */
-export function linkedFindings(runs: readonly Run[], wording: Wording): LinkedFinding<Symptom['code']>[] {
+export function linkedFindings(runs: readonly Run[], file: string, wording: Wording): LinkedFinding<Symptom['code']>[] {
   const findings = runs.flatMap((run) => {
     const causes: Symptom[] = [];
     const sqlCauseByStep = new Map<number, Symptom>();
     const { name } = run.branch;
-    return symptomsOf(run, wording).map((symptom) => {
+    return symptomsOf(run, file, wording).map((symptom) => {
       const ofSameStep = symptom.code === 'expectation' ? sqlCauseByStep.get(symptom.step) : undefined;
       const cause = ofSameStep ?? findCause(symptom, causes);
       if (symptom.code === 'postgres') sqlCauseByStep.set(symptom.step, cause ?? symptom);
       if (!cause) causes.push(symptom);
-      const { code, line, text } = symptom;
+      const { code, line, text, included } = symptom;
       return {
         code,
         line,
+        ...(included && { included }),
         text: visibleLines(name === null || code === 'postgres' ? text : wording.atEnd.inBranch(name, text)),
         causeKey: (cause ?? symptom).key,
         brief: visibleLines(text),

@@ -1,8 +1,10 @@
 import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
+import type { FileLine } from '../../model/file-line.js';
 import { toOneLine } from '../../model/text.js';
 import type { StepBegan } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
+import { includedStatement, placePrefix } from '../errors/included-place.js';
 import type { Wording } from '../wording/wordings.js';
 import { type Problem, problemsOf } from './problems.js';
 import { invariantFindings, type RunFinding } from './run-findings.js';
@@ -25,6 +27,7 @@ export interface Symptom extends Omit<RunFinding, 'code'> {
   readonly step: number;
   /** Set for SQL errors. */
   readonly session?: string;
+  readonly included?: FileLine | undefined;
   /** Set if the symptom concerns one database, and no data can flow between the databases. */
   readonly database?: string | undefined;
 }
@@ -34,7 +37,7 @@ const inFailedTransaction = '25P02';
 const undefinedName = ['42P01', '42703', '42883', '42704', '3F000'];
 
 /** Everything that went wrong in a run, in step order. Within a step, possible causes come first. */
-export function symptomsOf(run: Run, wording: Wording): Symptom[] {
+export function symptomsOf(run: Run, file: string, wording: Wording): Symptom[] {
   const steps = new Map(eventsOf(run.trace, 'step-began').map((began) => [began.step, began]));
   const databaseOf = databaseFinder(run, steps);
   const problems = problemsOf(run, wording, limits.report).map((problem): Symptom => {
@@ -57,7 +60,7 @@ export function symptomsOf(run: Run, wording: Wording): Symptom[] {
     ),
   );
   return [
-    ...sqlErrors(run, steps, wording).map((error) => ({ ...error, database: databaseOf(error.step, null) })),
+    ...sqlErrors(run, file, steps, wording).map((error) => ({ ...error, database: databaseOf(error.step, null) })),
     ...problems.filter(({ kind }) => kind === 'off-plan'),
     ...invariants,
     ...problems.filter(({ kind }) => kind !== 'off-plan'),
@@ -72,19 +75,25 @@ function stepOf({ event, line, unmetInStep }: Problem, steps: Steps): number {
   return unmetInStep?.step ?? Infinity;
 }
 
-function sqlErrors({ trace, notes }: Run, steps: Steps, { failure }: Wording): Symptom[] {
+function sqlErrors(run: Run, file: string, steps: Steps, { failure }: Wording): Symptom[] {
+  const { trace, notes } = run;
   const codesByStep = errorCodesByStep(trace);
   return notes.map(({ step, line, message }, index) => {
     const codes = codesByStep.get(step);
     // A step with `each` may have two notes: the error, and then the aborted transaction.
     const code = (notes[index + 1]?.step === step ? codes?.[0] : codes?.at(-1)) ?? '';
     const began = steps.get(step);
+    const included = includedStatement(run, step, file);
     return {
       code: 'postgres',
+      included,
       line,
-      text: `${failure.stepLabel(step)}: ${toOneLine(failure.postgresSays(message))}`,
+      text: `${failure.stepLabel(step)}: ${placePrefix(included)}${toOneLine(failure.postgresSays(message))}`,
       kind: code === inFailedTransaction && began?.action !== 'run' ? 'aborted' : 'sql-error',
-      key: began?.action === 'run' || undefinedName.includes(code) ? message : `${line} ${code}`,
+      key:
+        began?.action === 'run' || undefinedName.includes(code)
+          ? message
+          : `${included ? placePrefix(included) : line} ${code}`,
       step,
       session: `${began?.actor} ${began?.subject.session}`,
     };

@@ -1,8 +1,8 @@
-import { causeText, groupByCause, postgresFirst } from '../findings/causes.js';
+import { type Cause, causeText, groupByCause, postgresFirst } from '../findings/causes.js';
 import { visibleLines } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
 import type { SuiteReporter } from './reporter.js';
-import type { CaseResult } from './result.js';
+import type { CaseResult, Finding } from './result.js';
 
 /**
  * GitHub Actions annotations: workflow commands that mark the failing line of the scenario
@@ -16,11 +16,12 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
     begin: () => '',
     caseEnded: () => '',
     end: ({ results, obsolete, pruned, pruneCommand, endedBy, notRun }) => {
-      const errors = causesOf(results).map((cause) => {
-        const { line, result } = cause.finding;
+      const errors = mergeIncluded(causesOf(results)).map((cause) => {
+        const { included, result } = cause.finding;
+        const { file, line } = included ?? { file: result.file, line: cause.finding.line };
         const names = new Set(cause.findings.map((finding) => finding.result.name));
         const title = `${[...names].join(', ')}: ${suite.status[result.status]}`;
-        const place = { file: toRepositoryPath(result.file), line: line === null ? null : String(line) };
+        const place = { file: toRepositoryPath(file), line: line === null ? null : String(line) };
         return formatCommand('error', { ...place, title }, causeText(cause, wording));
       });
       const unused = suite.isObsolete + (pruneCommand ? `\n$ ${pruneCommand}` : '');
@@ -33,7 +34,26 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
   };
 }
 
-function causesOf(results: readonly CaseResult[]) {
+type CaseCause = Cause<Finding & { readonly result: CaseResult }>;
+
+/** An error in an included file is one cause for all scenarios. Each consequence then names its scenario. */
+function mergeIncluded(causes: readonly CaseCause[]): CaseCause[] {
+  const merged = new Map<string | CaseCause, CaseCause>();
+  for (const cause of causes) {
+    const { included, causeKey, text, result } = cause.finding;
+    const key = included ? JSON.stringify([included, causeKey ?? text]) : cause;
+    const earlier = merged.get(key) ?? { finding: cause.finding, findings: [], consequences: [] };
+    const consequences = cause.consequences.map((each) => (included ? `${result.file}: ${each}` : each));
+    merged.set(key, {
+      finding: earlier.finding,
+      findings: [...earlier.findings, ...cause.findings],
+      consequences: [...earlier.consequences, ...consequences],
+    });
+  }
+  return [...merged.values()];
+}
+
+function causesOf(results: readonly CaseResult[]): CaseCause[] {
   const findings = results
     .filter(({ status }) => status !== 'passed')
     .flatMap((result) => result.findings.map((finding) => ({ ...finding, result })));

@@ -23,7 +23,7 @@ function suiteDocument({ results, notRun, endedBy, obsolete, pruned }: SuiteSumm
       status,
       snapshot,
       durationMs,
-      findings: findings.map(({ code, line, text }) => ({ code, line, text })),
+      findings: findings.map(({ code, line, text, included }) => ({ code, line, text, ...(included && { included }) })),
     })),
     notRun: notRun.map(({ name, file }) => ({ name, file })),
     obsolete,

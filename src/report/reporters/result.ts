@@ -55,7 +55,7 @@ export interface CaseSource {
 export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wording): CaseResult {
   const { suiteCase, file, frame } = source;
   const { runs, snapshot, mismatch } = played;
-  const findings: Omit<Finding, 'frame'>[] = linkedFindings(runs, wording);
+  const findings: Omit<Finding, 'frame'>[] = linkedFindings(runs, file, wording);
   if (mismatch) {
     const text = [wording.suite.repeatDiffers(mismatch.run), `- ${mismatch.first}`, `+ ${mismatch.other}`].join('\n');
     const line = mismatch.line === null ? null : scenarioLine(suiteCase, runs, mismatch.line);

@@ -4,6 +4,7 @@ import { eventsOf } from '../../trace/steps.js';
 import { problemsOf, unmetInStepText } from '../findings/problems.js';
 import { notExercisedReason } from '../findings/run-findings.js';
 import { differenceLine } from '../text/layout.js';
+import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
 
 const shownCounts = limits.report;
@@ -31,7 +32,19 @@ export function invariantLines({ invariants, trace }: Run, format: Formatter): s
       ...evidenceTexts(invariant, format).flatMap((text) => format.prose(text, indent + 2)),
     ]),
     ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
+    ...holding.flatMap((invariant) => columnLines(invariant, format)),
     ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
+  ];
+}
+
+/** A misspelt column of a copy is skipped, so "holds" alone would mislead. */
+function columnLines({ name, columns }: CheckedInvariant, format: Formatter): string[] {
+  if (!columns) return [];
+  const { words, paint } = format;
+  const [compared, skipped] = [visible(columns.compared.join(', ')), visible(columns.skipped.join(', '))];
+  return [
+    ...format.prose(words.comparedColumns(name, compared), indent + 2).map(paint.quiet),
+    ...(skipped ? format.prose(words.skippedColumns(skipped), indent + 2).map(paint.warning) : []),
   ];
 }
 

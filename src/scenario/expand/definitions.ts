@@ -1,38 +1,34 @@
 import { type Node, visit } from 'yaml';
 import { limits } from '../../base/limits.js';
 import type { Diagnostic, Span } from '../../model/diagnostic.js';
-import { definitionFields, includedFile } from '../grammar/definitions.js';
+import { definitionFields } from '../grammar/definitions.js';
+import { includedFile } from '../grammar/included-file.js';
 import type { ReadFile } from '../link/databases.js';
 import type { Entry } from '../yaml/collections.js';
 import { normalizeSource } from '../yaml/normalize-source.js';
-import { type Located, pairsOf, type Reader } from '../yaml/reader.js';
+import { type IncludedFile, pairsOf, type Reader } from '../yaml/reader.js';
 import type { Read, Rule } from '../yaml/rules.js';
 import { parseYaml } from '../yaml/syntax.js';
 import { childOf, textOf } from './nodes.js';
-
-export interface IncludedFile {
-  readonly name: Located<string>;
-  readonly text: string;
-  /** Where the file starts in the reader's text. */
-  readonly offset: number;
-}
+import { mergeSetup, type SharedSetup } from './shared-setup.js';
 
 export interface Definitions {
   readonly define: readonly Entry<Node[]>[];
   readonly variants: readonly Entry<Entry<Node[]>[]>[];
-  readonly files: readonly IncludedFile[];
+  readonly sharedSetup: SharedSetup | undefined;
 }
 
-/** Collects the definitions and variants of a scenario and of the files that it includes. */
+type ReadIncluded = Read<typeof includedFile> & { readonly root: Node };
+
+/** Collects the definitions, variants and setup of a scenario and of the files that it includes. */
 export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile): Definitions {
   const own = <T>(key: string, { rule }: { readonly rule: Rule<T[]> }): T[] => {
     const node = childOf(root, key);
     return (node && rule.read(node, reader)) ?? [];
   };
-  const files: IncludedFile[] = [];
-  const included: Read<typeof includedFile>[] = [];
+  const included: ReadIncluded[] = [];
   for (const name of own('include', definitionFields.include)) {
-    if (files.some((file) => file.name.value === name.value)) continue;
+    if (reader.files.some((file) => file.name.value === name.value)) continue;
     const found = readFile(name.value);
     if (!('text' in found)) {
       const problem = 'problem' in found ? found.problem : 'unreadable';
@@ -44,22 +40,21 @@ export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile):
       break;
     }
     // A missing file is listed too, so that `--watch` notices when it appears.
-    const file = { name, text, offset: reader.append(text) };
-    files.push(file);
-    const read = readIncluded(file, reader);
+    const read = readIncluded(reader.append(name, text), reader);
     if (read) included.push(read);
     if (reader.errorCount > 0) break;
   }
   const define = included.flatMap((file) => file.define ?? []);
   const variants = included.flatMap((file) => file.variants ?? []);
+  const roots = included.map((file) => file.root);
   return {
     define: merge('definition', define, own('define', definitionFields.define), reader),
     variants: merge('variant', variants, own('variants', definitionFields.variants), reader),
-    files,
+    sharedSetup: roots.length > 0 ? mergeSetup(root, roots, reader) : undefined,
   };
 }
 
-function readIncluded({ text, offset }: IncludedFile, reader: Reader): Read<typeof includedFile> | undefined {
+function readIncluded({ text, offset }: IncludedFile, reader: Reader): ReadIncluded | undefined {
   const { document, diagnostics, lost } = parseYaml(text);
   for (const { code, span, args } of [...diagnostics, ...lost]) reader.report(code, shift(span, offset), args);
   if (!document?.contents) return undefined;
@@ -68,7 +63,8 @@ function readIncluded({ text, offset }: IncludedFile, reader: Reader): Read<type
       if (node.range) node.range = [node.range[0] + offset, node.range[1] + offset, node.range[2] + offset];
     },
   });
-  return includedFile.read(document.contents, reader);
+  const read = includedFile.read(document.contents, reader);
+  return read && { ...read, root: document.contents };
 }
 
 /** The scenario may replace an included entry. Two included files must not have the same name. */
@@ -88,8 +84,8 @@ function shift({ start, end }: Span, offset: number): Span {
 }
 
 /** Converts a position in the reader's text to a position in the included file, if it lies in one. */
-export function locateInFile(diagnostic: Diagnostic, files: readonly IncludedFile[]): Diagnostic {
-  const file = files.findLast(({ offset }) => offset <= diagnostic.span.start);
+export function locateInFile(diagnostic: Diagnostic, reader: Reader): Diagnostic {
+  const file = reader.fileAt(diagnostic.span.start);
   if (!file) return diagnostic;
   const included = { file: file.name.value, text: file.text, span: shift(diagnostic.span, -file.offset) };
   return { ...diagnostic, span: file.name.span, included };
@@ -101,5 +97,5 @@ export function hasOnlyDefinitions(source: string): boolean {
   if (/^id:/m.test(source)) return false;
   const root = parseYaml(normalizeSource(source)).document?.contents;
   const keys = root ? pairsOf(root).map(({ key }) => textOf(key)) : [];
-  return keys.length > 0 && keys.every((key) => Object.hasOwn(definitionFields, key));
+  return keys.length > 0 && keys.every((key) => key === 'include' || Object.hasOwn(includedFile.fields, key));
 }

@@ -1,9 +1,9 @@
 import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
 import { present } from '../../base/assert.js';
-import { DATA_INVARIANTS } from '../../invariants/data/spec.js';
 import type { LocalText } from '../../model/text.js';
 import { programOf } from '../../programs/registry.js';
 import { keptKnobs, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
+import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import { normalizeSource } from '../yaml/normalize-source.js';
@@ -60,7 +60,7 @@ const setupKeys = ['databases', 'topics', 'broker', 'events', 'groups', 'process
  */
 export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript): string {
   const { contents } = present(parseYaml(normalizeSource(base.source)).document, 'document');
-  const root = mapOf(contents);
+  const root = mapOf(base.scenario.sharedSetup?.root.clone() ?? contents);
   const branch = mapOf(mapOf(root.get('branches')).get(base.branch ?? ''));
   const document = new Document<Node>({});
   const result = new YAMLMap();
@@ -121,17 +121,12 @@ function mergeInvariants(
   asWritten = false,
 ): YAMLSeq {
   const invariants = new YAMLSeq();
-  const nameOf = (item: Node) => {
-    if (isScalar(item)) return String(item.value);
-    const kind = DATA_INVARIANTS.find((each) => mapOf(item).has(each));
-    return String(mapOf(kind ? mapOf(item).get(kind) : item).get('name') ?? kind);
-  };
   const listed = [...itemsOf(root.get('invariants')), ...itemsOf(branch.get('invariants'))];
   const all =
-    asWritten || listed.some((item) => nameOf(item) === 'drained')
+    asWritten || listed.some((item) => invariantNameOf(item) === 'drained')
       ? listed
       : [...listed, document.createNode('drained')];
-  invariants.items = all.filter((item) => !without.includes(nameOf(item)));
+  invariants.items = all.filter((item) => !without.includes(invariantNameOf(item)));
   return invariants;
 }
 

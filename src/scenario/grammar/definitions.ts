@@ -1,6 +1,6 @@
 import { isMap, isScalar, type Node } from 'yaml';
 import { stepWord } from '../steps/registry.js';
-import { entries, mapping, oneOrMore, optional } from '../yaml/collections.js';
+import { entries, oneOrMore, optional } from '../yaml/collections.js';
 import { described, type JsonSchema, type Rule, text } from '../yaml/rules.js';
 import { name } from './names.js';
 import { operationWords, step } from './step.js';
@@ -27,17 +27,13 @@ export const definedStep: Rule<Node> = {
 
 const definitions = entries(name, oneOrMore(definedStep));
 
-export const includedFile = mapping({
+/** The top-level keys that `src/scenario/expand` resolves before the rest is read. */
+export const definitionFields = {
+  include: optional(
+    described('YAML files with shared setup, "define" and "variants", relative to the scenario.', oneOrMore(text)),
+  ),
   define: optional(described('Names a statement, an operation or a list of steps, for use with "do".', definitions)),
   variants: optional(
     described('Variants of this scenario. Each replaces some of the definitions.', entries(name, definitions)),
   ),
-});
-
-/** The top-level keys that `src/scenario/expand` resolves before the rest is read. */
-export const definitionFields = {
-  include: optional(
-    described('YAML files with shared "define" and "variants", relative to the scenario.', oneOrMore(text)),
-  ),
-  ...includedFile.fields,
 };

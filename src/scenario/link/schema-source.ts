@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { FileProblem } from '../../model/diagnostic.js';
+import { pathBeside } from '../../model/file-line.js';
 import { withVirtualClock } from '../../postgres/sql/adapted-sql.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
 import { builtInSchemas } from '../../programs/schemas.js';
@@ -20,16 +21,28 @@ export function linkSchema(
   readFile: ReadFile,
   reader: Reader,
 ): SchemaSource | undefined {
-  if (typeof value !== 'string') return joinFiles(value, readFile, reader);
+  if (typeof value !== 'string')
+    return joinFiles(
+      value.map((path) => fromScenario(path, reader)),
+      readFile,
+      reader,
+    );
   if (Object.hasOwn(builtInSchemas, value)) return { kind: 'built-in', name: value };
   const isWord = /^[\w-]+$/.test(value);
   if (!isWord && !isPath(value)) return { kind: 'custom', sql: value, from: null, files: [] };
-  if (readFile.list?.(value)) return joinFiles([{ value, span }], readFile, reader);
+  const path = fromScenario({ value, span }, reader).value;
+  if (readFile.list?.(path)) return joinFiles([{ value: path, span }], readFile, reader);
   if (isWord) return reader.unknownName('schema', { value, span }, Object.keys(builtInSchemas));
-  const file = readFile(value);
-  if ('problem' in file) return reader.report('schema-file', span, { file: value, problem: file.problem });
+  const file = readFile(path);
+  if ('problem' in file) return reader.report('schema-file', span, { file: path, problem: file.problem });
   const sql = withoutDownSections(file.text);
-  return { kind: 'custom', sql, from: value, files: [{ name: value, start: 0, end: sql.length }] };
+  return { kind: 'custom', sql, from: path, files: [{ name: path, start: 0, end: sql.length }] };
+}
+
+/** A path in an included file starts at that file, but `readFile` starts at the scenario. */
+function fromScenario({ value, span }: Located<string>, reader: Reader): Located<string> {
+  const file = reader.fileAt(span.start);
+  return { value: file ? pathBeside(file.name.value, value) : value, span };
 }
 
 function isPath(value: string): boolean {
@@ -67,9 +80,17 @@ function filesAt(path: string, readFile: ReadFile): string[] | { file: string; p
   if (!readFile.list?.(path)) return [path];
   const found: string[] = [];
   const queue = [path.replace(/(?<=.)\/$/, '')];
+  const visited = new Set<string>();
   for (const entry of queue) {
     const folder = readFile.list(entry);
     if (folder && 'problem' in folder) return { file: entry, problem: folder.problem };
+    if (folder) {
+      const { realPath = entry } = folder;
+      const [start = ''] = visited;
+      // Skip a symlink to a folder that was already read, or to one that contains the migrations folder.
+      if (visited.has(realPath) || ['/', '\\'].some((separator) => start.startsWith(realPath + separator))) continue;
+      visited.add(realPath);
+    }
     if (!folder && /\.sql$/i.test(entry)) found.push(entry);
     const names = (folder?.names ?? []).filter((name) => !name.startsWith('.') && name !== 'node_modules');
     if (queue.length + names.length > limits.migrationFolderEntries) return { file: path, problem: 'too-many-files' };

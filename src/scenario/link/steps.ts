@@ -64,6 +64,7 @@ export class StepLinker {
   #linkStep(step: ReadStep, index: number): Step | undefined {
     this.#reader.stepOffset = step.span.start;
     const linked = this.#buildStep(step, index);
+    this.#reader.stepOffset = null;
     // Mark the name as broken, to avoid follow-up errors.
     if (!linked && step.modifiers.as) this.#remembered.markBroken(step.modifiers.as.read.value);
     return linked;
@@ -86,7 +87,8 @@ export class StepLinker {
     const rest = this.#linkModifiers(step, linked, index);
     if (!linked) return undefined;
     if (linked.action.action === 'advance') this.#checkClock(linked.action.milliseconds, step);
-    return { line: this.#reader.lineAt(step.span.start), ...rest, ...linked.action };
+    const included = linked.action.action === 'sql' && this.#reader.includedLineAt((step.action ?? step).span.start);
+    return { line: this.#reader.lineAt(step.span.start), ...(included && { included }), ...rest, ...linked.action };
   }
 
   #isAction(key: string): boolean {

@@ -5,8 +5,9 @@ import type { ReadStep } from '../grammar/step.js';
 import { eventOf } from '../grammar/values.js';
 import type { BranchSpec, Scenario, Step } from '../scenario.js';
 import { branchInVariant } from '../variants.js';
-import type { ReadText } from '../yaml/collections.js';
+import type { Entry, ReadText } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
+import { warnOfKeylessOutbox } from './keyless-outbox.js';
 import { initialSends, sendsOf, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
 
@@ -26,6 +27,7 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
   const all = branches.flat();
   warnOfUnused(all, scenario, read, reader);
   warnOfLabels(all, reader);
+  warnOfKeylessOutbox(scenario, read, reader);
   warnOfTranslations(textsOf(read), reader);
   if (all.length === 0) reader.report('no-steps', read.id.span, {});
   else if (!verifiesEveryBranch(scenario)) reader.report('nothing-judged', read.id.span, {});
@@ -53,18 +55,20 @@ function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ReadSc
     if (event !== null) produced.add(event);
     if (id !== null) producedIds.add(id);
   }
-  for (const { name, value } of read.events ?? []) {
+  // Other scenarios may use an included entry.
+  const own = <T>(entries: readonly Entry<T>[] = []) => entries.filter(({ name }) => !reader.fileAt(name.span.start));
+  for (const { name, value } of own(read.events)) {
     const id = eventOf(value.value.payload);
     if (!produced.has(name.value) && (id === null || !producedIds.has(id)))
       reader.report('never-produced', name.span, { event: name.value });
   }
   const named = new Set(all.flatMap(({ step }) => participantsOf(step)));
-  for (const { name } of read.actors ?? []) {
+  for (const { name } of own(read.actors)) {
     if (!named.has(name.value)) reader.report('unused-actor', name.span, { name: name.value, process: false });
   }
   // With `drained`, every process runs at the end, even if no step names it.
   if (scenario.branches.some(({ invariants }) => invariants.includes('drained'))) return;
-  for (const { name } of read.processes ?? []) {
+  for (const { name } of own(read.processes)) {
     if (!named.has(name.value)) reader.report('unused-actor', name.span, { name: name.value, process: true });
   }
 }

@@ -1,4 +1,4 @@
-import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, Scalar } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, type Pair, Scalar } from 'yaml';
 import { limits } from '../../base/limits.js';
 import {
   type Diagnostic,
@@ -8,8 +8,17 @@ import {
   type Span,
 } from '../../model/diagnostic.js';
 import type { Expected, Found, NameKind } from '../../model/expected.js';
+import type { FileLine } from '../../model/file-line.js';
 import { findLookAlike } from './look-alike.js';
 import { nearest } from './nearest.js';
+
+export interface IncludedFile {
+  readonly name: Located<string>;
+  readonly text: string;
+  /** Where the file starts in the reader's text. */
+  readonly offset: number;
+  readonly lines: LineCounter;
+}
 
 /**
  * Collects diagnostics while a document is read and linked, and maps offsets to lines. The reporting methods return
@@ -23,27 +32,40 @@ export class Reader {
   /** Names whose definition has an error. References to them cause no further errors. */
   readonly #broken = new Set<string>();
 
-  /** The offset of the step that is being linked. */
-  stepOffset = 0;
-  readonly #scenarioLength: number;
+  /** The offset of the step that is being linked; null outside steps. */
+  stepOffset: number | null = null;
+  readonly files: IncludedFile[] = [];
 
   constructor(
     /** The scenario, followed by the files that it includes. Spans refer to this text. */
     public text: string,
     readonly scenarioLineAt: (offset: number) => number,
-  ) {
-    this.#scenarioLength = text.length;
-  }
+  ) {}
 
-  /** Adds the text of an included file and returns its offset. */
-  append(text: string): number {
+  /** Adds the text of an included file. */
+  append(name: Located<string>, text: string): IncludedFile {
     this.text += `\n${text}`;
-    return this.text.length - text.length;
+    const file = { name, text, offset: this.text.length - text.length, lines: new LineCounter() };
+    file.lines.addNewLine(0);
+    for (const { index } of text.matchAll(/\n/g)) file.lines.addNewLine(index + 1);
+    this.files.push(file);
+    return file;
   }
 
-  /** Always a line of the scenario. Included text has the line of the step that uses it. */
+  /** Undefined in the scenario's own text. */
+  fileAt(offset: number): IncludedFile | undefined {
+    return this.files.findLast((file) => file.offset <= offset);
+  }
+
+  includedLineAt(offset: number): FileLine | undefined {
+    const file = this.fileAt(offset);
+    return file && { file: file.name.value, line: file.lines.linePos(offset - file.offset).line };
+  }
+
+  /** Always a line of the scenario. Included text has the line of the step that uses it, or else of `include`. */
   lineAt(offset: number): number {
-    return this.scenarioLineAt(offset > this.#scenarioLength ? this.stepOffset : offset);
+    const file = this.fileAt(offset);
+    return this.scenarioLineAt(file ? (this.stepOffset ?? file.name.span.start) : offset);
   }
 
   report<C extends DiagnosticCode>(code: C, span: Span, args: DiagnosticArgs[C]): undefined {

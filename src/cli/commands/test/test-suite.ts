@@ -3,6 +3,7 @@ import { explainError } from '../../../app/error-texts.js';
 import { NothingPlayed, UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
+import { includedEntry } from '../../../report/errors/included-place.js';
 import { type SuiteSummary, worstStatus } from '../../../report/reporters/reporter.js';
 import { type CaseResult, type Finding, toCaseResult } from '../../../report/reporters/result.js';
 import type { CaseStatus } from '../../../report/reporters/status.js';
@@ -110,13 +111,14 @@ async function runEntry(
     return toCaseResult({ suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame }, played, wordings[lang]);
   } catch (error) {
     const line = (error as { readonly line?: number | null }).line ?? null;
-    const { status, code, text } = classifyError(error, file, lang);
+    const included = includedEntry(error, suiteCase.scenario, file);
+    const { status, code, text } = classifyError(error, file, lang, included);
     return {
       name,
       file,
       status,
       snapshot: null,
-      findings: [{ code, line, text, frame: line === null ? [] : frame(line) }],
+      findings: [{ code, line, text, ...(included && { included }), frame: line === null ? [] : frame(line) }],
     };
   }
 }
@@ -125,8 +127,9 @@ function classifyError(
   error: unknown,
   file: string,
   lang: Language,
+  included: Finding['included'],
 ): Pick<Finding, 'code' | 'text'> & Pick<CaseResult, 'status'> {
-  const explained = explainError(error, file, lang);
+  const explained = explainError(error, file, lang, included);
   if (explained instanceof UsageError) return { status: 'invalid', code: 'refused', text: explained.message };
   if (explained instanceof NothingPlayed) return { status: 'inconclusive', code: 'stopped', text: explained.message };
   return { status: 'bug', code: 'bug', text: bugText(error) };

@@ -90,6 +90,8 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     process
       ? `no step lets "${name}" run; add "run: ${name}", or leave it out`
       : `no step is taken by "${name}"; leave it out`,
+  'keyless-outbox': ({ process, database }) =>
+    `${process} sends records without a key, because ${database}.outbox has no column aggregate_id or ticket_id; add one`,
   'unused-label': ({ label }) =>
     `no fault waits for the label "${label}"; leave it out, or name it in a "delay", "late-reply" or "noticed"`,
   'lost-words': ({ sign, lost }) =>

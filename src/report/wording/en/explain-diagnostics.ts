@@ -167,6 +167,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'The scenario defines an actor or a process, but no step uses it.',
     why: 'Usually a step has the wrong name in it.',
   },
+  'keyless-outbox': {
+    means: 'The outbox has no column that the relay can use as the record key.',
+    why: 'Without a key, events of one entity may go to different partitions, and key-order cannot check them. A generated column aggregate_id can repeat your own key column.',
+  },
   'unused-label': {
     means: 'The step has a label that no fault refers to.',
     why: 'A label marks the step at which a delayed request or reply arrives. An unused label may mean that a fault refers to the wrong step.',

@@ -85,7 +85,7 @@ export const words = {
   },
   relay: {
     name: 'relay',
-    text: 'The publisher of an outbox: a process that reads its rows, sends them to Kafka and marks them as published. If it crashes between sending and marking, it sends the row again. That is why consumers need an inbox.',
+    text: 'The publisher of an outbox: a process that reads its rows, sends them to Kafka and marks them as published. If it crashes between sending and marking, it sends the row again. That is why consumers need an inbox. The built-in relay reads the table outbox: the key from ticket_id or aggregate_id, the event id from event_id or id, and the value from payload and event_type. By default it orders rows by seq and sets published_at.',
   },
   'consumer group': {
     name: 'consumer group',

@@ -97,6 +97,8 @@ export const story = {
   branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive' },
   whatYouSaw: 'What you saw',
   violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
+  comparedColumns: (name: string, compared: string) => `${name} compared: ${compared}.`,
+  skippedColumns: (skipped: string) => `Skipped, because the source lacks them: ${skipped}.`,
   holdingNames: (names: string, count: number) =>
     count === 1 ? `Invariant ${names} holds.` : `Invariants ${names} hold.`,
   holdingCount: (count: number, isAll: boolean) =>

@@ -101,6 +101,8 @@ export const ru = {
       process
         ? `ни один шаг не запускает «${name}»; добавьте "run: ${name}" или уберите процесс`
         : `«${name}» не делает ни одного шага; уберите его`,
+    'keyless-outbox': ({ process, database }) =>
+      `${process} отправляет записи без ключа: в ${database}.outbox нет колонки aggregate_id или ticket_id; добавьте одну из них`,
     'unused-label': ({ label }) =>
       `на метку «${label}» не ссылается ни один сбой; уберите её или укажите в "delay", "late-reply" или "noticed"`,
     'lost-words': ({ sign, lost }) =>

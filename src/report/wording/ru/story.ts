@@ -94,6 +94,8 @@ export const story = {
   branchVerdict: { 'not-as-announced': 'не по сценарию', inconclusive: 'не проверено' },
   whatYouSaw: 'Итог',
   violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
+  comparedColumns: (name, compared) => `${name} сравнил колонки: ${compared}.`,
+  skippedColumns: (skipped) => `Пропущены, потому что их нет в источнике: ${skipped}.`,
   holdingNames: (names, count) => (count === 1 ? `Инвариант ${names} соблюдён.` : `Инварианты ${names} соблюдены.`),
   holdingCount: (count, isAll) => `${isAll ? 'Все' : 'Остальные'} инварианты соблюдены (${count}).`,
   notExercised: (names) => `Не проверялось: ${names}.`,
