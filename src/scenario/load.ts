@@ -17,7 +17,6 @@ export type LoadResult =
   | {
       readonly kind: 'diagnostics';
       readonly diagnostics: readonly Diagnostic[];
-      readonly includes?: readonly string[];
     };
 
 const noFiles: ReadFile = () => ({ problem: 'not-available' });
@@ -55,7 +54,7 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
         scenario: { ...scenario, ...includes, ...(sharedSetup && { sharedSetup }) },
         warnings: sorted,
       }
-    : { kind: 'diagnostics', diagnostics: sorted, ...includes };
+    : { kind: 'diagnostics', diagnostics: sorted };
 }
 
 /** A `#` that cuts a quoted SQL string already has an error and needs no warning. */

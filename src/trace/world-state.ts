@@ -91,7 +91,7 @@ export class WorldState {
         this.#committed.delete(partitionKey(event.group, event.topic, event.partition));
         break;
       case 'assignment-changed':
-        this.#assigned.set(event.process, event.partitions);
+        this.#assign(event);
         break;
       case 'group-changed':
         this.memberships.set(event.group, event);
@@ -112,6 +112,11 @@ export class WorldState {
         }
         break;
     }
+  }
+
+  /** Only discovery changes a manual assignment. */
+  #assign({ process, partitions, cause }: TraceEvent & { readonly kind: 'assignment-changed' }): void {
+    if (cause === 'discovered' || !this.processes.get(process)?.partitions) this.#assigned.set(process, partitions);
   }
 
   table(database: string, table: string): TableRows {

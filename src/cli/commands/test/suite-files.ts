@@ -90,7 +90,7 @@ function loadSuiteFile(
           frame: spanFrame(lineIndex, diagnostic.span, limits.frameColumns),
         }),
       );
-    const inputs = [path, ...(loaded.includes ?? []).map((each) => resolve(path, '..', each)), ...named];
+    const inputs = [path, ...named];
     return { inputs, entries: invalidFile(file, path, ...findings).entries.map((entry) => ({ ...entry, inputs })) };
   }
   const { scenario } = loaded;
@@ -104,7 +104,7 @@ function loadSuiteFile(
   const variantCase = variant === undefined ? null : caseOfVariant(scenario, variant);
   const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
   const source = { file, path, lineIndex };
-  const inputs = [...inputPathsOf({ file: scenarioFile, scenario }), ...named];
+  const inputs = [...new Set([...inputPathsOf({ file: scenarioFile, scenario }), ...named])];
   return {
     inputs,
     entries: cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, inputs, source, suiteCase })),
