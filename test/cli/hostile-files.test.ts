@@ -121,7 +121,7 @@ describe('scenario files', () => {
     const own = await cli(['show', './duplicate-900'], { cwd: inside });
     expect([bundled, own].map(({ code, out }) => [code, out.split('\n')[0]])).toEqual([
       [0, 'duplicate-900 · The same event arrives twice'],
-      [0, 'mine · mine'],
+      [0, 'mine'],
     ]);
   });
 });

@@ -46,7 +46,7 @@ test('--watch runs what has changed, and what keys ask for', async () => {
       '✓ a\n✓ b · snapshot updated\n\n2 cases: 2 passed\nsnapshots: 1 updated',
     );
     // What has become wrong is said, and what has been mended runs again; a new file comes in.
-    writeFileSync(join(folder, 'a.yaml'), 'id: a\n');
+    writeFileSync(join(folder, 'a.yaml'), 'title: a\n');
     expect(told(await at.shown(watching))).toMatch(/^✗ a\.yaml · invalid\n/);
     writeFileSync(join(folder, 'a.yaml'), scenario('a', '"CREATE TABLE t(id int)"'));
     expect(told(await at.shown(watching))).toBe('✓ a\n\n1 case: 1 passed');

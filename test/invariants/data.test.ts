@@ -174,7 +174,7 @@ test.each([
 test('explore finds the order that leaves a copy stale, and accepts the fix', async () => {
   const explore = async (guard: string) => {
     const steps = [write('(1, 12)'), `C: UPDATE items SET n = 11 ${guard}`, 'R: UPDATE items SET n = 12'];
-    return (await commandOn('explore', shop(`${copy}, ${rows}`, steps))).out;
+    return (await commandOn('explore', shop(`${copy}, ${rows}`, steps), ['--faults', 'none'])).out;
   };
   expect(await explore('')).toContain('app.items has n=11 for id=1');
   expect(await explore('WHERE n < 11')).not.toContain('✗');

@@ -192,7 +192,7 @@ describe('too much of something', () => {
     const text = `a: &a0 [x, x]\n${lines(40, (index) => `b${index}: &a${index + 1} [*a${index}, *a${index}]\n`)}`;
     const inValue = withChange('value: {event_id: e1}', 'value: {a: &a [x], b: &b [*a, *a], c: [*b, *b]}');
     const codes = faultsOf(text).map((fault) => fault.split(' ')[0]);
-    expect(codes.sort()).toEqual([...Array(2).fill('missing-key'), ...Array(41).fill('unknown-key')]);
+    expect(codes.sort()).toEqual(['missing-key', ...Array(41).fill('unknown-key')]);
     expect(faultsOf(inValue)).toEqual(['wrong-type at *a', 'wrong-type at *a', 'wrong-type at *b', 'wrong-type at *b']);
   });
 

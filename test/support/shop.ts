@@ -39,10 +39,10 @@ export async function verdictTexts(server: DatabaseServer, text: string): Promis
   ]);
 }
 
-export function commandOn(command: string, text: string): Promise<Ended> {
+export function commandOn(command: string, text: string, flags: readonly string[] = []): Promise<Ended> {
   return inFolder((folder) => {
     const file = join(folder, 'shop.yaml');
     writeFileSync(file, text);
-    return cli([command, file]);
+    return cli([command, file, ...flags]);
   });
 }

@@ -98,7 +98,7 @@ describe('a comparison', () => {
   test('of two that do the same says so', async () => {
     const idle = smallWorld('  - publisher: {produce: e1}', 'actors: {publisher: {}}');
     const text = renderComparison(await compared(idle, ['inbox', 'no-inbox']), { columns: 120, color: 0 });
-    expect(text).toBe(`small · small
+    expect(text).toBe(`small
 variant inbox: commits the marker and the history row together, then the offset
 variant no-inbox (wrong on purpose): has no inbox, so every delivery adds a row
 
