@@ -1,0 +1,99 @@
+// The two sides of a user's own program. The command line implements `OwnProgram` with a child process and a port, and
+// the engine implements `SqlHost`. A scenario holds no command, so a file can never start a program.
+
+import type { Outcome } from './names.js';
+import type { Row, SqlFailure, SqlValue } from './sql.js';
+
+export interface OwnProgram {
+  /** The command as the user typed it. */
+  readonly command: string;
+  /** Starts a fresh process, whose database connections go to `host`. A failure to start surfaces in `handle`. */
+  start(host: SqlHost): RunningProgram;
+}
+
+export interface RunningProgram {
+  /** Delivers one record and waits for the answer. Time spent waiting for the host does not count as silence. */
+  handle(record: DeliveredRecord): Promise<ProgramAnswer | ProgramFailure>;
+  /** The last lines of the program's log and standard error. */
+  log(): readonly string[];
+  /** Kills the process group and closes the port. The host gets no further call, not even `close`. */
+  kill(): Promise<void>;
+}
+
+export interface DeliveredRecord {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly key: string | null;
+  readonly value: string | null;
+}
+
+export interface ProgramAnswer {
+  readonly kind: 'answer';
+  readonly outcome: Outcome;
+  /** The text after `unknown: `; null for other outcomes. */
+  readonly reason: string | null;
+}
+
+export type ProgramFailure =
+  | { readonly kind: 'exited'; readonly code: number | null; readonly signal: string | null }
+  /** It printed nothing on standard output in time. */
+  | { readonly kind: 'silent'; readonly milliseconds: number }
+  /** It printed lines but no answer, or an answer without a record. `line` is the most telling one. */
+  | { readonly kind: 'garbage'; readonly line: string };
+
+/** The database as a program's driver reaches it. */
+export interface SqlHost {
+  readonly database: string;
+  connect(): HostSession;
+}
+
+/** One connection. Apart from `cancel` and `close`, its caller makes one call at a time. */
+export interface HostSession {
+  readonly transaction: 'none' | 'open' | 'aborted';
+  /** Parses a statement without running it, which is no operation. A type of 0 leaves the choice to PostgreSQL. */
+  describe(statement: string, parameterTypes: readonly number[]): Promise<HostReply<StatementShape>>;
+  /** Runs one statement. The reply stays pending while the process is paused or the statement waits for a lock. */
+  execute(request: HostRequest): Promise<HostReply<HostResult>>;
+  /** Converts a value of the type with this OID from PostgreSQL's binary format. */
+  toText(type: number, value: Uint8Array): Promise<HostReply<string>>;
+  toBinary(type: number, value: string): Promise<HostReply<Uint8Array>>;
+  /** Aborts the open transaction after an error that the protocol layer raised. */
+  abort(): Promise<void>;
+  /** Handles a cancel request: a pending `execute` fails with 57014. */
+  cancel(): void;
+  /** The client has disconnected. */
+  close(): void;
+}
+
+export interface HostRequest {
+  readonly statement: string;
+  readonly parameters: readonly SqlValue[];
+  readonly parameterTypes: readonly number[];
+  /** Set on the BEGIN, COMMIT and ROLLBACK of the implicit transaction around a pipeline or a multi-statement query. */
+  readonly isImplicit?: true;
+}
+
+export type HostReply<Value> =
+  | { readonly kind: 'done'; readonly value: Value }
+  /** If `closesSession(failure.code)`, the connection closes after the error. */
+  | { readonly kind: 'error'; readonly failure: SqlFailure; readonly hint?: string }
+  /** The connection closes without a reply. */
+  | { readonly kind: 'lost' };
+
+export interface StatementShape {
+  readonly parameterTypes: readonly number[];
+  /** Null if the statement returns no rows. */
+  readonly columns: readonly TypedColumn[] | null;
+}
+
+export interface TypedColumn {
+  readonly name: string;
+  /** The OID of its type. */
+  readonly type: number;
+}
+
+export interface HostResult extends Pick<StatementShape, 'columns'> {
+  readonly tag: string;
+  readonly rows: readonly Row[];
+}
