@@ -4,6 +4,9 @@
 import type { Outcome } from './names.js';
 import type { Row, SqlFailure, SqlValue } from './sql.js';
 
+/** The variant of a process that runs an own program, as traces and reports name it. */
+export const ownVariantName = 'own-program';
+
 export interface OwnProgram {
   /** The command as the user typed it. */
   readonly command: string;

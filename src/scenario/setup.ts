@@ -1,5 +1,6 @@
 import type { Instant } from '../base/time.js';
 import type { ResetPolicy } from '../model/names.js';
+import type { OwnProgram } from '../model/own-program.js';
 import type { Headers, NewRecord } from '../model/record.js';
 import type { RoleBinding, Row } from '../model/sql.js';
 import type { LocalText } from '../model/text.js';
@@ -116,6 +117,8 @@ export interface ProcessSpec {
   readonly producer: ConfigValues;
   /** Only the knobs that the scenario sets. The variant or the program supplies the rest. */
   readonly knobs: KnobValues;
+  /** Replaces the handler of `program`. Only `withOwnPrograms` sets it, never a file. */
+  readonly ownProgram?: OwnProgram;
 }
 
 /** A participant without a program: the steps script each of its operations. */

@@ -10,6 +10,8 @@ export interface FaultUnfired {
   readonly operation: Operation;
   readonly fault: FaultKind;
   readonly occurrence: number;
+  /** An own program is free not to send the operation, so the run stays conclusive. */
+  readonly ofOwnProgram?: true;
 }
 
 /** Why the run abandoned PostgreSQL: a limit was exceeded, it stopped replying (`broken`), or the server is gone. */
@@ -20,6 +22,8 @@ export type StopReason =
   | 'answer-rows'
   | 'answer-bytes'
   | 'broken'
+  /** An own program failed; the preceding `program-failed` event says how. */
+  | 'program'
   | 'server-gone';
 
 /** The run ends early because PostgreSQL's state is no longer known. It makes the run inconclusive. */

@@ -14,6 +14,7 @@ import type {
   MembershipLost,
   PositionMoved,
 } from './group-event.js';
+import type { ProgramFailed, ProgramLog } from './program-event.js';
 import type { StepSkipped } from './skip-event.js';
 import type {
   EffectDone,
@@ -36,6 +37,8 @@ export type TraceEvent =
   | StepEnded
   | OperationDone
   | ProcessChanged
+  | ProgramFailed
+  | ProgramLog
   | RecordConcluded
   | RowsCommitted
   | RecordQueued

@@ -34,6 +34,7 @@ export const traceEn: TraceWords = {
       'answer-rows': (limit) => `a statement answered more than ${limit} rows`,
       'answer-bytes': (limit) => `a statement answered more than ${limit}; ask for less`,
       broken: () => 'PostgreSQL has stopped answering: a statement has ended its session or broken the engine',
+      program: () => 'the program cannot continue',
       'server-gone': () => 'the connection to the server was lost',
     },
     raise: (flag) => ` (${flag} allows more)`,

@@ -8,6 +8,7 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   'answer-rows': (limit) => `a statement returned more than ${limit} rows`,
   'answer-bytes': (limit) => `a statement returned more than ${limit}; select less data`,
   broken: () => 'PostgreSQL stopped responding: a statement ended its session or crashed the engine',
+  program: () => 'the program cannot continue',
   'server-gone': () => 'the connection to the server was lost',
 };
 
