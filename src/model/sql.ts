@@ -12,6 +12,10 @@ export interface SqlResult {
    * never printed, but a later statement may take them as parameters.
    */
   readonly rawRows?: readonly Row[];
+  /** Only in a driver session: the columns with their type OIDs; null if the statement returns no rows. */
+  readonly typedColumns?: readonly { readonly name: string; readonly type: number }[] | null;
+  /** Only from `describe`: the type OIDs of `$1`, `$2`, ... */
+  readonly parameterTypes?: readonly number[];
 }
 
 /** An error reply from PostgreSQL. The message is for people; traces keep only the code and the constraint. */
@@ -22,7 +26,13 @@ export interface SqlFailure {
   readonly message: string;
   /** The position of the error in the statement, in characters from 1; null if PostgreSQL reports none. */
   readonly position: number | null;
+  /** Only in a driver session. */
+  readonly fields?: ErrorFields;
 }
+
+/** The optional fields of PostgreSQL's ErrorResponse that drivers show to programs. */
+export const ERROR_FIELDS = ['detail', 'hint', 'where', 'schema', 'table', 'column', 'dataType', 'routine'] as const;
+export type ErrorFields = { readonly [Field in (typeof ERROR_FIELDS)[number]]?: string | undefined };
 
 /** Converts {@link SqlFailure.position} (characters from 1) to an offset in `text` (UTF-16 units from 0). */
 export function textOffset(text: string, position: number): number {

@@ -68,6 +68,8 @@ export class EngineRefusal extends Error {
       | 'own-schema'
       /** A statement uses a feature that needs one backend per session. */
       | 'server-only'
+      /** A driver sent SQL that neither engine runs. The details are the SQL words and the `RefusalCode`. */
+      | 'refused-sql'
       /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
       | 'locked-table'
       /** A real server does not support `save` and `restore`. */
@@ -133,6 +135,28 @@ export interface Session {
   close(): Promise<readonly ResumedStatement[]>;
 }
 
+/**
+ * A session for the driver of an own program. Results have `typedColumns` and PostgreSQL's own ids, and errors have
+ * `fields`. Its SQL was not checked at load time, so it is checked here; that refusal leaves the transaction as it was.
+ */
+export interface DriverSession extends Session {
+  /** `parameterTypes` are OIDs. PostgreSQL infers a type that is 0 or missing. */
+  execute(
+    statement: string,
+    parameters?: readonly SqlValue[],
+    parameterTypes?: readonly number[],
+  ): Promise<SessionResult>;
+  /** Parses a statement without running it. Like `execute`, it may abort the transaction or wait for a table lock. */
+  describe(statement: string, parameterTypes?: readonly number[]): Promise<SessionResult>;
+  /** Converts a value from PostgreSQL's binary format. A failed conversion aborts no transaction. */
+  toText(type: number, value: Uint8Array): Promise<Converted<string>>;
+  toBinary(type: number, value: string): Promise<Converted<Uint8Array>>;
+}
+
+export type Converted<Value> =
+  | { readonly kind: 'done'; readonly value: Value }
+  | { readonly kind: 'error'; readonly failure: SqlFailure };
+
 export interface TableRows {
   readonly table: string;
   readonly columns: readonly string[];
@@ -146,6 +170,7 @@ export interface Database {
   /** The result of {@link tables} right after the definition ran. */
   readonly initial: readonly TableRows[];
   session(name: string): Session;
+  driverSession(name: string): DriverSession;
   /** The committed rows of all tables, as a new session sees them. Tables come in creation order. */
   tables(): Promise<readonly TableRows[]>;
 }

@@ -4,21 +4,24 @@ import { literal } from './sql/quote.js';
 
 /** A request to a session. For `raise`, `text` is the SQLSTATE and the optional parameter is the message. */
 export interface SessionCall {
-  readonly kind: 'begin' | 'execute' | 'commit' | 'rollback' | 'raise';
+  readonly kind: 'begin' | 'execute' | 'describe' | 'commit' | 'rollback' | 'raise';
   readonly text: string;
   readonly parameters: readonly SqlValue[];
+  /** The type OIDs that a driver declared for the parameters. */
+  readonly types?: readonly number[];
 }
 
 /** PGlite's synchronous backend or an asynchronous server connection. */
 interface SqlRunner<Reply> {
   script(text: string): Reply;
-  statement(text: string, values: readonly SqlValue[], limits: ReplyLimits): Reply;
+  statement(text: string, values: readonly SqlValue[], limits: ReplyLimits, types: readonly number[]): Reply;
+  describe(text: string, types: readonly number[]): Reply;
 }
 
 /** `backend` must already have the session's role and search path. */
 export function sendCall<Reply>(
   backend: SqlRunner<Reply>,
-  { kind, text, parameters }: SessionCall,
+  { kind, text, parameters, types = [] }: SessionCall,
   limits: ReplyLimits,
 ): Reply {
   switch (kind) {
@@ -29,7 +32,9 @@ export function sendCall<Reply>(
     case 'rollback':
       return backend.script('ROLLBACK');
     case 'execute':
-      return backend.statement(text, parameters, limits);
+      return backend.statement(text, parameters, limits, types);
+    case 'describe':
+      return backend.describe(text, types);
     case 'raise':
       return backend.script(
         `DO $inbox_sim$ BEGIN RAISE EXCEPTION USING ERRCODE = ${literal(text)}, MESSAGE = ${literal(parameters[0] ?? 'injected')}; END $inbox_sim$`,

@@ -157,6 +157,7 @@ function breaking(server: DatabaseServer, statement: RegExp): DatabaseServer {
         name,
         initial: database.initial,
         session: (session) => broken(database.session(session)),
+        driverSession: (session) => database.driverSession(session),
         tables: () => database.tables(),
       };
     },

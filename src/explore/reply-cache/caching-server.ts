@@ -1,4 +1,4 @@
-import { assert, present } from '../../base/assert.js';
+import { assert, Bug, present } from '../../base/assert.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
 import {
@@ -98,6 +98,9 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       name,
       initial,
       session: (session) => new CachingSession(session, name, this),
+      driverSession: () => {
+        throw new Bug('the reply cache cannot serve an own program');
+      },
       tables: () => this.#readTables(name),
     };
   }

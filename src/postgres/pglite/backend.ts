@@ -2,8 +2,9 @@ import { PGlite, protocol } from '@electric-sql/pglite';
 import { pageinspect } from '@electric-sql/pglite/contrib/pageinspect';
 import { platform } from '#platform';
 import { Bug } from '../../base/assert.js';
-import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
-import type { BackendReply, TransactionStatus } from '../backend-reply.js';
+import type { ErrorFields, Row, SqlFailure, SqlValue } from '../../model/sql.js';
+import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
+import { describedResult, errorFieldsOf } from '../driver/driver-reply.js';
 import { EngineBroken } from '../ports.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
@@ -78,10 +79,15 @@ export class Backend {
   }
 
   /** One statement in the extended query protocol, with all values as text. Without `limits` it keeps all rows. */
-  statement(text: string, values: readonly SqlValue[], limits: ReplyLimits | null = null): PgliteReply {
+  statement(
+    text: string,
+    values: readonly BoundValue[],
+    limits: ReplyLimits | null = null,
+    types: readonly number[] = [],
+  ): PgliteReply {
     return this.#send(
       platform.concatBytes([
-        serialize.parse({ text }),
+        serialize.parse({ text, types: [...types] }),
         serialize.bind({ values: [...values] }),
         serialize.describe({ type: 'P' }),
         serialize.execute({}),
@@ -92,9 +98,16 @@ export class Backend {
     );
   }
 
+  describe(text: string, types: readonly number[]): PgliteReply {
+    const parse = serialize.parse({ text, types: [...types] });
+    return this.#send(platform.concatBytes([parse, serialize.describe({ type: 'S' }), serialize.sync()]));
+  }
+
   /** Runs the simulator's own SQL and returns the last result. A failure is a {@link Bug}. */
-  runInternal(text: string, values?: readonly SqlValue[]): TypedResult {
-    return this.#resultsOf(values ? this.statement(text, values) : this.script(text)).at(-1) ?? emptyResult;
+  runInternal(text: string, values?: readonly SqlValue[], types?: readonly number[]): TypedResult {
+    return (
+      this.#resultsOf(values ? this.statement(text, values, null, types) : this.script(text)).at(-1) ?? emptyResult
+    );
   }
 
   /** Like {@link runInternal}, but returns one result per statement. */
@@ -135,11 +148,12 @@ export class Backend {
 
   #send(message: Uint8Array, limits: ReplyLimits | null = null): PgliteReply {
     const results: TypedResult[] = [];
-    let columns: readonly string[] = [];
+    let parameterTypes: readonly number[] | null = null;
+    let columns: readonly string[] | null = null;
     let types: readonly number[] = [];
     let rows: Row[] = [];
     let failure: SqlFailure | null = null;
-    let context = '';
+    let errorFields: ErrorFields = {};
     let status: TransactionStatus | null = null;
     const parser = new protocol.Parser();
     const reader = new ReplyReader(limits, (messages) => parser.parse(messages, receive));
@@ -150,12 +164,12 @@ export class Backend {
       } else if (received instanceof protocol.messages.DataRowMessage) {
         rows.push(received.fields);
       } else if (received instanceof protocol.messages.CommandCompleteMessage) {
-        results.push({ tag: received.text, columns, types, rows });
-        columns = [];
+        results.push({ tag: received.text, columns: columns ?? [], types, rows });
+        columns = null;
         types = [];
         rows = [];
       } else if (received instanceof protocol.messages.DatabaseError) {
-        if (!failure) context = received.where ?? '';
+        if (!failure) errorFields = errorFieldsOf(received);
         failure ??= {
           code: received.code ?? 'XX000',
           constraint: received.constraint ?? null,
@@ -164,6 +178,8 @@ export class Backend {
         };
       } else if (received instanceof protocol.messages.ReadyForQueryMessage) {
         status = received.status as TransactionStatus;
+      } else if (received instanceof protocol.messages.ParameterDescriptionMessage) {
+        parameterTypes = received.dataTypeIDs;
       } else if (received.name === 'emptyQuery') {
         results.push(emptyResult);
       }
@@ -173,6 +189,7 @@ export class Backend {
       .execProtocolRawStream(message, { syncToFs: false, onRawData: (chunk) => reader.read(chunk) })
       .catch(() => {});
     if (status === null) throw new EngineBroken('PostgreSQL did not get ready for the next statement');
-    return { results, failure, context, status, overflow: reader.overflow };
+    if (parameterTypes) results.push(describedResult(parameterTypes, columns, types));
+    return { results, failure, errorFields, context: errorFields.where ?? '', status, overflow: reader.overflow };
   }
 }

@@ -6,15 +6,17 @@ import { CaptureReader } from '../changes/capture-reader.js';
 import { CommitLog } from '../changes/commit-log.js';
 import { PgliteReplicas } from '../changes/pglite-replicas.js';
 import { refusalOfDefinition } from '../definition-failed.js';
-import { EngineRefusal, type SavedState, type SessionResult, type TableRows } from '../ports.js';
+import type { Conversion } from '../driver/binary-format.js';
+import { type Converted, EngineRefusal, type SavedState, type TableRows } from '../ports.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import { ServerIds } from '../server-ids.js';
 import type { SessionCall } from '../session-call.js';
+import { convertValue } from '../sessions/convert-value.js';
 import { Parking } from '../sessions/parking.js';
 import { SessionScheduler } from '../sessions/session-scheduler.js';
 import { newSessionState, type SessionState } from '../sessions/session-state.js';
 import { exclusiveHoldersOf } from '../sessions/table-locks.js';
-import { type ResumedCall, WaitQueue } from '../sessions/wait-queue.js';
+import { type ResumedCall, WaitQueue, type WorkerCallResult } from '../sessions/wait-queue.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 import { dropExtensionsSql } from '../sql/extensions.js';
 import { identifier } from '../sql/quote.js';
@@ -27,11 +29,6 @@ import { removeLeftovers } from './leftovers.js';
 import { RestartPolicy } from './restart-policy.js';
 import { createsOnlyTables, ReusableDatabases } from './reusable-databases.js';
 import { SavedRows } from './saved-state.js';
-
-/** The result of a call as it crosses threads: resumed statements name their sessions by id. */
-export interface WorkerCallResult extends Omit<SessionResult, 'resumed'> {
-  readonly resumed: readonly ResumedCall[];
-}
 
 /**
  * The server inside the worker thread: many databases and sessions over PGlite's one backend. Before a session's
@@ -104,7 +101,10 @@ export class Instance {
     const refused = refusalOfDefinition(name, definition);
     if (refused) throw refused;
     this.#define(name, definition);
-    return this.#finishCreation(name, database);
+    database.tables = installCapture(this.backend, name, roles);
+    const initial = this.#read(database);
+    database.reusable = createsOnlyTables(definition) && initial.every(({ rows }) => rows.length === 0);
+    return initial;
   }
 
   /** A replica is a copy of the primary's schema and rows that afterwards changes only through {@link replay}. */
@@ -141,20 +141,17 @@ export class Instance {
     return database;
   }
 
-  #finishCreation(name: string, database: DatabaseState): TableRows[] {
-    database.tables = installCapture(this.backend, name, database.roles);
-    const initial = this.#read(database);
-    database.reusable = createsOnlyTables(database.definition) && initial.every(({ rows }) => rows.length === 0);
-    return initial;
-  }
-
   #define(name: string, definition: string): void {
     const { owner: role } = this.#database(name).roles;
     defineDatabase(this.#identity, { database: name, role, clock: this.#clock }, definition, this.#limits);
   }
 
-  openSession(id: number, database: string, name: string): void {
-    this.#sessions.set(id, newSessionState(id, name, database, this.#database(database).definition));
+  openSession(id: number, database: string, name: string, isDriver: boolean): void {
+    this.#sessions.set(id, newSessionState(id, name, database, this.#database(database).definition, isDriver));
+  }
+
+  convert(id: number, conversion: Conversion): Converted<string> {
+    return convertValue(this.#scheduler, this.#session(id), conversion);
   }
 
   call(id: number, call: SessionCall): WorkerCallResult {

@@ -4,9 +4,11 @@ import type { Host } from '../../base/host.js';
 import { limits as defaultLimits } from '../../base/limits.js';
 import type { Instant } from '../../base/time.js';
 import type { Thread } from '../../platform/platform.js';
+import { DriverSql } from '../driver/driver-sql.js';
 import {
   type Database,
   type DatabaseServer,
+  type DriverSession,
   EngineBroken,
   type Replica,
   type SavedState,
@@ -77,7 +79,7 @@ export class PgliteServer implements DatabaseServer {
   }
 
   async createDatabase(name: string, definition: string): Promise<Database> {
-    return this.#database(name, await this.#request('createDatabase', name, definition), false);
+    return this.#database(name, await this.#request('createDatabase', name, definition), false, definition);
   }
 
   async createReplica(name: string, primary: string): Promise<Replica> {
@@ -85,11 +87,12 @@ export class PgliteServer implements DatabaseServer {
     return { ...this.#database(name, initial, true), replay: (count) => this.#request('replay', name, count) };
   }
 
-  #database(name: string, initial: readonly TableRows[], standby: boolean): Database {
+  #database(name: string, initial: readonly TableRows[], standby: boolean, definition = ''): Database {
     return {
       name,
       initial,
-      session: (session) => this.#openSession(name, session, standby),
+      session: (session) => this.#openSession(name, session, standby, null),
+      driverSession: (session) => this.#openSession(name, session, standby, new DriverSql(definition, initial)),
       tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),
     };
   }
@@ -171,11 +174,11 @@ export class PgliteServer implements DatabaseServer {
   }
 
   /** The main thread assigns the id, so the session's requests need not wait for a reply and stay in order. */
-  #openSession(database: string, name: string, standby: boolean): Session {
+  #openSession(database: string, name: string, standby: boolean, driver: DriverSql | null): DriverSession {
     const id = ++this.#lastSession;
-    this.#request('openSession', id, database, name).catch(() => {});
+    this.#request('openSession', id, database, name, driver !== null).catch(() => {});
     const sessionOf = (other: number) => present(this.#sessions.get(other), 'session');
-    const session = new PgliteSession(name, id, this.#request, sessionOf, standby);
+    const session = new PgliteSession(name, id, this.#request, sessionOf, standby, driver);
     this.#sessions.set(id, session);
     return session;
   }

@@ -25,6 +25,7 @@ export type WorkerMethod =
   | 'replay'
   | 'openSession'
   | 'call'
+  | 'convert'
   | 'cancel'
   | 'uncommitted'
   | 'closeSession'

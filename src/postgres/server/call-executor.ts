@@ -1,7 +1,17 @@
 import { assert, present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
 import { captureColumns, toRowChanges } from '../changes/row-changes.js';
-import { EngineBroken, EngineRefusal, LimitExceeded, type ResumedStatement, type SessionResult } from '../ports.js';
+import { type Conversion, convertedValueOf } from '../driver/binary-format.js';
+import { driverResult, errorFieldsOf } from '../driver/driver-reply.js';
+import type { DriverSql } from '../driver/driver-sql.js';
+import {
+  type Converted,
+  EngineBroken,
+  EngineRefusal,
+  LimitExceeded,
+  type ResumedStatement,
+  type SessionResult,
+} from '../ports.js';
 import { type SessionCall, sendCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
@@ -11,7 +21,7 @@ import type { ServerReplicas } from './replicas.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
 import { captureTable } from './run-schema.js';
 import { translateSchemaError } from './schema-errors.js';
-import { endsTransaction, type SentCall, type ServerDatabase, type ServerSession } from './server-session.js';
+import { endsTransaction, type SentCall, type ServerDatabase, ServerSession } from './server-session.js';
 import { checkSettings, initSession, refreshSession, settingsFor } from './session-setup.js';
 import { WaitDetector } from './wait-detector.js';
 
@@ -28,6 +38,8 @@ export class CallExecutor {
   /** In the order in which they were opened. */
   readonly sessions: ServerSession[] = [];
   readonly #waitDetector: WaitDetector;
+  /** Conversions run on a separate connection of each database, outside every transaction. */
+  readonly #converters = new Map<ServerDatabase, ServerSession>();
   #lastBlockOrder = 0;
 
   constructor(
@@ -35,6 +47,32 @@ export class CallExecutor {
     readonly replicas: ServerReplicas,
   ) {
     this.#waitDetector = new WaitDetector(run);
+  }
+
+  /** `request` queues each call of the session. */
+  openSession(
+    name: string,
+    database: ServerDatabase,
+    driver: DriverSql | null,
+    request: <T>(act: () => Promise<T>) => Promise<T>,
+  ): ServerSession {
+    const executor: ServerSession['executor'] = {
+      call: (session, call) => request(() => this.call(session, call)),
+      convert: (session, conversion) => request(() => this.#convert(session, conversion)),
+      cancel: (session, code, message) => request(() => this.cancel(session, code, message)),
+      uncommitted: (session) => request(() => this.uncommitted(session)),
+      close: (session) => request(() => this.close(session)),
+    };
+    const opened = new ServerSession(name, database, executor, driver);
+    this.sessions.push(opened);
+    return opened;
+  }
+
+  async #convert({ database, executor }: ServerSession, { text, type, value }: Conversion): Promise<Converted<string>> {
+    const converter = this.#converters.get(database) ?? new ServerSession('conversions', database, executor, null);
+    this.#converters.set(database, converter);
+    const { connection } = await this.#connect(converter);
+    return convertedValueOf(await this.run.aborter.guard(connection.statement(text, [value], null, [type])));
   }
 
   async call(session: ServerSession, call: SessionCall): Promise<SessionResult> {
@@ -198,7 +236,7 @@ export class CallExecutor {
     session.sent = null;
     session.waitsFor = [];
     if (error) throw error;
-    const { results, failure, status, overflow } = present(reply, 'reply');
+    const { results, failure, errorFields, status, overflow } = present(reply, 'reply');
     const result = failure ? null : results.at(-1);
     if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
     const { names, aborter, limits, normaliser } = this.run;
@@ -210,12 +248,19 @@ export class CallExecutor {
     if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
     if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
     const transaction = transactionStates[status];
+    if (result && session.driver)
+      return { answer: { kind: 'done', result: driverResult(result) }, changes, transaction };
     if (result) return { answer: { kind: 'done', result: normaliser.result(result) }, changes, transaction };
     const { name: own } = session.database;
     const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
     const translated = translateSchemaError(text, present(failure, 'failure'), { own, others });
     if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
-    return { answer: { kind: 'error', failure: normaliser.failure(translated.failure) }, changes, transaction };
+    const extra = session.driver && { fields: errorFieldsOf(errorFields, (field) => names.normalise(field)) };
+    return {
+      answer: { kind: 'error', failure: { ...normaliser.failure(translated.failure), ...extra } },
+      changes,
+      transaction,
+    };
   }
 
   /**

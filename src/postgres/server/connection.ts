@@ -1,11 +1,11 @@
 import pg from 'pg';
 import { assert, Bug, present } from '../../base/assert.js';
 import type { SqlValue } from '../../model/sql.js';
-import type { BackendReply, TransactionStatus } from '../backend-reply.js';
+import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { type ServerAddress, withoutSecrets } from './address.js';
-import { Exchange } from './exchange.js';
+import { Exchange, type Query } from './exchange.js';
 import { reasonOf, ServerUnavailable } from './unavailable.js';
 
 const connectMilliseconds = 10_000;
@@ -125,12 +125,21 @@ export class ServerConnection {
 
   /** One or more statements without parameters, in the simple query protocol. */
   script(text: string, limits: ReplyLimits | null = null): Promise<BackendReply> {
-    return this.#send(text, null, limits);
+    return this.#send({ kind: 'script', text }, limits);
   }
 
   /** One statement in the extended query protocol, with values as text. Without `limits`, all rows are kept. */
-  statement(text: string, values: readonly SqlValue[], limits: ReplyLimits | null = null): Promise<BackendReply> {
-    return this.#send(text, values, limits);
+  statement(
+    text: string,
+    values: readonly BoundValue[],
+    limits: ReplyLimits | null = null,
+    types: readonly number[] = [],
+  ): Promise<BackendReply> {
+    return this.#send({ kind: 'statement', text, values, types }, limits);
+  }
+
+  describe(text: string, types: readonly number[]): Promise<BackendReply> {
+    return this.#send({ kind: 'describe', text, types }, null);
   }
 
   /**
@@ -151,24 +160,24 @@ export class ServerConnection {
     this.#client.end().catch(() => {});
   }
 
-  async #send(text: string, values: readonly SqlValue[] | null, limits: ReplyLimits | null): Promise<BackendReply> {
+  async #send(query: Query, limits: ReplyLimits | null): Promise<BackendReply> {
     const before = this.#queue;
-    const reply = before.then(() => this.#sendNow(text, values, limits));
+    const reply = before.then(() => this.#sendNow(query, limits));
     this.#queue = reply.catch(() => {});
     return reply;
   }
 
-  async #sendNow(text: string, values: readonly SqlValue[] | null, limits: ReplyLimits | null): Promise<BackendReply> {
+  async #sendNow(query: Query, limits: ReplyLimits | null): Promise<BackendReply> {
     if (this.#lostError) throw this.#lostError;
     assert(this.#current === null, 'a query is already in flight');
     this.#reader.beginReply(limits);
-    const exchange = new Exchange(text, values);
+    const exchange = new Exchange(query);
     this.#current = exchange;
     this.#client.query(exchange);
     try {
-      const { results, failure, status } = await exchange.complete;
-      this.#status = status;
-      return { results, failure, status, overflow: this.#reader.overflow };
+      const reply = await exchange.complete;
+      this.#status = reply.status;
+      return { ...reply, overflow: this.#reader.overflow };
     } finally {
       this.#current = null;
     }

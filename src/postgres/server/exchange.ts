@@ -1,26 +1,35 @@
 import pg from 'pg';
-import type { Row, SqlFailure, SqlValue } from '../../model/sql.js';
-import type { TransactionStatus } from '../backend-reply.js';
+import { platform } from '#platform';
+import type { ErrorFields, Row, SqlFailure } from '../../model/sql.js';
+import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
+import { describedResult, errorFieldsOf } from '../driver/driver-reply.js';
 import type { TypedResult } from '../server-ids.js';
+
+type ParameterListener = (message: { dataTypeIDs: number[] }) => void;
 
 /** The part of the low-level connection of `pg` that is used here. */
 interface Wire {
   readonly stream: { cork(): void; uncork(): void };
   query(text: string): void;
-  parse(message: { text: string }): void;
-  bind(message: { values: readonly SqlValue[] }): void;
-  describe(message: { type: 'P' }): void;
+  parse(message: { text: string; types: readonly number[] }): void;
+  bind(message: { values: readonly unknown[] }): void;
+  describe(message: { type: 'P' | 'S' }): void;
   execute(message: object): void;
   sync(): void;
   sendCopyFail(reason: string): void;
+  on(event: 'parameterDescription', listener: ParameterListener): void;
+  off(event: 'parameterDescription', listener: ParameterListener): void;
   once(event: 'readyForQuery', listener: (message: { status: string }) => void): void;
 }
 
-export interface ExchangeReply {
-  /** One for each statement that succeeded. */
-  readonly results: readonly TypedResult[];
-  readonly failure: SqlFailure | null;
-  readonly status: TransactionStatus;
+type ExchangeReply = Omit<BackendReply, 'overflow'>;
+
+/** A `script` uses the simple query protocol, which takes several statements and no values. */
+export interface Query {
+  readonly kind: 'script' | 'statement' | 'describe';
+  readonly text: string;
+  readonly values?: readonly BoundValue[];
+  readonly types?: readonly number[];
 }
 
 /**
@@ -31,18 +40,15 @@ export class Exchange {
   /** Rejects only through {@link fail}; an SQL error resolves it with a `failure`. */
   readonly complete: Promise<ExchangeReply>;
   readonly #results: TypedResult[] = [];
-  #columns: readonly string[] = [];
+  #columns: readonly string[] | null = null;
+  #errorFields: ErrorFields = {};
   #types: readonly number[] = [];
   #rows: Row[] = [];
   #failure: SqlFailure | null = null;
   #resolve: (answer: ExchangeReply) => void = () => {};
   #reject: (error: Error) => void = () => {};
 
-  constructor(
-    readonly text: string,
-    /** Null for the simple query protocol, which takes several statements and no values. */
-    readonly values: readonly SqlValue[] | null,
-  ) {
+  constructor(readonly query: Query) {
     this.complete = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
@@ -60,18 +66,38 @@ export class Exchange {
 
   submit(connection: unknown): void {
     const wire = connection as Wire;
-    wire.once('readyForQuery', ({ status }) =>
-      this.#resolve({ results: this.#results, failure: this.#failure, status: status as TransactionStatus }),
-    );
-    if (this.values === null) {
-      wire.query(this.text);
+    const { kind, text, values = [], types = [] } = this.query;
+    let parameterTypes: readonly number[] | null = null;
+    const onParameters: ParameterListener = ({ dataTypeIDs }) => {
+      parameterTypes = dataTypeIDs;
+    };
+    wire.on('parameterDescription', onParameters);
+    wire.once('readyForQuery', ({ status }) => {
+      wire.off('parameterDescription', onParameters);
+      const results = parameterTypes ? [describedResult(parameterTypes, this.#columns, this.#types)] : this.#results;
+      this.#resolve({
+        results,
+        failure: this.#failure,
+        errorFields: this.#errorFields,
+        status: status as TransactionStatus,
+      });
+    });
+    if (kind === 'script') {
+      wire.query(text);
       return;
     }
     wire.stream.cork();
-    wire.parse({ text: this.text });
-    wire.bind({ values: this.values });
-    wire.describe({ type: 'P' });
-    wire.execute({});
+    wire.parse({ text, types });
+    if (kind === 'describe') {
+      wire.describe({ type: 'S' });
+    } else {
+      // In Node, `concatBytes` returns a Buffer, the only value that `pg` sends in the binary format.
+      wire.bind({
+        values: values.map((value) => (value instanceof Uint8Array ? platform.concatBytes([value]) : value)),
+      });
+      wire.describe({ type: 'P' });
+      wire.execute({});
+    }
     wire.sync();
     wire.stream.uncork();
   }
@@ -86,8 +112,8 @@ export class Exchange {
   }
 
   handleCommandComplete({ text }: { text: string }): void {
-    this.#results.push({ tag: text, columns: this.#columns, types: this.#types, rows: this.#rows });
-    this.#columns = [];
+    this.#results.push({ tag: text, columns: this.#columns ?? [], types: this.#types, rows: this.#rows });
+    this.#columns = null;
     this.#types = [];
     this.#rows = [];
   }
@@ -99,6 +125,7 @@ export class Exchange {
   /** Ignores connection errors, which also arrive as the client's `error` event. */
   handleError(error: unknown): void {
     if (!(error instanceof pg.DatabaseError)) return;
+    if (!this.#failure) this.#errorFields = errorFieldsOf(error);
     this.#failure ??= {
       code: error.code ?? 'XX000',
       constraint: error.constraint ?? null,
@@ -111,7 +138,7 @@ export class Exchange {
   handleCopyInResponse(connection: unknown): void {
     const wire = connection as Wire;
     wire.sendCopyFail('no data');
-    if (this.values !== null) wire.sync();
+    if (this.query.kind === 'statement') wire.sync();
   }
 
   /** Discards the output of COPY ... TO STDOUT. */

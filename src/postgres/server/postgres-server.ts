@@ -2,13 +2,14 @@ import { assert, Bug, present } from '../../base/assert.js';
 import type { Host } from '../../base/host.js';
 import { limits as defaultLimits } from '../../base/limits.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
+import { DriverSql } from '../driver/driver-sql.js';
 import {
   type Database,
   type DatabaseServer,
+  type DriverSession,
   EngineRefusal,
   type Replica,
   type SavedState,
-  type Session,
   type TableRows,
 } from '../ports.js';
 import type { TypedTable } from '../table.js';
@@ -26,7 +27,7 @@ import { type RunContext, trackTransactionIds } from './run-context.js';
 import { RunNames } from './run-names.js';
 import { runSchemaSql } from './run-schema.js';
 import type { ServerFacts } from './server-facts.js';
-import { type ServerDatabase, ServerSession } from './server-session.js';
+import type { ServerDatabase } from './server-session.js';
 import { readTables, TableLocked } from './tables.js';
 import { ServerUnavailable } from './unavailable.js';
 
@@ -124,11 +125,13 @@ export class PostgresServer implements DatabaseServer {
     return database;
   }
 
-  #toDatabase(state: ServerDatabase, initial: readonly TypedTable[]): Database {
+  #toDatabase(state: ServerDatabase, tables: readonly TypedTable[]): Database {
+    const initial = this.#toTableRows(tables);
     return {
       name: state.name,
-      initial: this.#toTableRows(initial),
-      session: (session) => this.#newSession(session, state),
+      initial,
+      session: (session) => this.#newSession(session, state, null),
+      driverSession: (session) => this.#newSession(session, state, new DriverSql(state.definition, initial)),
       tables: () => this.#request(() => this.#readTables(state)),
     };
   }
@@ -217,21 +220,14 @@ export class PostgresServer implements DatabaseServer {
     return new CallExecutor(context, new ServerReplicas(context));
   }
 
-  #newSession(name: string, database: ServerDatabase): Session {
+  #newSession(name: string, database: ServerDatabase, driver: DriverSql | null): DriverSession {
     const executor = this.#executor;
-    const request = <T>(act: () => Promise<T>) =>
+    return executor.openSession(name, database, driver, (act) =>
       this.#request(() => {
         assert(executor === this.#executor, `session ${name} was used after a reset`);
         return act();
-      });
-    const session: ServerSession = new ServerSession(name, database, {
-      call: (_, call) => request(() => executor.call(session, call)),
-      cancel: (_, code, message) => request(() => executor.cancel(session, code, message)),
-      uncommitted: () => request(() => executor.uncommitted(session)),
-      close: () => request(() => executor.close(session)),
-    });
-    executor.sessions.push(session);
-    return session;
+      }),
+    );
   }
 
   async #readTables(database: ServerDatabase): Promise<TableRows[]> {

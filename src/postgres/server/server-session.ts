@@ -1,8 +1,10 @@
 import type { Instant } from '../../base/time.js';
-import type { Row, RowChange, SqlValue } from '../../model/sql.js';
+import type { Row, RowChange } from '../../model/sql.js';
 import type { BackendReply } from '../backend-reply.js';
-import { executeOnStandby } from '../changes/hot-standby.js';
-import type { ResumedStatement, Session, SessionResult } from '../ports.js';
+import { BaseSession } from '../base-session.js';
+import type { Conversion } from '../driver/binary-format.js';
+import type { DriverSql } from '../driver/driver-sql.js';
+import type { Converted, DriverSession, ResumedStatement, SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 import type { ServerConnection } from './connection.js';
@@ -39,13 +41,14 @@ export interface SentCall extends SentStatement {
 /** Executes the calls of a {@link ServerSession}. */
 export interface SessionExecutor {
   call(session: ServerSession, call: SessionCall): Promise<SessionResult>;
+  convert(session: ServerSession, conversion: Conversion): Promise<Converted<string>>;
   uncommitted(session: ServerSession): Promise<readonly RowChange[]>;
   cancel(session: ServerSession, code: string, message: string): Promise<readonly ResumedStatement[]>;
   close(session: ServerSession): Promise<readonly ResumedStatement[]>;
 }
 
 /** A session on a server. Its connection is opened by the first call. */
-export class ServerSession implements Session {
+export class ServerSession extends BaseSession implements DriverSession {
   connection: ServerConnection | null = null;
   sent: SentCall | null = null;
   waitsFor: readonly Waiter[] = [];
@@ -58,33 +61,20 @@ export class ServerSession implements Session {
   settings: Row = [];
 
   constructor(
-    readonly name: string,
+    name: string,
     readonly database: ServerDatabase,
     readonly executor: SessionExecutor,
-  ) {}
-
-  begin(): Promise<SessionResult> {
-    return this.executor.call(this, { kind: 'begin', text: '', parameters: [] });
+    driver: DriverSql | null = null,
+  ) {
+    super(name, database.readOnly, driver);
   }
 
-  execute(statement: string, parameters: readonly SqlValue[] = []): Promise<SessionResult> {
-    const send = () => this.executor.call(this, { kind: 'execute', text: statement, parameters });
-    if (!this.database.readOnly) return send();
-    const raise = (text: string, message: string) =>
-      this.executor.call(this, { kind: 'raise', text, parameters: [message] });
-    return executeOnStandby(statement, send, raise);
+  protected call(call: SessionCall): Promise<SessionResult> {
+    return this.executor.call(this, call);
   }
 
-  commit(): Promise<SessionResult> {
-    return this.executor.call(this, { kind: 'commit', text: '', parameters: [] });
-  }
-
-  rollback(): Promise<SessionResult> {
-    return this.executor.call(this, { kind: 'rollback', text: '', parameters: [] });
-  }
-
-  raise(code: string): Promise<SessionResult> {
-    return this.executor.call(this, { kind: 'raise', text: code, parameters: [] });
+  protected convert(conversion: Conversion): Promise<Converted<string>> {
+    return this.executor.convert(this, conversion);
   }
 
   uncommitted(): Promise<readonly RowChange[]> {
@@ -102,5 +92,6 @@ export class ServerSession implements Session {
 
 /** Checks only the first keyword of a statement, so ROLLBACK TO counts too. */
 export function endsTransaction({ kind, text }: SessionCall): boolean {
+  if (kind === 'describe') return false;
   return kind === 'commit' || kind === 'rollback' || /^\s*(?:commit|end|rollback|abort)\b/i.test(text);
 }

@@ -80,8 +80,7 @@ function probeRowsBeforeWait(
 }
 
 function withRows(form: InsertForm, call: SessionCall, rows: readonly number[]): SessionCall {
-  const { text, values } = withUsedParameters(form.withRows(rows), call.parameters);
-  return { ...call, text, parameters: values };
+  return withUsedParameters(form.withRows(rows), call);
 }
 
 function rereadSequences(

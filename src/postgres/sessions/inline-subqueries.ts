@@ -1,4 +1,3 @@
-import type { SqlValue } from '../../model/sql.js';
 import type { Backend } from '../pglite/backend.js';
 import type { SessionCall } from '../session-call.js';
 import type { Token } from '../sql/lexer.js';
@@ -31,15 +30,12 @@ export function inlineSubqueries(backend: Backend, call: SessionCall): SessionCa
   let at = 0;
   for (const { start, end } of subqueries) {
     const tokens = statement.tokens.filter((token) => token.start >= start && token.end <= end);
-    const rows = isPlain(tokens, 0, true)
-      ? evaluateToValues(backend, call.text.slice(start, end), call.parameters)
-      : null;
+    const rows = isPlain(tokens, 0, true) ? evaluateToValues(backend, call.text.slice(start, end), call) : null;
     if (rows === null) return null;
     text += call.text.slice(at, start) + rows;
     at = end;
   }
-  const used = withUsedParameters(text + call.text.slice(at), call.parameters);
-  return { ...call, text: used.text, parameters: used.values };
+  return withUsedParameters(text + call.text.slice(at), call);
 }
 
 /** Parses the form but leaves the subqueries in its SQL, because their plan decides the order of the rows. */
@@ -80,9 +76,9 @@ function startsInsertTail(tokens: readonly Token[], index: number): boolean {
 }
 
 /** Runs a query and returns its rows as VALUES. Null if it fails, waits or returns too many rows. */
-function evaluateToValues(backend: Backend, query: string, parameters: readonly SqlValue[]): string | null {
-  const { text, values } = withUsedParameters(query, parameters);
-  const { reply, wait } = backend.waitDetector.cancelOnWait(() => backend.statement(text, values));
+function evaluateToValues(backend: Backend, query: string, call: SessionCall): string | null {
+  const { text, parameters, types } = withUsedParameters(query, call);
+  const { reply, wait } = backend.waitDetector.cancelOnWait(() => backend.statement(text, parameters, null, types));
   const [result] = reply.results;
   if (reply.failure || wait || !result || result.rows.length > maxInlinedRows) return null;
   // The type modifier -1 gives a name without a length limit; plain "character" would mean character(1).

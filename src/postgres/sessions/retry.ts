@@ -66,7 +66,7 @@ function lockSkippedRows(
   const { form, keys, table } = rows;
   if (keys.length === 0 || result.answer?.kind !== 'done') return;
   const count = result.answer.result.rows.length;
-  const found = form.kind === 'lock' ? rows.intersect(findRows(backend, form, table, call.parameters)) : [];
+  const found = form.kind === 'lock' ? rows.intersect(findRows(backend, form, table, call)) : [];
   // If a LIMIT stopped the statement, the remaining rows stay unlocked.
   const last = found.length > count ? rows.indexOf(present(found[count - 1], 'last row')) : keys.length - 1;
   const columns = table.key.map((column) => `"!".${identifier(column)}`).join(', ');

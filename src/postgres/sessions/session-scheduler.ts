@@ -1,14 +1,12 @@
-import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
 import type { TransactionStatus } from '../backend-reply.js';
 import type { PgliteReply } from '../pglite/backend.js';
-import { EngineBroken, EngineRefusal, LimitExceeded, type SessionResult } from '../ports.js';
-import { readSettingsSql } from '../protected-settings.js';
-import { holdsTransactionIds } from '../server-ids.js';
+import { EngineRefusal, type SessionResult } from '../ports.js';
 import { type SessionCall, sendCall } from '../session-call.js';
 import { mayChangeSettings } from '../sql/setting-changes.js';
 import { isWord, splitStatements } from '../sql/split.js';
+import { finishCall, transactionStates } from './finish-call.js';
 import type { LockTag } from './lock-wait-detector.js';
 import { isRollbackToSavepoint, OpenTransaction, transactionEndOf } from './open-transaction.js';
 import type { Parking } from './parking.js';
@@ -38,11 +36,6 @@ export interface Wait {
   /** Set if the table probe found the wait. */
   readonly table?: TableWait;
 }
-
-/** Command tags of statements that call no user-defined functions. */
-const controlTags = ['BEGIN', 'START TRANSACTION', 'SAVEPOINT', 'RELEASE', 'ROLLBACK', 'SET'];
-
-const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
 
 /** Statements that run without the guard savepoint, because it would interfere with them. They must not wait. */
 const controlKeywords = [
@@ -81,18 +74,30 @@ export class SessionScheduler {
     if (!this.#detectsWaits) throw new EngineRefusal('lock-waits', [requester ?? session.name, session.name]);
   }
 
-  /** Gives the backend the session's identity, and unparks its transaction if it has one. */
-  switchTo(session: SessionState, clock: Instant): void {
-    if (this.#active === session) return;
+  /** Whether an internal query for `session` may run inside the active transaction without changing its behaviour. */
+  acceptsQueryOf(session: SessionState): boolean {
+    if (this.#status !== 'T') return false;
+    return this.#active === session || !this.#active?.transaction?.isUntouched;
+  }
+
+  /** Leaves the backend idle, with the session's identity and settings. */
+  takeIdentity(session: SessionState, clock: Instant): void {
     this.parkActive(session.name);
-    const { identity, parking } = this.services;
+    const { identity } = this.services;
     const { transaction, id: owner, database } = session;
     const { roles, readOnly } = this.services.stateOf(database);
     identity.switchTo({ owner, database, role: roles.session, readOnly, clock: transaction?.clock ?? clock });
     session.settings.restore(identity);
+  }
+
+  /** Gives the backend the session's identity, and unparks its transaction if it has one. */
+  switchTo(session: SessionState, clock: Instant): void {
+    if (this.#active === session) return;
+    this.takeIdentity(session, clock);
+    const { transaction } = session;
     if (!transaction) return;
     const aborted = transaction.image?.aborted ?? false;
-    parking.unpark(session);
+    this.services.parking.unpark(session);
     this.#active = session;
     this.#status = aborted ? 'E' : 'T';
   }
@@ -131,7 +136,7 @@ export class SessionScheduler {
     const hadTransaction = session.transaction !== null;
     this.#trackTransaction(session, call, reply, xidBefore, clock);
     const releasesLocks = reply.failure !== null || (hadTransaction && (reply.status === 'I' || isRollback(reply)));
-    return { result: this.#finishCall(session, call, reply), wait: null, releasesLocks };
+    return { result: finishCall(this.services, session, call, reply), wait: null, releasesLocks };
   }
 
   /** Raises 40P01 in PostgreSQL, so that the victim's transaction is really aborted. */
@@ -172,7 +177,8 @@ export class SessionScheduler {
       if (tag === 'COMMIT') changes = captureReader.take(session.name, database, state, 'I');
     }
     session.transaction = null;
-    const answer = { kind: 'done', result: { tag, columns: [], rows: [] } } as const;
+    const result = { tag, columns: [], rows: [], ...(session.isDriver ? { typedColumns: null } : {}) };
+    const answer = { kind: 'done', result } as const;
     return { result: { answer, changes, transaction: 'none' }, wait: null, releasesLocks: true };
   }
 
@@ -243,45 +249,6 @@ export class SessionScheduler {
       session.transaction.changesSettings = true;
       this.services.identity.markDirty();
     }
-  }
-
-  /** Builds the result, collects committed changes, and checks settings and limits. */
-  #finishCall(session: SessionState, call: SessionCall, reply: PgliteReply): Turn['result'] {
-    const { backend, identity, captureReader, ids, limits } = this.services;
-    const state = this.services.stateOf(session.database);
-    const result = reply.failure ? null : reply.results.at(-1);
-    if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
-    // The statement may have reset the clock, or the role and search path that confine the session to its database.
-    const tag = result?.tag ?? '';
-    if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(call.text)) {
-      identity.markDirty();
-      identity.reapply(reply.status);
-    }
-    // COMMIT AND CHAIN commits but leaves a transaction open. A failed DO block may have committed part of its work.
-    const committed = reply.status === 'I' ? result?.tag !== 'ROLLBACK' : result?.tag === 'COMMIT';
-    const changes = committed ? captureReader.take(session.name, session.database, state, reply.status) : [];
-    // Check only if needed: the check is a query, and SET TRANSACTION must precede a transaction's first query.
-    const mustCheckSettings = mayChangeSettings(call.text) || (state.changesSettings && !controlTags.includes(tag));
-    if (mustCheckSettings) identity.markDirty();
-    if (mustCheckSettings && !committed && reply.status === 'T') {
-      identity.checkSettings(session.name, backend.runInternal(`SELECT ${readSettingsSql}`), 'T');
-    }
-    if (reply.status === 'I') session.settings.save(backend);
-    if (result && holdsTransactionIds(result.types)) this.#pinTransactionIds();
-    if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
-    if (reply.overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
-    return {
-      answer: reply.failure
-        ? { kind: 'error', failure: reply.failure }
-        : { kind: 'done', result: ids.renumberResult(present(result, 'result')) },
-      changes,
-      transaction: transactionStates[reply.status],
-    };
-  }
-
-  /** A session has seen transaction ids. Unparking would change them, so no open transaction may be unparked. */
-  #pinTransactionIds(): void {
-    for (const { transaction } of this.services.sessions.values()) if (transaction) transaction.canOnlyEnd = true;
   }
 
   reset(): void {

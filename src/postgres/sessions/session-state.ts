@@ -19,6 +19,7 @@ export interface SessionState {
   readonly id: number;
   readonly name: string;
   readonly database: string;
+  readonly isDriver: boolean;
   readonly settings: SessionSettings;
   transaction: OpenTransaction | null;
   /** Holds the rows and locks of its parked transaction, or those of a blocked autocommit INSERT. */
@@ -29,10 +30,16 @@ export interface SessionState {
 }
 
 /** `definition` is the SQL that created `database`. */
-export function newSessionState(id: number, name: string, database: string, definition: string): SessionState {
+export function newSessionState(
+  id: number,
+  name: string,
+  database: string,
+  definition: string,
+  isDriver: boolean,
+): SessionState {
   const settings = new SessionSettings();
   settings.recordSql(definition);
-  return { id, name, database, settings, transaction: null, prepared: null, blocked: null, retryOrder: null };
+  return { id, name, database, isDriver, settings, transaction: null, prepared: null, blocked: null, retryOrder: null };
 }
 
 /** A statement that was cancelled at a lock and waits for its retry. */

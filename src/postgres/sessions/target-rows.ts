@@ -1,5 +1,6 @@
-import type { Row, RowChange, SqlValue } from '../../model/sql.js';
+import type { Row, RowChange } from '../../model/sql.js';
 import type { Backend } from '../pglite/backend.js';
+import type { SessionCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { TableFacts } from './table-facts.js';
 import { type RowsForm, withUsedParameters } from './waiting-form.js';
@@ -12,16 +13,11 @@ function keyTextOf(key: Row): string {
 }
 
 /** The rows that a statement matches now, in the order in which it visits them, each as `[ctid, ...key]`. */
-export function findRows(
-  backend: Backend,
-  form: RowsForm,
-  { key }: TableFacts,
-  parameters: readonly SqlValue[],
-): readonly Row[] {
+export function findRows(backend: Backend, form: RowsForm, { key }: TableFacts, call: SessionCall): readonly Row[] {
   // Without the alias, ORDER BY would use the text column instead of the table's, and 10 would sort before 2.
   const columns = ['ctid', ...key.map(identifier)].map((column) => `${form.alias}.${column}::text AS "inbox_sim key"`);
-  const { text, values } = withUsedParameters(form.rowsQuery(columns.join(', ')), parameters);
-  return backend.runInternal(text, values).rows.map((row) => row.slice(-columns.length));
+  const { text, parameters, types } = withUsedParameters(form.rowsQuery(columns.join(', ')), call);
+  return backend.runInternal(text, parameters, types).rows.map((row) => row.slice(-columns.length));
 }
 
 /**

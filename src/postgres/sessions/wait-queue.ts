@@ -23,6 +23,11 @@ export interface ResumedCall extends Omit<SessionResult, 'resumed' | 'answer'> {
   readonly answer: Exclude<Answer, { kind: 'blocked' }>;
 }
 
+/** The result of a call as it crosses threads: resumed statements name their sessions by id. */
+export interface WorkerCallResult extends CallResult {
+  readonly resumed: readonly ResumedCall[];
+}
+
 type CallResult = Omit<SessionResult, 'resumed'>;
 
 interface BlockResult {
@@ -245,7 +250,7 @@ export class WaitQueue {
     const table = present(parking.facts(session.database).byName.get(form.table), `table ${form.table}`);
     const originalForm = formIgnoringSubqueries(original.text);
     assert(originalForm !== null && 'alias' in originalForm, `the statement of ${session.name} has no rows form`);
-    const found = table.key.length === 0 ? [] : findRows(backend, originalForm, table, original.parameters);
+    const found = table.key.length === 0 ? [] : findRows(backend, originalForm, table, original);
     const tracked = previous?.rows;
     const remaining = tracked ? tracked.intersect(found) : found;
     if (remaining[0]?.[0] !== classified.ctid) throw this.#refusal(session, original, classified.holders[0]);

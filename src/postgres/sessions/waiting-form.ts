@@ -1,4 +1,4 @@
-import type { SqlValue } from '../../model/sql.js';
+import type { SessionCall } from '../session-call.js';
 import { type Token, tokensOf } from '../sql/lexer.js';
 import { isPlain } from '../sql/plain-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
@@ -220,10 +220,7 @@ function buildRowsForm(
 }
 
 /** Drops unused parameters and renumbers the rest, because PostgreSQL cannot infer the type of an unused one. */
-export function withUsedParameters(
-  part: string,
-  values: readonly SqlValue[],
-): { readonly text: string; readonly values: readonly SqlValue[] } {
+export function withUsedParameters(part: string, call: SessionCall): SessionCall {
   const tokens = tokensOf(part).filter(({ kind }) => kind === 'parameter');
   const used = [...new Set(tokens.map(({ text }) => Number(text.slice(1))))].toSorted((one, other) => one - other);
   let text = '';
@@ -232,7 +229,12 @@ export function withUsedParameters(
     text += `${part.slice(at, token.start)}$${used.indexOf(Number(token.text.slice(1))) + 1}`;
     at = token.end;
   }
-  return { text: text + part.slice(at), values: used.map((number) => values[number - 1] ?? null) };
+  return {
+    ...call,
+    text: text + part.slice(at),
+    parameters: used.map((number) => call.parameters[number - 1] ?? null),
+    types: used.map((number) => call.types?.[number - 1] ?? 0),
+  };
 }
 
 function isAdvisory(tokens: readonly Token[]): boolean {

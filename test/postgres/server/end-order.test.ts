@@ -10,6 +10,7 @@ function ended(name: string, blockOrder: number, ...written: readonly string[]):
   const session = new ServerSession(name, database, {
     call: nobody,
     cancel: nobody,
+    convert: nobody,
     uncommitted: nobody,
     close: nobody,
   });

@@ -96,10 +96,17 @@ describe('a statement that may wait', () => {
 });
 
 it('a part of a statement keeps the parameters that it has, numbered anew', () => {
-  const values = ['a', 'b', 'c'];
-  expect(withUsedParameters('SELECT 1', values)).toEqual({ text: 'SELECT 1', values: [] });
-  expect(withUsedParameters("SELECT $3, '$1' WHERE $2 = $3 -- $1", values)).toEqual({
+  const call = { kind: 'execute', text: '', parameters: ['a', 'b', 'c'], types: [21, 22, 23] } as const;
+  expect(withUsedParameters('SELECT 1', call)).toEqual({
+    kind: 'execute',
+    text: 'SELECT 1',
+    parameters: [],
+    types: [],
+  });
+  expect(withUsedParameters("SELECT $3, '$1' WHERE $2 = $3 -- $1", call)).toEqual({
+    kind: 'execute',
     text: "SELECT $2, '$1' WHERE $1 = $2 -- $1",
-    values: ['b', 'c'],
+    parameters: ['b', 'c'],
+    types: [22, 23],
   });
 });

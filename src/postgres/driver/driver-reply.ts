@@ -1,0 +1,30 @@
+import type { StatementShape } from '../../model/own-program.js';
+import { ERROR_FIELDS, type ErrorFields, type SqlResult } from '../../model/sql.js';
+import type { TypedResult } from '../server-ids.js';
+
+/** `result` must come from a driver session. */
+export function shapeOf({ parameterTypes = [], typedColumns = null }: SqlResult): StatementShape {
+  return { parameterTypes, columns: typedColumns };
+}
+
+/** Ids are not renumbered, because a driver compares the OIDs in `pg_type` with those of the columns. */
+export function driverResult({ types, ...result }: TypedResult): SqlResult {
+  // `SELECT FROM inbox` returns rows without columns.
+  const returnsRows = types.length > 0 || result.tag.startsWith('SELECT');
+  const columns = result.columns.map((name, index) => ({ name, type: types[index] ?? 0 }));
+  return { ...result, typedColumns: returnsRows ? columns : null };
+}
+
+/** The result of a `describe` call. Its tag only tells whether the statement returns rows. */
+export function describedResult(
+  parameterTypes: readonly number[],
+  columns: readonly string[] | null,
+  types: readonly number[],
+): TypedResult {
+  return { tag: columns ? 'SELECT 0' : '', columns: columns ?? [], types, rows: [], parameterTypes };
+}
+
+/** Copies the fields that are set. */
+export function errorFieldsOf(error: ErrorFields, normalise = (text: string) => text): ErrorFields {
+  return Object.fromEntries(ERROR_FIELDS.flatMap((name) => (error[name] ? [[name, normalise(error[name])]] : [])));
+}

@@ -1,0 +1,75 @@
+import type { HostReply, HostSession, SqlHost } from '../../src/model/own-program.js';
+import type { SqlResult } from '../../src/model/sql.js';
+import { shapeOf } from '../../src/postgres/driver/driver-reply.js';
+import {
+  type Database,
+  type DriverSession,
+  EngineRefusal,
+  type ResumedStatement,
+  type Session,
+  type SessionResult,
+} from '../../src/postgres/ports.js';
+
+type Waiters = Map<Session, (ended: ResumedStatement) => void>;
+
+/** Serves a database without the engine: no operations, faults or trace. */
+export function plainHost(database: Database): SqlHost {
+  const waiters: Waiters = new Map();
+  let count = 0;
+  return { database: database.name, connect: () => hostSession(database.driverSession(`S${++count}`), waiters) };
+}
+
+function hostSession(session: DriverSession, waiters: Waiters): HostSession {
+  let transaction: HostSession['transaction'] = 'none';
+  const wake = (resumed: readonly ResumedStatement[]) => {
+    for (const ended of resumed) {
+      waiters.get(ended.session)?.(ended);
+      waiters.delete(ended.session);
+    }
+  };
+  const finish = async (call: Promise<SessionResult>) => {
+    const { answer, resumed, ...rest } = await call;
+    const ending =
+      answer.kind === 'blocked'
+        ? new Promise<ResumedStatement>((resolve) => waiters.set(session, resolve))
+        : { ...rest, answer };
+    wake(resumed);
+    const ended = await ending;
+    transaction = ended.transaction;
+    return ended.answer;
+  };
+  const abort = async () => {
+    if (transaction === 'open') await finish(session.raise('0A000'));
+  };
+  const reply = async <T>(call: Promise<SessionResult>, convert: (result: SqlResult) => T): Promise<HostReply<T>> => {
+    try {
+      const answer = await finish(call);
+      return answer.kind === 'done' ? { kind: 'done', value: convert(answer.result) } : answer;
+    } catch (error) {
+      if (!(error instanceof EngineRefusal)) throw error;
+      await abort();
+      const failure = { code: '0A000', constraint: null, message: error.message, position: null };
+      return { kind: 'error', failure, hint: error.reason };
+    }
+  };
+  return {
+    get transaction() {
+      return transaction;
+    },
+    describe: (statement, types) => reply(session.describe(statement, types), shapeOf),
+    execute: ({ statement, parameters, parameterTypes }) =>
+      reply(session.execute(statement, parameters, parameterTypes), ({ tag, rows, typedColumns = null }) => ({
+        tag,
+        rows,
+        columns: typedColumns,
+      })),
+    toText: (type, value) => session.toText(type, value),
+    toBinary: (type, value) => session.toBinary(type, value),
+    abort,
+    cancel: () => {
+      if (waiters.has(session)) void session.cancel('57014', 'canceling statement due to user request').then(wake);
+    },
+    // The test may already have reset the server.
+    close: () => void session.close().then(wake, () => {}),
+  };
+}
