@@ -1,6 +1,7 @@
 import type { Exploration } from '../../explore/explore.js';
 import type { CallSite, Cell } from '../../explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../model/fault.js';
+import { fits, type GridRow } from '../text/table.js';
 import { visible } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
 
@@ -65,6 +66,17 @@ export function matrixOf(
       ),
     ],
   };
+}
+
+/**
+ * A wrapped name such as `INSERT orders` looks like two rows, so the names of the faults wrap first. If that is not
+ * enough, a dot marks the start of each row.
+ */
+export function fitMatrix(rows: readonly GridRow[], indent: number, columns: number): readonly GridRow[] {
+  const [heading, ...body] = rows;
+  if (!heading || fits(rows, indent, columns) || !body.some(({ cells }) => cells[0]?.includes(' '))) return rows;
+  const narrow = { ...heading, cells: heading.cells.map((cell) => cell.replace('-', '-\n')) };
+  return [narrow, ...(fits([narrow, ...body], indent, columns) ? body : body.map((row) => ({ ...row, sign: '·' })))];
 }
 
 /** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */

@@ -7,7 +7,7 @@ import { type Paint, paintFor } from '../text/paint.js';
 import { fits, type GridRow, grid } from '../text/table.js';
 import { type Wording, wordings } from '../wording/wordings.js';
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
-import { type Matrix, matrixOf } from './matrix.js';
+import { fitMatrix, type Matrix, matrixOf } from './matrix.js';
 import { coverageTexts, formatCount, headingOf, verdictOf, verdictText } from './summary.js';
 
 /** An exploration, named after its variant or else its scenario. */
@@ -112,7 +112,7 @@ function tableLines(
   return [
     '',
     ...paragraph(name === '' ? oneFault : `${name}: ${oneFault}`, 0, columns).map(paint.heading),
-    ...grid(rows, 1, columns),
+    ...grid(fitMatrix(rows, 1, columns), 1, columns),
     ...(legend === '' ? [] : paragraph(`✗ ${violated}: ${legend}`, 3, columns)),
     ...notes.flatMap((note) => paragraph(note, 3, columns)),
   ];

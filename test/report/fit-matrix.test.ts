@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { fitMatrix } from '../../src/report/explore/matrix.js';
+import { grid } from '../../src/report/text/table.js';
+
+test.each([
+  [24, ['  operation      crash-', '                 before', '  INSERT orders  ok']],
+  [19, ['  operation  crash-', '             before', '· INSERT     ok', '  orders']],
+])('an operation reads as one row in %i columns', (columns, lines) => {
+  const rows = [{ cells: ['operation', 'crash-before'] }, { cells: ['INSERT orders', 'ok'] }];
+  expect(grid(fitMatrix(rows, 0, columns), 0, columns)).toEqual(lines);
+});
