@@ -33,3 +33,23 @@ describe('the world of an author with another story', () => {
     );
   });
 });
+
+test('migrations are saved as a block, each under its file name', () => {
+  const source = 'id: own\ndatabases: { app: { schema: [a.sql, b.sql] } }\nsteps: [advance: 1s]';
+  const loaded = loadScenario(source, (name) => ({
+    text: name === 'a.sql' ? 'CREATE TABLE a () -- first' : 'CREATE TABLE b ();',
+  }));
+  if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded.diagnostics));
+  const { scenario } = loaded;
+  const script = { id: 'own', title: scenario.title, teaches: null, steps: [], without: {}, end: {} };
+  expect(generateScenarioYaml({ source, scenario, branch: null, variant: null, processes: 1 }, script)).toContain(`
+    schema: |
+      -- a.sql
+      CREATE TABLE a (); -- first
+      COMMIT;
+
+      -- b.sql
+      CREATE TABLE b ();
+      COMMIT;
+`);
+});

@@ -1,11 +1,12 @@
 import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
 import { present } from '../../base/assert.js';
 import type { LocalText } from '../../model/text.js';
+import { tokensOf } from '../../postgres/sql/lexer.js';
 import { programOf } from '../../programs/registry.js';
 import { keptKnobs, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
 import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
-import type { ProcessSpec } from '../setup.js';
+import type { ProcessSpec, SchemaFile } from '../setup.js';
 import { normalizeSource } from '../yaml/normalize-source.js';
 import { parseYaml } from '../yaml/syntax.js';
 import { expandedSteps } from './expanded-steps.js';
@@ -134,10 +135,26 @@ function mergeInvariants(
 function inlineFiles(databases: YAMLMap, { databases: specs }: Scenario): void {
   for (const { name, schema } of specs) {
     if (schema.kind !== 'custom' || schema.from === null) continue;
-    const sql = new Scalar(schema.sql);
+    const sql = new Scalar(readableSql(schema.sql, schema.files));
     sql.type = 'BLOCK_LITERAL';
-    mapOf(databases.get(name)).set('schema', sql);
+    const database = mapOf(databases.get(name));
+    database.set('schema', sql);
+    // YAML has no block text inside braces.
+    database.flow = false;
+    databases.flow = false;
   }
+}
+
+/** Puts each migration under its file name. The commits stay, because a migration may use an earlier enum value. */
+function readableSql(sql: string, files: readonly SchemaFile[]): string {
+  if (files[0]?.end === sql.length) return sql;
+  const migrations = files.map(({ name, start, end }) => {
+    const text = sql.slice(start, end);
+    const last = tokensOf(text).findLast(({ kind }) => kind !== 'comment');
+    const closed = !last || last.text === ';' ? text : `${text.slice(0, last.end)};${text.slice(last.end)}`;
+    return `-- ${name.replace(/\s/g, ' ')}\n${closed}\nCOMMIT;\n`;
+  });
+  return migrations.join('\n');
 }
 
 function overrideGroups(groups: YAMLMap, changes: YAMLMap): void {
