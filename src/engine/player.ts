@@ -4,7 +4,7 @@ import { type EngineBroken, EngineRefusal, LimitExceeded } from '../postgres/por
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import type { Step } from '../scenario/scenario.js';
 import { subjectOf } from '../scenario/steps/registry.js';
-import type { StepBegan } from '../trace/event.js';
+import type { StepBegan, StepSubject } from '../trace/event.js';
 import { errorNotes } from './expectations/error-notes.js';
 import type { ExpectationChecker } from './expectations/expectation-checker.js';
 import { checkStep, operationsOf } from './expectations/step-expectations.js';
@@ -12,6 +12,7 @@ import { checkWaits } from './expectations/wait-expectations.js';
 import { FaultPlan } from './operations/fault-plan.js';
 import { Actor } from './participants/actor.js';
 import { NoValue } from './participants/memory.js';
+import { isActorStep } from './steps/actor-steps.js';
 import { StepExecutor } from './steps/step-executor.js';
 import type { World } from './world/world.js';
 
@@ -61,7 +62,7 @@ export class Player {
       line: step.line,
       actor: 'actor' in step ? step.actor : null,
       action: step.action,
-      subject: subjectOf(step),
+      subject: this.#subjectOf(step),
       ask: step.ask,
       ...(step.quiz ? { quiz: step.quiz } : {}),
       say: step.say,
@@ -116,6 +117,14 @@ export class Player {
     // Uncommitted rows can no longer be queried.
     if (this.#current) recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: [] });
     this.#current = null;
+  }
+
+  #subjectOf(step: Step): StepSubject {
+    const subject = subjectOf(step);
+    if (step.each === null || !isActorStep(step)) return subject;
+    const actor = this.world.participant(step.actor);
+    const isEmpty = actor instanceof Actor && actor.countRequests(step) === 0;
+    return isEmpty ? Object.defineProperty({ ...subject }, 'emptyEach', { value: step.each }) : subject;
   }
 
   /** Whether the step's process or session still waits for a reply. */

@@ -128,6 +128,8 @@ export interface StepBegan {
 
 /** The details shown in a step's heading. */
 export interface StepSubject {
+  /** The variable in `each`, if it is empty. Not enumerable, so that stored traces do not change. */
+  readonly emptyEach?: string;
   readonly event?: string;
   readonly count?: number;
   readonly topic?: string;

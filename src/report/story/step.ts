@@ -53,11 +53,17 @@ export function headingLines(step: StepEvents, format: Formatter): string[] {
 /** An actor's statement with its values. Omits a bare BEGIN, COMMIT or ROLLBACK, which would repeat the heading. */
 export function statementLines(step: StepEvents, format: Formatter): string[] {
   const { action, subject } = step.began;
-  if (action !== 'sql') return [];
+  if (action !== 'sql' || emptyVariableOf(step)) return [];
   const [first, second] = ownOperations(step);
   const sql = first?.sql ?? { text: subject.text ?? '', values: [] };
   const text = sqlText(second ? { ...sql, values: [] } : sql);
   return /^\w+;?$/.test(text) && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
+}
+
+/** The variable that left the step's `each` with nothing to send. */
+function emptyVariableOf(step: StepEvents): string | undefined {
+  // A late reply may fill the variable after the step begins.
+  return ownOperations(step).length === 0 ? step.began.subject.emptyEach : undefined;
 }
 
 /** The text to the right of a heading. */
@@ -70,6 +76,8 @@ interface HeadingResult {
 
 function resultOf(step: StepEvents, world: WorldState, format: Formatter): HeadingResult {
   const { action, actor, subject } = step.began;
+  const variable = emptyVariableOf(step);
+  if (variable) return { text: format.words.emptyEach(variable), paint: format.paint.quiet, events: [] };
   const parts: string[] = [];
   const events: TraceEvent[] = action === 'seek' ? eventsOf(step.events, 'position-moved') : [];
   const [operation, ...others] = ownOperations(step);

@@ -67,6 +67,7 @@ export const story = {
     blocked: (server: string) => `${server} still waits for a lock`,
   },
 
+  emptyEach: (variable: string) => `nothing sent: "${variable}" is empty`,
   furtherColumns: (count: number) => `... ${pluralize(count, 'more column')}`,
   updated: (columns: string) => `updated ${columns}`,
   unchanged: 'unchanged',

@@ -66,6 +66,7 @@ export const story = {
     blocked: (server) => `${server} всё ещё ждёт блокировку`,
   },
 
+  emptyEach: (variable) => `не выполнено: в «${variable}» пусто`,
   furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
   updated: (columns) => `изменилось: ${columns}`,
   unchanged: 'без изменений',
