@@ -105,14 +105,14 @@ branches:
             en: The ack comes from the broker; the consumer has not read the event yet.
             ru: Ack приходит от брокера, а консьюмер событие ещё не прочитал.
       - advance: 100ms
-      - projection: fetch
+      - projection: { fetch: 1 }
         as: batch
         expect: { records: [{ key: order-42, offset: 0 }] }
       - projection: BEGIN
-      - projection: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
-        each: batch
-      - projection: INSERT INTO order_list VALUES (${each.key}, ${each.value.customer}, ${each.value.status})
-        each: batch
+      - projection: INSERT INTO inbox VALUES (${batch.event}) ON CONFLICT DO NOTHING RETURNING event_id
+        as: fresh
+      - projection: INSERT INTO order_list VALUES (${batch.key}, ${batch.value.customer}, ${batch.value.status})
+        each: fresh
       - projection: COMMIT
         concludes: { outcome: applied, record: "${batch}" }
       - projection: { commit-offset: "${batch.last.next}" }
