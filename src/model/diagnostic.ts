@@ -73,6 +73,7 @@ export type FileProblem =
   | 'not-text'
   | 'no-migrations'
   | 'too-many-files'
+  | 'include-not-available'
   | 'not-available';
 
 /** A prerequisite of a step that the actor does not have. */

@@ -32,7 +32,10 @@ export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile):
     const found = readFile(name.value);
     if (!('text' in found)) {
       const problem = 'problem' in found ? found.problem : 'unreadable';
-      reader.report('schema-file', name.span, { file: name.value, problem });
+      reader.report('schema-file', name.span, {
+        file: name.value,
+        problem: problem === 'not-available' ? 'include-not-available' : problem,
+      });
     }
     const text = 'text' in found ? normalizeSource(found.text) : '';
     if (reader.text.length + text.length > limits.scenarioBytes) {

@@ -284,6 +284,7 @@ export const parts = {
     'no-migrations': 'the folder has no .sql files to apply; check the path',
     'too-many-files': 'the folder has more than 10,000 entries; name the folder of the migrations itself',
     'not-text': 'it is not UTF-8 text; save it as UTF-8',
+    'include-not-available': 'files are not available here; copy the contents of this file into the scenario',
     'not-available': 'files are not available here; put the SQL in the scenario',
   } satisfies Record<FileProblem, string>,
 };
