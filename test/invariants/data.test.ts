@@ -10,6 +10,8 @@ const copy = 'copy-matches-source: { copy: app.items, source: shop.items, key: i
 const ofTopic = (keys = '') => `copy-matches-source: { copy: app.items, topic: orders, key: id, ${keys} }`;
 const rows = 'once-per-fact: { table: app.done, fact: id }';
 const calls = 'once-per-fact: { effect: charge, fact: order.id }';
+const everyCall = 'once-per-fact: { effect: charge, fact: id, topic: orders }';
+const everyRow = 'once-per-fact: { table: app.done, fact: { id: v }, topic: orders }';
 const counter = (keys = 'add: n, key: id') =>
   `counter-matches-events: { counter: app.items.n, topic: orders, ${keys} }`;
 const write = (values: string) => `W: INSERT INTO items VALUES ${values}`;
@@ -92,6 +94,27 @@ test.each<[string, string, string[], string[]]>([
     [send('a', 'order: { id: 7 }'), send('b', 'order: { id: 8 }'), charge('a'), charge('b')],
     ['holds'],
   ],
+  ['exactly one call', everyCall, [e1, e2, charge('e2'), commit(2)], ['holds']],
+  ['a call that may still come', everyCall, [e1], unread],
+  [
+    'a lost call',
+    everyCall,
+    [e1, e2, commit(2)],
+    ['violated', 'id=1 is in orders (events: e1, e2), but the effect charge never happened for it.'],
+  ],
+  [
+    'a lost row',
+    everyRow,
+    [e1, e2, "C: INSERT INTO done VALUES ('e1', 10)", commit(2)],
+    ['violated', 'v=9 is in orders (events: e2), but has no row in app.done.'],
+  ],
+  ['a topic without facts', everyRow, [send('a')], ['not-exercised', 'No new event in orders has a value for v.']],
+  [
+    'a call for a reused id',
+    everyCall,
+    [e1, send('e1', 'id: 2'), charge('e1'), commit(2)],
+    ['not-exercised', expect.stringContaining('It is unclear')],
+  ],
   ['an exact sum', counter(), [e1, e2, e1, set(10.3), commit(3)], ['holds']],
   ['a subtraction', counter('subtract: v'), [e1, e2, set(-9)], ['holds']],
   ['a count in an empty database', counter('').replace('app', 'shop'), [write('(1, 2)'), e1, e2], ['holds']],
@@ -149,6 +172,13 @@ test.each([
     .replace('partitions: 1', `partitions: 1, records: [${records}]`)
     .replace('reset: earliest', 'reset: earliest, committed: { 0: 1 }');
   expect(await verdictTexts(server, text)).toEqual(expected);
+});
+
+test('a fact before the initial offset needs no call', async () => {
+  const text = shop(everyCall, [e1, charge('e1'), commit(2)])
+    .replace('partitions: 1', 'partitions: 1, records: [{ value: { event_id: old, id: 5 } }]')
+    .replace('reset: earliest', 'reset: earliest, committed: { 0: 1 }');
+  expect(await verdictTexts(server, text)).toEqual(['holds']);
 });
 
 test('values are compared exactly, whatever their spelling', () => {

@@ -1,13 +1,22 @@
 import type { WorldState } from '../../trace/world-state.js';
-import { addEvidence, newFindings, notJudged, verdictOf } from '../findings.js';
+import { addEvidence, type Findings, newFindings, notJudged, verdictOf } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
 import { fieldsOf, keyOf, type NamedRow, rowsOf, valuesText } from './fields.js';
-import { type FactSpec, type TableRef, tableName } from './spec.js';
+import type { InTransit } from './in-transit.js';
+import {
+  changesFacts,
+  createDelayLookup,
+  type FactHistory,
+  factsOf,
+  mayBeCalled,
+  trackFacts,
+} from './missing-facts.js';
+import { type FactSource, type FactSpec, type TableRef, tableName } from './spec.js';
 
 export const factTexts = {
   explanation: {
-    en: 'A business fact, such as the payment of one order, has at most one row in a "table" or causes at most one outside call ("effect"). An inbox does not ensure this: a sender that retries with a new event id gets past it.',
-    ru: 'На один бизнес-факт, например оплату заказа, приходится не больше одной строки в таблице ("table") или одного внешнего вызова ("effect"). Inbox этого не гарантирует: повтор с новым event_id он пропустит.',
+    en: 'A business fact, such as the payment of one order, has at most one row in a "table" or causes at most one outside call ("effect"). An inbox does not ensure this: a sender that retries with a new event id gets past it. With "topic", each fact in that topic must have exactly one by the end of the run.',
+    ru: 'На один бизнес-факт, например оплату заказа, приходится не больше одной строки в таблице ("table") или одного внешнего вызова ("effect"). Inbox этого не гарантирует: повтор с новым event_id он пропустит. Если указан "topic", к концу прогона на каждый факт из топика нужна ровно одна строка или один вызов.',
   },
   example: 'invariants:\n  - once-per-fact: { table: shop.payments, fact: order_id }',
   evidence: {
@@ -18,6 +27,22 @@ export const factTexts = {
     'calls-for-one-fact': ({ effect, fact, count, events }) => ({
       en: `the effect ${effect} happened ${count} times for ${fact} (events: ${events}).`,
       ru: `Вызов ${effect} для ${fact} выполнен несколько раз (вызовов: ${count}; события: ${events}).`,
+    }),
+    'fact-without-row': ({ table, fact, topic, events }) => ({
+      en: `${fact} is in ${topic} (events: ${events}), but has no row in ${table}.`,
+      ru: `Факт ${fact} есть в ${topic} (события: ${events}), но в ${table} не записан.`,
+    }),
+    'fact-without-call': ({ effect, fact, topic, events }) => ({
+      en: `${fact} is in ${topic} (events: ${events}), but the effect ${effect} never happened for it.`,
+      ru: `Факт ${fact} есть в ${topic} (события: ${events}), но вызов ${effect} для него не выполнен.`,
+    }),
+    'call-of-unknown-fact': ({ effect, fact }) => ({
+      en: `It is unclear whether the effect ${effect} happened for ${fact}: that takes an event in Kafka with an id of its own.`,
+      ru: `Неясно, был ли вызов ${effect} для ${fact}: для этого в Kafka нужно событие с уникальным id.`,
+    }),
+    'no-event-with-fact': ({ topic, names }) => ({
+      en: `No new event in ${topic} has a value for ${names}.`,
+      ru: `В ${topic} нет новых событий со значением в ${names}.`,
     }),
     'no-row-with-fact': ({ table, names }) => ({
       en: `No row in ${table} has a value for ${names}.`,
@@ -30,24 +55,25 @@ export const factTexts = {
   },
 } satisfies DataInvariantTexts;
 
-type Code = keyof typeof factTexts.evidence;
+type Code = keyof typeof factTexts.evidence | InTransit['code'];
 
 /** A row or an outside call. */
 interface Occurrence extends NamedRow {
   readonly event: string | null;
 }
 
-export function oncePerFact(spec: FactSpec): Invariant<null, Code> {
+export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
   return {
     name: spec.name,
-    initial: () => null,
-    step: () => {},
-    interest: () => 'nothing',
-    verdict: (_, world) => judge(spec, world),
+    initial: () => ({ appended: [], initialOffsets: {}, isDrained: false, unfinished: null }),
+    step: (state, event, world) => trackFacts(spec, state, event, world),
+    interest: (event) => (spec.source && changesFacts(event) ? 'event' : 'nothing'),
+    verdict: (state, world) => judge(spec, state, world),
   };
 }
 
-function judge({ target, fact }: FactSpec, world: WorldState): Verdict<Code> {
+function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<Code> {
+  const { target, fact } = spec;
   const isTable = 'table' in target;
   const where = isTable ? { table: tableName(target) } : target;
   const byFact = new Map<string, [Occurrence, ...Occurrence[]]>();
@@ -58,7 +84,9 @@ function judge({ target, fact }: FactSpec, world: WorldState): Verdict<Code> {
     if (earlier) earlier.push(each);
     else byFact.set(key, [each]);
   }
-  if (byFact.size === 0)
+  // Between steps, a missing row or call may be the next step.
+  const source = state.unfinished === null ? null : spec.source;
+  if (byFact.size === 0 && !source)
     return notJudged({
       code: isTable ? 'no-row-with-fact' : 'no-call-with-fact',
       args: { ...where, names: fact.join(', ') },
@@ -75,7 +103,39 @@ function judge({ target, fact }: FactSpec, world: WorldState): Verdict<Code> {
       args: { ...where, fact: valuesText(first.fields, fact), count: String(all.length), events },
     });
   }
-  return verdictOf(findings);
+  const undecided = source && addMissing({ ...spec, source }, new Set(byFact.keys()), findings, state, world);
+  const verdict = verdictOf(findings);
+  return undecided && verdict.verdict !== 'violated' ? undecided : verdict;
+}
+
+/** Adds evidence for each fact that was never handled. Returns a verdict only if a fact cannot be judged. */
+function addMissing(
+  spec: FactSpec & { readonly source: FactSource },
+  handled: ReadonlySet<string>,
+  findings: Findings<Code>,
+  state: FactHistory,
+  world: WorldState,
+): Verdict<Code> | undefined {
+  const { target, source } = spec;
+  const { topic } = source;
+  const facts = factsOf(source, state);
+  if (facts.length === 0)
+    return notJudged({ code: 'no-event-with-fact', args: { topic, names: source.fields.join(', ') } });
+  const isTable = 'table' in target;
+  const where = isTable ? { table: tableName(target) } : target;
+  const called = new Set(
+    world.ledger.flatMap(({ effect, event }) => (!isTable && effect === target.effect ? [event] : [])),
+  );
+  const delayOf = createDelayLookup(spec, state, world);
+  let undecided: Verdict<Code> | undefined;
+  for (const fact of facts.filter(({ key }) => !handled.has(key))) {
+    const args = { ...where, topic, fact: fact.text, events: [...new Set(fact.events.map(({ id }) => id))].join(', ') };
+    const delay = delayOf(fact);
+    if (delay) undecided ??= notJudged(delay);
+    else if (mayBeCalled(fact, called)) undecided ??= notJudged({ code: 'call-of-unknown-fact', args });
+    else addEvidence(findings, { code: isTable ? 'fact-without-row' : 'fact-without-call', step: 0, args });
+  }
+  return undecided;
 }
 
 function rowsIn(target: TableRef, world: WorldState): Occurrence[] {

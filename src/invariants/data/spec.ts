@@ -32,6 +32,14 @@ export interface CopySpec extends Declaration<'copy-matches-source'> {
 export interface FactSpec extends Declaration<'once-per-fact'> {
   readonly target: TableRef | { readonly effect: string };
   readonly fact: readonly string[];
+  /** Null allows a fact to have no row or call. */
+  readonly source: FactSource | null;
+}
+
+/** The topic whose facts must all be handled, and the fields that identify a fact in its events. */
+export interface FactSource {
+  readonly topic: string;
+  readonly fields: readonly string[];
 }
 
 export interface CounterSpec extends Declaration<'counter-matches-events'> {

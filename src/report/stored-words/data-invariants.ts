@@ -19,6 +19,13 @@ export const dataEvidenceEn: Pick<EvidenceSentences, DataEvidenceCode> = {
     `${table} has ${count} rows for ${fact}${events ? ` (events: ${events})` : ''}.`,
   'calls-for-one-fact': ({ effect, fact, count, events }) =>
     `the effect ${effect} happened ${count} times for ${fact} (events: ${events}).`,
+  'fact-without-row': ({ table, fact, topic, events }) =>
+    `${fact} is in ${topic} (events: ${events}), but has no row in ${table}.`,
+  'fact-without-call': ({ effect, fact, topic, events }) =>
+    `${fact} is in ${topic} (events: ${events}), but the effect ${effect} never happened for it.`,
+  'call-of-unknown-fact': ({ effect, fact }) =>
+    `It is unclear whether the effect ${effect} happened for ${fact}: that takes an event in Kafka with an id of its own.`,
+  'no-event-with-fact': ({ topic, names }) => `No new event in ${topic} has a value for ${names}.`,
   'no-row-with-fact': ({ table, names }) => `No row in ${table} has a value for ${names}.`,
   'no-call-with-fact': ({ effect, names }) =>
     `The effect ${effect} never happened for an event in Kafka that has ${names}.`,
@@ -50,6 +57,13 @@ export const dataEvidenceRu: Pick<EvidenceSentences, DataEvidenceCode> = {
     `Факт ${fact} записан в ${table} несколько раз (строк: ${count}${events ? `; события: ${events}` : ''}).`,
   'calls-for-one-fact': ({ effect, fact, count, events }) =>
     `Вызов ${effect} для ${fact} выполнен несколько раз (вызовов: ${count}; события: ${events}).`,
+  'fact-without-row': ({ table, fact, topic, events }) =>
+    `Факт ${fact} есть в ${topic} (события: ${events}), но в ${table} не записан.`,
+  'fact-without-call': ({ effect, fact, topic, events }) =>
+    `Факт ${fact} есть в ${topic} (события: ${events}), но вызов ${effect} для него не выполнен.`,
+  'call-of-unknown-fact': ({ effect, fact }) =>
+    `Неясно, был ли вызов ${effect} для ${fact}: для этого в Kafka нужно событие с уникальным id.`,
+  'no-event-with-fact': ({ topic, names }) => `В ${topic} нет новых событий со значением в ${names}.`,
   'no-row-with-fact': ({ table, names }) => `В ${table} нет строк со значением в ${names}.`,
   'no-call-with-fact': ({ effect, names }) =>
     `Вызов ${effect} не выполнялся ни для одного события из Kafka, в котором есть ${names}.`,

@@ -38,7 +38,15 @@ const copy = mapping({
 const fact = mapping({
   table: optional(described('The table that may have one row for each fact, as database.table.', table)),
   effect: optional(described('Instead of "table": the outside call that may happen once for each fact.', text)),
-  fact: required(described("The table's columns, or the event's fields, that identify a fact.", sameNames)),
+  fact: required(
+    described(
+      "The table's columns, or the event's fields, that identify a fact. A mapping pairs columns with fields.",
+      columnPairs,
+    ),
+  ),
+  topic: optional(
+    described('Demands exactly once: each fact in this topic must have its row or call in the end.', topicName),
+  ),
   name,
 });
 

@@ -44,12 +44,19 @@ function linkCopy(read: Declared<'copy-matches-source'>, symbols: SymbolTable): 
 }
 
 function linkFact(read: Declared<'once-per-fact'>, symbols: SymbolTable): DataInvariantSpec | undefined {
-  const { table, effect, fact, span } = read;
+  const { table, effect, fact, topic, span } = read;
   if (table && effect) return symbols.reader.wrongValue(effect.span, 'table-or-effect');
   const target = table ? linkTable(table, symbols) : effect && { effect: effect.value };
   if (!target) return reportMissing(span, ['table', 'effect'], symbols);
   if (fact.length === 0) return reportMissing(span, ['fact'], symbols);
-  return { ...declaration('once-per-fact', read, symbols), target, fact: fact.map(({ value }) => value) };
+  if (topic) symbols.topic(topic);
+  const fields = fact.map(({ from }) => from);
+  return {
+    ...declaration('once-per-fact', read, symbols),
+    target,
+    fact: table ? fact.map(({ column }) => column) : fields,
+    source: topic ? { topic: topic.value, fields } : null,
+  };
 }
 
 function linkCounter(read: Declared<'counter-matches-events'>, symbols: SymbolTable): DataInvariantSpec {
