@@ -1,4 +1,5 @@
-import { programs } from '../programs/registry.js';
+import { present } from '../base/assert.js';
+import { programOf, programs } from '../programs/registry.js';
 import { visible } from '../report/text/visible.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { ownVariants, type VariantInfo } from '../scenario/variants.js';
@@ -14,6 +15,13 @@ export function checkVariant(scenario: Scenario, variant: string | undefined): v
   if (known.includes(variant)) return;
   const near = nearest(variant, known);
   throw new UsageError(words().noVariant(visible(variant), near.join(', '), known.join(', ')));
+}
+
+/** @throws UsageError if neither the scenario nor one of its programs has the variant. */
+export function findScenarioVariant(scenario: Scenario, name: string): VariantInfo {
+  checkVariant(scenario, name);
+  const variants = [...ownVariants(scenario), ...scenario.processes.flatMap((spec) => programOf(spec).variants)];
+  return present(findVariant({ variants }, name), `variant ${name}`);
 }
 
 /** @throws UsageError unless the names are two different variants of the scenario, or of one program that it runs. */

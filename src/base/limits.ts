@@ -41,6 +41,15 @@ export const limits = {
     /** Schedules tried as a counterexample, shortest first. */
     counterexampleCandidates: 200,
   },
+  ownProgram: {
+    /** Until the program first connects or answers. A first compile takes long. */
+    startMilliseconds: 60_000,
+    /** Per record, without the time in which the program waits for the database. */
+    answerMilliseconds: 10_000,
+    /** The last lines kept of standard output, and as many of standard error. */
+    logLines: 20,
+    lineChars: 1000,
+  },
   /** Default resource limits for PostgreSQL. */
   engine: {
     statementMilliseconds: 5000,

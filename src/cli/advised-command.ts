@@ -2,8 +2,9 @@ import { relative } from 'node:path';
 import type { LimitOptions } from '../app/limits.js';
 import { formatDuration } from '../base/time.js';
 import { shellWord } from '../report/text/visible.js';
+import type { ProgramFlags } from './own-program/program-options.js';
 
-interface RepeatedFlags extends LimitOptions {
+interface RepeatedFlags extends LimitOptions, ProgramFlags {
   readonly postgres?: string | undefined;
   readonly lang?: string | undefined;
 }
@@ -16,8 +17,8 @@ const launchers = new Map([
 ]);
 
 /**
- * A command for the user to type next. It starts inbox-sim as the user did, with the same server, limits and language.
- * The caller quotes `args`.
+ * A command for the user to type next. It starts inbox-sim as the user did, with the same programs, server, limits
+ * and language. The caller quotes `args`.
  */
 export function advisedCommand(args: string, flags: RepeatedFlags, env = process.env): string {
   const { postgres, statementTimeout, scenarioTimeout, memoryLimit, maxRows, lang } = flags;
@@ -27,8 +28,10 @@ export function advisedCommand(args: string, flags: RepeatedFlags, env = process
     ...(folder === '' ? [] : [`cd ${pathWord(folder)} &&`]),
     programWords(env),
     args,
+    ...(flags.program ?? []).flatMap((program) => flagWords({ program })),
     ...(postgres === undefined ? [] : ['--postgres', serverWord(postgres, env)]),
     ...flagWords({
+      'program-timeout': flags.programTimeout && formatDuration(flags.programTimeout),
       'statement-timeout': statementTimeout && formatDuration(statementTimeout),
       'scenario-timeout': scenarioTimeout && formatDuration(scenarioTimeout),
       'memory-limit': memoryLimit,

@@ -23,6 +23,7 @@ import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags }
 import type { ValidateFlags } from './commands/validate.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
+import { programOption, programTimeoutOption } from './own-program/program-options.js';
 import { addEngineOptions, languageOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { languageOf } from './terminal/terminal.js';
@@ -89,6 +90,8 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .description(help.run.about)
       .argument('<scenario>', help.shared.scenario)
       .option('--variant <name>', help.run.variant)
+      .addOption(programOption().conflicts(['predict', 'answers']))
+      .addOption(programTimeoutOption())
       .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
       .addOption(new Option('--tables <which>', help.run.tables).choices(['all', 'changed', 'none']).default('changed'))
       .option('--branch <branch>', help.run.branch)
@@ -121,15 +124,20 @@ function addCompare(program: Command, setExitCode: (code: number) => void): void
       .description(help.compare.about)
       .argument('<scenario>', help.shared.scenario)
       .argument('<variant>', help.compare.variant)
-      .argument('<other>', help.compare.other)
+      .argument('[other]', help.compare.other)
+      .addOption(programOption())
+      .addOption(programTimeoutOption())
       .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
       .addOption(languageOption())
       .option('--no-pager', help.shared.noPager)
       .option('--out <file>', help.shared.out),
   )
     .addHelpText('after', exitCodesHelp('compare'))
-    .action(async (scenario: string, left: string, right: string, flags: CompareFlags) =>
-      setExitCode(await (await import('./commands/compare/compare.js')).compare(scenario, left, right, flags)),
+    .action(
+      async (scenario: string, left: string, right: string | undefined, flags: CompareFlags, command: Command) => {
+        if (right === undefined && !flags.program) command.error("error: missing required argument 'other'");
+        setExitCode(await (await import('./commands/compare/compare.js')).compare(scenario, left, right, flags));
+      },
     );
 }
 
@@ -177,6 +185,8 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
       .addOption(new Option('--no-snapshots', help.test.noSnapshots).conflicts(['update', 'prune']))
       .option('--filter <pattern>', help.test.filter, parseFilter)
       .option('--variant <name>', help.test.variant)
+      .addOption(programOption().conflicts(['update', 'prune', 'variant']))
+      .addOption(programTimeoutOption())
       .option('--bail', help.test.bail)
       .option('--repeat <n>', help.test.repeat, parseRepeat, 1)
       .option('--workers <n>', help.test.workers, parseWorkers, 1)

@@ -14,6 +14,7 @@ import type { DatabaseServer } from '../../postgres/ports.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
+import { ownProgramsOf, withOwnPrograms } from '../../scenario/own-programs.js';
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { type Counterexample, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
@@ -195,7 +196,7 @@ export async function playByHand(
   if (loaded.kind !== 'scenario') {
     return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
   }
-  const { scenario } = loaded;
+  const scenario = withOwnPrograms(loaded.scenario, ownProgramsOf(base.scenario));
   const statements: SentStatement[] = [];
   let at = 0;
   const onEvent = ({ kind }: TraceEvent) => {

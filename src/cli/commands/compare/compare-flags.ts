@@ -1,6 +1,7 @@
 import type { LimitOptions } from '../../../app/limits.js';
+import type { ProgramFlags } from '../../own-program/program-options.js';
 
-export interface CompareFlags extends LimitOptions {
+export interface CompareFlags extends LimitOptions, ProgramFlags {
   readonly format: 'text' | 'json';
   readonly lang?: string;
   /** False with `--no-pager`. */

@@ -1,10 +1,16 @@
+import { UsageError } from '../../../app/errors.js';
+import type { LoadedScenario } from '../../../app/load.js';
 import { playLoaded } from '../../../app/play.js';
-import { findVariantPair } from '../../../app/variants.js';
+import { findScenarioVariant, findVariantPair } from '../../../app/variants.js';
+import { words } from '../../../app/words.js';
+import { ownVariantName } from '../../../model/own-program.js';
 import { compare } from '../../../report/compare/comparison.js';
 import { renderComparisonJson } from '../../../report/compare/json.js';
 import { renderComparison } from '../../../report/compare/text.js';
+import type { VariantInfo } from '../../../scenario/variants.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
+import { applyProgramFlags } from '../../own-program/program-flag.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
 import { displayOf } from '../../terminal/terminal.js';
@@ -13,21 +19,45 @@ import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import type { CompareFlags } from './compare-flags.js';
 
-/** Plays the scenario with two variants and writes the comparison. Returns 0 even if they violate invariants. */
+interface Side {
+  readonly info: VariantInfo;
+  readonly loaded: LoadedScenario;
+  readonly variant?: string;
+}
+
+/** Two variants, or a variant and the own program. @throws UsageError */
+function sidesOf(
+  loaded: LoadedScenario,
+  [name, other]: readonly [string, string | undefined],
+  flags: CompareFlags,
+): [Side, Side] {
+  const sideOf = (info: VariantInfo) => ({ info, loaded, variant: info.name });
+  if (other !== undefined) {
+    if (flags.program) throw new UsageError(words().programFlag.oneVariant);
+    const [left, right] = findVariantPair(loaded.scenario, [name, other]);
+    return [sideOf(left), sideOf(right)];
+  }
+  const commands = flags.program?.join('; ') ?? '';
+  const info = { name: ownVariantName, correct: true, summary: { en: commands, ru: commands } };
+  const own = { info, loaded: applyProgramFlags(loaded, flags) };
+  return [sideOf(findScenarioVariant(loaded.scenario, name)), own];
+}
+
+/** Plays both sides and writes the comparison. Returns 0 even if they violate invariants. */
 export async function compareVariants(
   command: ScenarioCommand<CompareFlags>,
-  names: readonly [string, string],
+  names: readonly [string, string | undefined],
 ): Promise<number> {
   const { file, flags, lang } = command;
   const loaded = await loadAndWarn(file, lang);
-  const [left, right] = findVariantPair(loaded.scenario, names);
+  const [left, right] = sidesOf(loaded, names, flags);
   return withReportOutput(command, inputPathsOf(loaded), async (output) => {
     const engine = await command.engine;
-    const play = (variant: string) => playLoaded(loaded, engine.server, { variant });
-    const runs = { left: await play(left.name), right: await play(right.name) };
+    const play = (side: Side) => playLoaded(side.loaded, engine.server, { variant: side.variant });
+    const runs = { left: await play(left), right: await play(right) };
     await engine.close();
     const text = await withoutSignalHandlers(() => {
-      const comparison = compare(loaded.scenario, { left, right }, runs, lang, engine.about);
+      const comparison = compare(loaded.scenario, { left: left.info, right: right.info }, runs, lang, engine.about);
       return flags.format === 'json'
         ? renderComparisonJson(comparison)
         : renderComparison(comparison, displayOf(process.stdout, process.env, flags.out !== undefined));

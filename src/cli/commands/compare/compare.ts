@@ -2,7 +2,12 @@ import { withCommand } from '../scenario-command.js';
 import type { CompareFlags } from './compare-flags.js';
 
 /** Starts PostgreSQL, then loads and runs the rest of the command. Returns the exit code. */
-export async function compare(target: string, left: string, right: string, flags: CompareFlags): Promise<number> {
+export async function compare(
+  target: string,
+  left: string,
+  right: string | undefined,
+  flags: CompareFlags,
+): Promise<number> {
   return withCommand(target, flags, async (command) => {
     const { compareVariants } = await import('./compare-variants.js');
     return compareVariants(command, [left, right]);

@@ -1,7 +1,8 @@
 import type { LimitOptions } from '../../../app/limits.js';
 import type { TableChoice } from '../../../report/story/formatter.js';
+import type { ProgramFlags } from '../../own-program/program-options.js';
 
-export interface RunFlags extends LimitOptions {
+export interface RunFlags extends LimitOptions, ProgramFlags {
   readonly variant?: string;
   readonly format: 'text' | 'json';
   readonly tables: TableChoice;

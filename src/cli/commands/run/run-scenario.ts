@@ -19,6 +19,7 @@ import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
+import { applyProgramFlags } from '../../own-program/program-flag.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager, pagerPrompt } from '../../terminal/pager.js';
@@ -45,7 +46,8 @@ interface RunContext {
 export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
   const { file, flags, lang } = command;
   const original = await loadAndWarn(file, lang);
-  const loaded = flags.replay === undefined ? original : await loadReplay(original, flags.replay);
+  const written = flags.replay === undefined ? original : await loadReplay(original, flags.replay);
+  const loaded = applyProgramFlags(written, flags);
   const { scenario } = loaded;
   checkVariant(scenario, flags.variant);
   const textOptions = textOptionsOf(scenario, flags, lang);

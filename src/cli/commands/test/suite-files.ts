@@ -12,9 +12,12 @@ import type { CaseResult, Finding } from '../../../report/reporters/result.js';
 import { blankUnsafe, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
-import { caseOfVariant, declaredCases, type SuiteCase } from '../../../suite/cases.js';
+import { caseOf, caseOfVariant, declaredCases, type SuiteCase } from '../../../suite/cases.js';
+import { programReplacer } from '../../own-program/program-flag.js';
+import type { ProgramFlags } from '../../own-program/program-options.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { readTarget } from '../../scenario-paths.js';
+import { writeStderr } from '../../stderr.js';
 
 export interface SuiteFile {
   /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */
@@ -40,20 +43,37 @@ export interface Suite {
   readonly inputs: readonly string[];
 }
 
-export interface CaseSelection {
+export interface CaseSelection extends ProgramFlags {
   readonly variant?: string;
   readonly filter?: RegExp;
 }
 
 /** Loads the cases of the scenarios, in order. @throws UsageError if no case matches the variant and the filter. */
-export function loadSuite(targets: readonly string[], { variant, filter }: CaseSelection, lang: Language): Suite {
+export function loadSuite(targets: readonly string[], selection: CaseSelection, lang: Language): Suite {
+  const { variant, filter } = selection;
   const fileById = new Map<string, string>();
   const files = targets.map((each) => loadSuiteFile(each, variant, fileById, lang));
   const all = files.flatMap(({ entries }) => entries);
   if (variant !== undefined && all.length === 0) throw new UsageError(words().noCaseOfVariant(visible(variant)));
   const chosen = all.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
   if (chosen.length === 0) throw new UsageError(words().noCaseFor(visible(filter?.source ?? '')));
-  return { entries: chosen, inputs: files.flatMap(({ inputs }) => inputs) };
+  const entries = selection.program ? ownProgramEntries(chosen, selection) : chosen;
+  return { entries, inputs: files.flatMap(({ inputs }) => inputs) };
+}
+
+/** One case for each scenario in which `--program` replaces a process. Invalid files stay. */
+function ownProgramEntries(all: readonly SuiteEntry[], flags: ProgramFlags): readonly SuiteEntry[] {
+  const perFile = all.filter(({ file }, index) => file !== all[index - 1]?.file);
+  const scenarios = perFile.flatMap((entry) => (entry.kind === 'case' ? [entry.suiteCase.scenario] : []));
+  if (scenarios.length === 0) return all;
+  const replace = programReplacer(scenarios, flags);
+  const entries = perFile.flatMap((entry): SuiteEntry[] => {
+    if (entry.kind === 'invalid') return [entry];
+    const scenario = replace(entry.suiteCase.scenario);
+    return scenario ? [{ ...entry, name: scenario.id, suiteCase: caseOf(scenario, null) }] : [];
+  });
+  if (entries.length < perFile.length) writeStderr(`${words().programFlag.leftOut(perFile.length - entries.length)}\n`);
+  return entries;
 }
 
 function loadSuiteFile(

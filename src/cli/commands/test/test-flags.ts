@@ -4,8 +4,9 @@ import type { LimitOptions } from '../../../app/limits.js';
 import { words } from '../../../app/words.js';
 import { type ReporterName, SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
 import { parseInteger } from '../../flag-parsers.js';
+import type { ProgramFlags } from '../../own-program/program-options.js';
 
-export interface TestFlags extends LimitOptions {
+export interface TestFlags extends LimitOptions, ProgramFlags {
   /** The arguments as the user typed them. */
   readonly paths?: readonly string[];
   readonly snapshots?: boolean;

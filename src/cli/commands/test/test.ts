@@ -6,7 +6,9 @@ import { languageOf } from '../../terminal/terminal.js';
 import type { TestFlags } from './test-flags.js';
 
 /** Runs scenarios as a test suite; by default, all lessons. Returns the exit code. */
-export async function test(flags: TestFlags): Promise<number> {
+export async function test(given: TestFlags): Promise<number> {
+  // Snapshots describe the built-in programs.
+  const flags = given.program ? { ...given, snapshots: false } : given;
   const { paths = [] } = flags;
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {

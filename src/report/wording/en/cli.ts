@@ -1,5 +1,6 @@
 import { help } from './help.js';
 import { menu } from './menu.js';
+import { programFlag } from './program-flag.js';
 import { sandbox } from './sandbox.js';
 import { server } from './server.js';
 import { stepping } from './stepping.js';
@@ -87,6 +88,7 @@ export const en = {
   server,
   stepping,
   menu,
+  programFlag,
   sandbox,
   /** Hints shown with prompts. */
   prompts: {

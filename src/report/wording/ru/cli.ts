@@ -1,6 +1,7 @@
 import type { en } from '../en/cli.js';
 import { help } from './help.js';
 import { menu } from './menu.js';
+import { programFlag } from './program-flag.js';
 import { sandbox } from './sandbox.js';
 import { server } from './server.js';
 import { stepping } from './stepping.js';
@@ -78,6 +79,7 @@ export const ru = {
   server,
   stepping,
   menu,
+  programFlag,
   sandbox,
   prompts: {
     keys: '↑ ↓ и Enter',

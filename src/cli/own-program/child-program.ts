@@ -1,0 +1,170 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
+import { words } from '../../app/words.js';
+import { limits } from '../../base/limits.js';
+import { formatDuration } from '../../base/time.js';
+import { intendedAnswer } from '../../model/intended-answer.js';
+import type {
+  DeliveredRecord,
+  OwnProgram,
+  ProgramAnswer,
+  ProgramFailure,
+  RunningProgram,
+  SqlHost,
+} from '../../model/own-program.js';
+import { StatusLine } from '../terminal/status-line.js';
+import { serveWire } from '../wire/wire-server.js';
+import { hideConnection, parseAnswer, programEnvironment, recordLine } from './contract.js';
+import { LineReader } from './line-reader.js';
+import { ProcessGroup } from './process-group.js';
+import { WatchedHost } from './watched-host.js';
+
+export interface ChildOptions {
+  /** In milliseconds. Replaces both the time to start and the time to answer. */
+  readonly programTimeout?: number | undefined;
+  readonly cwd?: string | undefined;
+}
+
+/** An own program that runs as a shell command. */
+export function childProgram(command: string, options: ChildOptions = {}): OwnProgram {
+  return { command, start: (host) => new RunningChild(command, host, options) };
+}
+
+type Reply = ProgramAnswer | ProgramFailure;
+type StreamName = 'stdout' | 'stderr';
+
+const streamNames = ['stdout', 'stderr'] as const;
+const { startMilliseconds, answerMilliseconds, logLines } = limits.ownProgram;
+const tickMilliseconds = 50;
+
+class RunningChild implements RunningProgram {
+  readonly #host: WatchedHost;
+  readonly #launched: Promise<void>;
+  #server: { close(): Promise<void> } | null = null;
+  #group: ProcessGroup | null = null;
+  #killed: Promise<void> | null = null;
+  /** The streams are kept apart, because the order between two pipes differs from run to run. */
+  readonly #logs: Record<StreamName, string[]> = { stdout: [], stderr: [] };
+  readonly #readers: Partial<Record<StreamName, LineReader>> = {};
+  /** False until the program connects or answers: it may still be compiling. */
+  #hasStarted = false;
+  #waitedMilliseconds = 0;
+  /** The line to blame if the current record gets no answer. */
+  #tellingLine: string | null = null;
+  #failure: ProgramFailure | null = null;
+  #onReply: ((reply: Reply) => void) | null = null;
+
+  constructor(
+    command: string,
+    host: SqlHost,
+    private readonly options: ChildOptions,
+  ) {
+    this.#host = new WatchedHost(host, () => this.#markStarted());
+    this.#launched = this.#launch(command).catch((error: Error) => {
+      this.#logs.stderr.push(error.message);
+      this.#fail({ kind: 'exited', code: null, signal: null });
+    });
+  }
+
+  async handle(record: DeliveredRecord): Promise<Reply> {
+    await this.#launched;
+    if (this.#failure) return this.#failure;
+    this.#tellingLine = null;
+    this.#waitedMilliseconds = 0;
+    const status = new StatusLine();
+    const timer = setInterval(() => this.#tick(status), tickMilliseconds);
+    const reply = await new Promise<Reply>((resolve) => {
+      this.#onReply = (first) => {
+        this.#onReply = null;
+        resolve(first);
+      };
+      this.#group?.child.stdin.write(recordLine(record));
+    });
+    clearInterval(timer);
+    status.clear();
+    // Read what the program wrote to standard error just before its answer.
+    await nextTurn();
+    return reply;
+  }
+
+  log(): readonly string[] {
+    return streamNames.flatMap((name) =>
+      [...this.#logs[name], this.#readers[name]?.unfinished ?? '']
+        .filter((line) => line !== '')
+        .slice(-logLines)
+        .map((line) => stripVTControlCharacters(line)),
+    );
+  }
+
+  kill(): Promise<void> {
+    this.#host.cutOff();
+    this.#group?.kill();
+    this.#fail({ kind: 'exited', code: null, signal: 'SIGKILL' });
+    this.#killed ??= this.#launched.then(async () => {
+      await this.#group?.ended;
+      await this.#server?.close();
+    });
+    return this.#killed;
+  }
+
+  async #launch(command: string): Promise<void> {
+    const server = await serveWire(this.#host);
+    this.#server = server;
+    if (this.#killed) return;
+    const { port, user, password } = server;
+    const connection = { port, user, password, database: this.#host.database };
+    const group = new ProcessGroup(command, programEnvironment(process.env, connection), this.options.cwd);
+    this.#group = group;
+    group.child.on('error', ({ message }) => this.#logs.stderr.push(message));
+    const clean = (line: string) => hideConnection(line, connection);
+    for (const name of streamNames)
+      this.#readers[name] = new LineReader(group.child[name], clean, (line) => this.#onLine(name, line));
+    void group.ended.then((exit) => this.#fail({ kind: 'exited', ...exit }));
+  }
+
+  #onLine(stream: StreamName, line: string): void {
+    const answer = stream === 'stdout' ? parseAnswer(line) : null;
+    if (answer) {
+      this.#markStarted();
+      if (this.#onReply) this.#onReply(answer);
+      else this.#fail({ kind: 'garbage', line });
+    } else if (line !== '') {
+      if (this.#logs[stream].push(line) > logLines) this.#logs[stream].shift();
+      this.#considerBlaming(stream, line);
+    }
+  }
+
+  /** A near miss on either stream tells more than the first line of the log. */
+  #considerBlaming(stream: StreamName, line: string): void {
+    if (intendedAnswer(line) !== null) {
+      this.#markStarted();
+      this.#tellingLine = line;
+    } else if (stream === 'stdout' && line !== '') this.#tellingLine ??= line;
+  }
+
+  #markStarted(): void {
+    if (!this.#hasStarted) this.#waitedMilliseconds = 0;
+    this.#hasStarted = true;
+  }
+
+  /** Counts ticks instead of reading a clock, so that a busy or suspended inbox-sim does not blame the program. */
+  #tick(status: StatusLine): void {
+    if (this.#host.isBusy) {
+      status.clear();
+      return;
+    }
+    this.#waitedMilliseconds += tickMilliseconds;
+    const limit = this.options.programTimeout ?? (this.#hasStarted ? answerMilliseconds : startMilliseconds);
+    const seconds = Math.round(this.#waitedMilliseconds / 1000);
+    status.update(() => words().programFlag.waiting(this.#hasStarted, `${seconds}s`, formatDuration(limit)));
+    if (this.#waitedMilliseconds < limit) return;
+    this.#considerBlaming('stdout', this.#readers.stdout?.unfinished ?? '');
+    const line = this.#tellingLine;
+    this.#fail(line === null ? { kind: 'silent', milliseconds: limit } : { kind: 'garbage', line });
+  }
+
+  #fail(failure: ProgramFailure): void {
+    this.#failure ??= failure;
+    this.#onReply?.(this.#failure);
+  }
+}

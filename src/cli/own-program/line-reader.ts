@@ -1,0 +1,35 @@
+import type { Readable } from 'node:stream';
+import { limits } from '../../base/limits.js';
+
+const { lineChars } = limits.ownProgram;
+
+/** Splits a program's output into lines of bounded length, without a BOM or trailing white space. */
+export class LineReader {
+  #buffer = '';
+
+  constructor(
+    stream: Readable,
+    private readonly clean: (line: string) => string,
+    onLine: (line: string) => void,
+  ) {
+    stream.setEncoding('utf8').on('data', (chunk: string) => {
+      for (const [index, piece] of chunk.split('\n').entries()) {
+        if (index > 0) onLine(this.take());
+        // Keep more than is shown, so that `clean` sees a password whole before the line is cut.
+        this.#buffer += piece.slice(0, 4 * lineChars - this.#buffer.length);
+      }
+    });
+  }
+
+  /** The text after the last line break. */
+  get unfinished(): string {
+    const line = this.clean(this.#buffer.replace(/^\ufeff/, '')).trimEnd();
+    return line.length > lineChars ? `${line.slice(0, lineChars - 1)}…` : line;
+  }
+
+  private take(): string {
+    const line = this.unfinished;
+    this.#buffer = '';
+    return line;
+  }
+}

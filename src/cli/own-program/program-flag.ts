@@ -1,0 +1,74 @@
+import { UsageError } from '../../app/errors.js';
+import type { LoadedScenario } from '../../app/load.js';
+import { words } from '../../app/words.js';
+import type { OwnProgram } from '../../model/own-program.js';
+import { history } from '../../programs/history/program.js';
+import { withOwnPrograms } from '../../scenario/own-programs.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { ProcessSpec } from '../../scenario/setup.js';
+import { childProgram } from './child-program.js';
+import type { ProgramFlags } from './program-options.js';
+
+/** Replaces the programs that `--program` names. @throws UsageError if it does not fit the scenario. */
+export function applyProgramFlags(loaded: LoadedScenario, flags: ProgramFlags): LoadedScenario {
+  if (!flags.program) return loaded;
+  const { scenario } = loaded;
+  return { ...loaded, scenario: programReplacer([scenario], flags)(scenario) ?? scenario };
+}
+
+/**
+ * Returns a function that applies `--program` to one of the scenarios, or gives null if it has nothing to replace.
+ * @throws UsageError if a value of the flag fits none of them.
+ */
+export function programReplacer(
+  scenarios: readonly Scenario[],
+  flags: ProgramFlags,
+): (scenario: Scenario) => Scenario | null {
+  const texts = words().programFlag;
+  const processes = scenarios.flatMap((scenario) => scenario.processes);
+  const consumers = processes.filter(isConsumer);
+  if (consumers.length === 0) throw new UsageError(texts.noConsumer);
+  const byProcess = new Map<string | null, OwnProgram>();
+  for (const text of flags.program ?? []) {
+    const { name, command } = splitValue(text, processes);
+    if (byProcess.has(name)) throw new UsageError(texts.twice(name));
+    byProcess.set(name, childProgram(command, flags));
+  }
+  const replaced = byProcess.has(null) ? defaultProgram(consumers.filter(({ name }) => !byProcess.has(name))) : null;
+  return (scenario) => {
+    const programs = scenario.processes.filter(isConsumer).flatMap(({ name, program }) => {
+      const own = byProcess.get(name) ?? (program === replaced ? byProcess.get(null) : undefined);
+      return own ? [[name, own] as const] : [];
+    });
+    return programs.length === 0 ? null : withOwnPrograms(scenario, new Map(programs));
+  };
+}
+
+/** A prefix in capitals that names no process sets a variable, as in `DEBUG=1 ./history`. */
+function splitValue(text: string, processes: readonly ProcessSpec[]): { name: string | null; command: string } {
+  const [, name, command = ''] = /^([\p{L}\d_.-]+)=(.*)$/su.exec(text) ?? [];
+  const named = processes.filter((each) => each.name === name);
+  if (name === undefined || (named.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name)))
+    return { name: null, command: text };
+  if (named.some(isConsumer)) return { name, command };
+  const { noProcess, notConsumer } = words().programFlag;
+  throw new UsageError((named.length === 0 ? noProcess : notConsumer)(name, namesOf(processes.filter(isConsumer))));
+}
+
+/** The built-in program that a command without a process replaces. One command cannot do the jobs of several. */
+function defaultProgram(consumers: readonly ProcessSpec[]): string {
+  const programs = [...new Set(consumers.map(({ program }) => program))];
+  if (programs.includes(history.name)) return history.name;
+  const [only, other] = programs;
+  if (only === undefined) throw new UsageError(words().programFlag.twice(null));
+  if (other !== undefined) throw new UsageError(words().programFlag.whichProcess(namesOf(consumers)));
+  return only;
+}
+
+function isConsumer({ consumer }: ProcessSpec): boolean {
+  return consumer !== null;
+}
+
+function namesOf(processes: readonly ProcessSpec[]): string {
+  return [...new Set(processes.map(({ name }) => name))].join(', ');
+}

@@ -1,0 +1,34 @@
+// Keep the imports of this file light: help loads it.
+
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { words } from '../../app/words.js';
+import { limits } from '../../base/limits.js';
+import { formatDuration } from '../../base/time.js';
+import { parseTimeout } from '../flag-parsers.js';
+
+export interface ProgramFlags {
+  /** Each `[process=]COMMAND` as the user typed it. */
+  readonly program?: readonly string[] | undefined;
+  /** In milliseconds. */
+  readonly programTimeout?: number | undefined;
+}
+
+/** `conflicts` names the options that make no sense with an own program. */
+export function addProgramOptions(command: Command, conflicts: string[] = []): Command {
+  return command.addOption(programOption().conflicts(conflicts)).addOption(programTimeoutOption());
+}
+
+export function programOption(): Option {
+  return new Option('--program <command>', words().programFlag.help).argParser(collectCommand);
+}
+
+export function programTimeoutOption(): Option {
+  const { startMilliseconds, answerMilliseconds } = limits.ownProgram;
+  const help = words().programFlag.timeoutHelp(formatDuration(startMilliseconds), formatDuration(answerMilliseconds));
+  return new Option('--program-timeout <duration>', help).argParser(parseTimeout);
+}
+
+function collectCommand(text: string, previous: readonly string[] = []): readonly string[] {
+  if (/^([\w.-]+=)?\s*$|^-/.test(text)) throw new InvalidArgumentError(words().programFlag.noCommand);
+  return [...previous, text];
+}

@@ -1,0 +1,52 @@
+import type { HostSession, SqlHost } from '../../model/own-program.js';
+
+/** Tells when a program waits for the database, and cuts a killed program off from it. */
+export class WatchedHost implements SqlHost {
+  readonly database: string;
+  /** The sessions with a pending call. */
+  readonly #waiting = new Set<HostSession>();
+  #isCutOff = false;
+
+  constructor(
+    private readonly host: SqlHost,
+    private readonly onConnect: () => void,
+  ) {
+    this.database = host.database;
+  }
+
+  get isBusy(): boolean {
+    return this.#waiting.size > 0;
+  }
+
+  cutOff(): void {
+    this.#isCutOff = true;
+  }
+
+  connect(): HostSession {
+    this.onConnect();
+    const opened = this.#isCutOff ? null : this.host.connect();
+    const session = () => (this.#isCutOff ? null : opened);
+    const lost = { kind: 'lost' } as const;
+    const call = async <T>(send: (to: HostSession) => Promise<T>, ifCutOff: T): Promise<T> => {
+      const to = session();
+      if (!to) return ifCutOff;
+      this.#waiting.add(to);
+      return send(to).finally(() => this.#waiting.delete(to));
+    };
+    return {
+      get transaction() {
+        return session()?.transaction ?? 'none';
+      },
+      describe: (...args) => call((to) => to.describe(...args), lost),
+      execute: (...args) => call((to) => to.execute(...args), lost),
+      toText: (...args) => call((to) => to.toText(...args), lost),
+      toBinary: (...args) => call((to) => to.toBinary(...args), lost),
+      abort: () => call((to) => to.abort(), undefined),
+      cancel: () => session()?.cancel(),
+      close: () => {
+        if (opened) this.#waiting.delete(opened);
+        session()?.close();
+      },
+    };
+  }
+}

@@ -1,0 +1,12 @@
+import type { Outcome } from './names.js';
+
+/** The outcome that an own program probably meant by a line such as `Applied` or `outcome: already_applied`. */
+export function intendedAnswer(line: string): Outcome | null {
+  const letters = line
+    .toLowerCase()
+    .replace(/[^a-z]/g, '')
+    .replace(/^(outcome|result|status)/, '');
+  if (letters === 'applied') return 'applied';
+  if (letters === 'alreadyapplied') return 'already-applied';
+  return letters.startsWith('unknown') ? 'unknown' : null;
+}

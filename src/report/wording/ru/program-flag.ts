@@ -1,0 +1,21 @@
+import type { programFlag as en } from '../en/program-flag.js';
+
+export const programFlag = {
+  help: 'запустить вашу программу как консьюмер; процесс=команда заменяет один процесс (флаг можно повторять)',
+  timeoutHelp: (start, answer) =>
+    `сколько ждать вашу программу (по умолчанию ${start} на запуск и ${answer} на каждый ответ)`,
+  noCommand: "Нужна команда в кавычках, например 'go run ./history'.",
+  noConsumer: '--program нечего заменять: здесь ни один процесс не читает Kafka; попробуйте урок duplicate-900',
+  noProcess: (name, consumers) =>
+    `--program: процесса "${name}" нет; заменить можно ${consumers}. Чтобы задать переменную, напишите "env ${name}=..."`,
+  notConsumer: (name, consumers) =>
+    `--program: ${name} не читает Kafka, и записей для вашей программы у него нет; заменить можно ${consumers}`,
+  twice: (name) =>
+    `в --program две команды для ${name ?? 'одного процесса'}; каждому процессу нужна одна: --program 'процесс=команда'`,
+  whichProcess: (consumers) =>
+    `у ${consumers} разные программы; укажите, какой процесс заменить: --program 'процесс=команда'`,
+  oneVariant: 'с --program нужен один вариант: он сравнивается с вашей программой',
+  leftOut: (count) => `Пропущено сценариев без консьюмера для вашей программы: ${count}`,
+  waiting: (hasStarted, waited, limit) =>
+    `Ждём ${hasStarted ? 'ответа' : 'запуска'} вашей программы: ${waited} из ${limit}`,
+} satisfies typeof en;
