@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { examples, goModuleFiles } from '../src/cli/commands/new/examples.js';
 import { cli, type Ended, ended } from './support/cli.js';
 import { importsOf } from './tidy/imports.js';
 import { isPackage, packageOf } from './tidy/rules.js';
@@ -78,6 +79,13 @@ describe('the packed package', () => {
       .map((name) => `docs/${name}`);
     expect(pages).not.toEqual([]);
     expect(files).toEqual(expect.arrayContaining(pages));
+  });
+
+  test('includes the files of the examples and no build output', () => {
+    const sources = Object.entries(examples).flatMap(([name, example]) =>
+      [...example.files, ...(name === 'go' ? goModuleFiles : [])].map((file) => `examples/${name}/${file}`),
+    );
+    expect(files.filter((path) => path.startsWith('examples/')).sort()).toEqual(sources.sort());
   });
 
   test('declares every package that it imports', () => {

@@ -11,7 +11,8 @@ export async function askForScenario(
   const prompter = createPrompter(false);
   try {
     const id = known.id ?? (await prompter.input(words().askId, undefined, findProblem));
-    const choices = TEMPLATES.map((name) => ({ value: name, name: words().templates[name] }));
+    const labels = { ...words().templates, ...words().examples.choices };
+    const choices = TEMPLATES.map((name) => ({ value: name, name: labels[name] }));
     const template = known.template ?? (await prompter.choose(words().askTemplate, choices));
     return { id, template };
   } catch (error) {

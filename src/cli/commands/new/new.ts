@@ -8,9 +8,16 @@ import { fileOutput, standardOutput } from '../../output.js';
 import { locateSchema, schemaFile } from '../../schema-location.js';
 import { writeStderr } from '../../stderr.js';
 import { isInCi, languageOf } from '../../terminal/terminal.js';
+import { newExample } from './new-example.js';
 import { operationsTemplate } from './templates/operations.js';
 import { programTemplate } from './templates/program.js';
-import { TEMPLATES, type Template, type TemplateName } from './templates/template.js';
+import {
+  isExample,
+  SCENARIO_TEMPLATES,
+  type ScenarioTemplateName,
+  type Template,
+  type TemplateName,
+} from './templates/template.js';
 
 export interface NewFlags {
   readonly template?: TemplateName;
@@ -20,12 +27,12 @@ export interface NewFlags {
   readonly input: boolean;
 }
 
-const templates: Readonly<Record<TemplateName, Template>> = {
+const templates: Readonly<Record<ScenarioTemplateName, Template>> = {
   operations: operationsTemplate,
   program: programTemplate,
 };
 
-/** Creates a scenario file from a template. Returns the exit code. */
+/** Creates a scenario file or an own program from a template. Returns the exit code. */
 export async function newScenario(id: string | undefined, flags: NewFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (id !== undefined) checkId(id);
@@ -35,6 +42,7 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
     writeStderr(`inbox-sim: ${words().nothingWritten}\n`);
     return exitCodes.interrupted;
   }
+  if (isExample(choice.template)) return print(newExample(choice.template, choice.id, flags));
   const file = `${choice.id}.yaml`;
   const path = join(flags.dir, file);
   refuseExisting(path);
@@ -42,8 +50,12 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
   const text = templates[choice.template](choice.id, lang);
   if (copyTo !== null) await write(copyTo, readFileSync(schemaFile, 'utf8'));
   await write(path, `# yaml-language-server: $schema=${reference}\n${text}`);
+  return print(visible(path));
+}
+
+async function print(text: string): Promise<number> {
   const output = standardOutput(process.stdout);
-  output.write(`${visible(path)}\n`);
+  output.write(`${text}\n`);
   await output.finish();
   return exitCodes.success;
 }
@@ -59,6 +71,7 @@ interface ScenarioChoice {
  */
 async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<ScenarioChoice | null> {
   const { template } = flags;
+  if (isExample(template)) return { id: id ?? 'history', template };
   if (id !== undefined && template !== undefined) return { id, template };
   const canPrompt =
     flags.input && process.stdin.isTTY === true && process.stdout.isTTY === true && !isInCi(process.env);
@@ -70,7 +83,7 @@ async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<S
     );
   }
   throw new UsageError(
-    id === undefined ? words().needsId : words().needsTemplate(TEMPLATES.map((name) => `--template ${name}`)),
+    id === undefined ? words().needsId : words().needsTemplate(SCENARIO_TEMPLATES.map((name) => `--template ${name}`)),
   );
 }
 

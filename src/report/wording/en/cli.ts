@@ -1,3 +1,4 @@
+import { examples } from './examples.js';
 import { help } from './help.js';
 import { menu } from './menu.js';
 import { programFlag } from './program-flag.js';
@@ -111,6 +112,7 @@ export const en = {
     operations: 'operations: you write each SQL statement and Kafka operation as a step',
     program: 'program: a built-in consumer and a fault',
   },
+  examples,
   nothingWritten: 'interrupted; nothing was written',
 
   bug: (message: string, versions: string) =>

@@ -89,9 +89,9 @@ export const help = {
     strict: 'treat warnings as errors',
   },
   new: {
-    about: 'create a scenario from a template',
-    id: 'the id of the scenario, also used as the file name',
-    template: 'operations: actors and SQL; program: a consumer and a fault',
+    about: 'create a scenario or your own consumer from a template',
+    id: 'the id of the scenario, also used as the file name; for a consumer, its folder (default: history)',
+    template: 'operations: actors and SQL; program: a consumer and a fault; a language: your own consumer',
     dir: 'the folder for the new file',
     noInput: 'never prompt, even on a terminal',
   },

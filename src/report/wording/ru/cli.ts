@@ -1,4 +1,5 @@
 import type { en } from '../en/cli.js';
+import { examples } from './examples.js';
 import { help } from './help.js';
 import { menu } from './menu.js';
 import { programFlag } from './program-flag.js';
@@ -101,6 +102,7 @@ export const ru = {
     operations: 'operations: вы сами пишете в шагах SQL и операции Kafka',
     program: 'program: консьюмер с готовой программой и сбой',
   },
+  examples,
   nothingWritten: 'прервано; ничего не записано',
 
   bug: (message, versions) =>

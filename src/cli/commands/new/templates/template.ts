@@ -1,8 +1,18 @@
 import type { Language } from '../../../../model/text.js';
 
-export const TEMPLATES = ['operations', 'program'] as const;
+export const SCENARIO_TEMPLATES = ['operations', 'program'] as const;
 /** `operations` scripts actors step by step; `program` runs a program with a fault. */
+export type ScenarioTemplateName = (typeof SCENARIO_TEMPLATES)[number];
+
+export const EXAMPLES = ['go', 'typescript', 'python', 'java'] as const;
+export type ExampleName = (typeof EXAMPLES)[number];
+
+export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES] as const;
 export type TemplateName = (typeof TEMPLATES)[number];
+
+export function isExample(template: TemplateName | undefined): template is ExampleName {
+  return EXAMPLES.some((name) => name === template);
+}
 
 /** Returns the scenario's YAML, without the `$schema` line. */
 export type Template = (id: string, language: Language) => string;

@@ -1,0 +1,68 @@
+import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative } from 'node:path';
+import { UsageError } from '../../../app/errors.js';
+import { fileErrorText, words } from '../../../app/words.js';
+import { shellWord, visible } from '../../../report/text/visible.js';
+import { advisedCommand } from '../../advised-command.js';
+import { examples, goModuleFiles } from './examples.js';
+import type { ExampleName } from './templates/template.js';
+
+interface ExampleFlags {
+  readonly dir: string;
+  readonly lang?: string;
+}
+
+const examplesFolder = new URL('../../../../examples/', import.meta.url);
+
+/** Copies an example into the new folder `id`. Returns the text to print: the files and the next commands. */
+export function newExample(name: ExampleName, id: string, flags: ExampleFlags): string {
+  const folder = join(flags.dir, id);
+  const isInGoModule = hasGoModule(realpathSync(flags.dir));
+  const beside = name === 'go' && !isInGoModule ? goModuleFiles : [];
+  const moduleCopies = beside.map((file) => ({ file, path: join(flags.dir, file) }));
+  const copies = [...moduleCopies, ...examples[name].files.map((file) => ({ file, path: join(folder, file) }))];
+  const created: string[] = [];
+  try {
+    if (isTaken(folder)) throw new UsageError(words().fileExists(visible(folder)));
+    const taken = moduleCopies.find(({ path }) => isTaken(path));
+    if (taken) throw new UsageError(words().examples.moduleFileExists(visible(taken.path)));
+    mkdirSync(folder);
+    created.push(folder);
+    for (const { file, path } of copies) {
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, readFileSync(new URL(`${name}/${file}`, examplesFolder)), { flag: 'wx' });
+      created.push(path);
+    }
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    for (const path of created) rmSync(path, { recursive: true, force: true });
+    throw new UsageError(words().cannotWrite(visible(folder), fileErrorText(error)));
+  }
+  return [...copies.map(({ path }) => visible(path)), '', ...nextSteps(name, id, flags, isInGoModule)].join('\n');
+}
+
+function nextSteps(name: ExampleName, id: string, { dir, lang }: ExampleFlags, isInGoModule: boolean): string[] {
+  // A package script runs in its package's folder, but the user's shell stays in INIT_CWD.
+  const { INIT_CWD = '.', ...env } = process.env;
+  const folder = join(isAbsolute(dir) ? dir : relative(INIT_CWD, dir), id);
+  const { commands, handler, needsRebuild } = examples[name];
+  const { setup, start } = commands({ id, folder, isInGoModule });
+  const check = advisedCommand(`check ${shellWord(start)}`, { lang }, env);
+  const texts = words().examples;
+  return [
+    texts.next,
+    ...[...setup, check].map((command) => `  ${command}`),
+    '',
+    texts.handler(visible(join(folder, handler))),
+    needsRebuild ? texts.buildAgain : texts.checkAgain,
+  ];
+}
+
+/** A dangling symbolic link takes a name too. */
+function isTaken(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+}
+
+function hasGoModule(folder: string): boolean {
+  return existsSync(join(folder, 'go.mod')) || (dirname(folder) !== folder && hasGoModule(dirname(folder)));
+}
