@@ -13,6 +13,10 @@ export function setLanguage(wanted: Language): void {
   language = wanted;
 }
 
+export function currentLanguage(): Language {
+  return language;
+}
+
 /** Error, help and prompt texts in the current language. */
 export function words(): CliWording {
   return wordings[language];

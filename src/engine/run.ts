@@ -147,7 +147,7 @@ export function hasChecks(trace: readonly TraceEvent[], invariants: readonly Che
 }
 
 /** An unexpected result takes precedence over an inconclusive one. */
-function runVerdict(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): RunVerdict {
+export function runVerdict(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): RunVerdict {
   const unmet = trace.some((event) => event.kind === 'expectation' && !event.met);
   if (
     unmet ||

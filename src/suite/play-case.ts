@@ -52,9 +52,13 @@ export async function playCase(
   return { runs, text, mismatch, snapshot: await compareSnapshot(text, snapshotFile, policy, isAsExpected) };
 }
 
-/** All trace events and verdicts, including details that the snapshot omits. */
+/** All trace events and verdicts, including details that the snapshot omits. A log may hold timestamps. */
 function serializeRuns(runs: readonly Run[]): string[] {
-  return runs.flatMap(({ trace, invariants }) => [...trace, ...invariants].map((each) => JSON.stringify(each)));
+  return runs.flatMap(({ trace, invariants }) =>
+    [...trace.filter(({ kind }) => kind !== 'program-log' && kind !== 'program-failed'), ...invariants].map((each) =>
+      JSON.stringify(each),
+    ),
+  );
 }
 
 function firstDifference(

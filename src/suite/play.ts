@@ -1,13 +1,14 @@
-import { type Run, type RunOptions, type RunVerdict, runBranch } from '../engine/run.js';
+import type { Run, RunOptions, RunVerdict } from '../engine/run.js';
 import type { DatabaseServer } from '../postgres/ports.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+import { playBranch } from './play-branch.js';
 
 export interface PlayOptions extends RunOptions {
   readonly onBranchStart?: (branch: BranchSpec) => void;
   readonly onBranchEnd?: (run: Run) => void;
 }
 
-/** Plays every branch of a scenario, each in a fresh world. Errors of {@link runBranch} propagate. */
+/** Plays every branch of a scenario, each in a fresh world. Errors of {@link playBranch} propagate. */
 export async function playScenario(
   scenario: Scenario,
   server: DatabaseServer,
@@ -16,7 +17,7 @@ export async function playScenario(
   const runs: Run[] = [];
   for (const branch of scenario.branches) {
     options.onBranchStart?.(branch);
-    const run = await runBranch(scenario, branch, server, options);
+    const run = await playBranch(scenario, branch, server, options);
     runs.push(run);
     options.onBranchEnd?.(run);
   }

@@ -34,19 +34,24 @@ const branch = {
   problems: list(ref('problem')),
 };
 
+const programs = list(object({ process: text, mistakes: list(text), log: list(text) }));
+
 /** The JSON Schema (draft-07) of {@link import('./document.js').TraceDocument}. */
 export const traceSchema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   title: 'A run of inbox-sim',
-  ...object({
-    format: { const: 'inbox-sim/trace' },
-    version: { const: 1 },
-    scenario: object({ id: text, hash: { type: 'string', pattern: '^[0-9a-f]{64}$' } }),
-    options: object({ variant: textOrNull, lang: { enum: ['en', 'ru'] }, server: textOrNull }),
-    verdict,
-    ...branch,
-    branches: list(object({ ...branch, verdict })),
-  }),
+  ...object(
+    {
+      format: { const: 'inbox-sim/trace' },
+      version: { const: 1 },
+      scenario: object({ id: text, hash: { type: 'string', pattern: '^[0-9a-f]{64}$' } }),
+      options: object({ variant: textOrNull, lang: { enum: ['en', 'ru'] }, server: textOrNull }),
+      verdict,
+      ...branch,
+      branches: list(object({ ...branch, verdict }, { programs })),
+    },
+    { programs },
+  ),
   definitions: {
     recordRef: object(recordRef),
     row: map(textOrNull),
@@ -57,7 +62,7 @@ export const traceSchema = {
       question: textOrNull,
       operations: list(ref('operation')),
       outcome: { enum: [...OUTCOMES, null] },
-      records: list(object({ ...recordRef, process: text, outcome: { enum: OUTCOMES } })),
+      records: list(object({ ...recordRef, process: text, outcome: { enum: OUTCOMES } }, { reason: text })),
       changes: ref('changes'),
     }),
     operation: object(
@@ -87,6 +92,7 @@ export const traceSchema = {
         },
       },
       {
+        sql: object({ text, values: list(textOrNull) }),
         writes: object({ item: text }, { value: textOrNull }),
         reads: object({
           item: text,

@@ -32,6 +32,12 @@ export interface BranchDocument {
   readonly invariants: readonly InvariantDocument[];
   /** Reasons other than invariants why the run did not go as expected, including skipped steps. */
   readonly problems: readonly ProblemDocument[];
+  /** Present only with `--program`. `mistakes` and `log` are empty if the run passed. */
+  readonly programs?: readonly {
+    readonly process: string;
+    readonly mistakes: readonly string[];
+    readonly log: readonly string[];
+  }[];
 }
 
 export interface StepDocument {
@@ -43,8 +49,12 @@ export interface StepDocument {
   readonly operations: readonly OperationDocument[];
   /** The outcome of the last record that a consumer handled in this step; null if there is none. */
   readonly outcome: Outcome | null;
-  /** The records that consumers handled in this step, in order. */
-  readonly records: readonly (RecordRefDocument & { readonly process: string; readonly outcome: Outcome })[];
+  /** The records that consumers handled in this step, in order. `reason` is an own program's text after `unknown:`. */
+  readonly records: readonly (RecordRefDocument & {
+    readonly process: string;
+    readonly outcome: Outcome;
+    readonly reason?: string;
+  })[];
   readonly changes: ChangesDocument;
 }
 
@@ -68,6 +78,8 @@ export interface OperationDocument {
   /** The session in which the operation resumed after being blocked; otherwise null. */
   readonly resumed: string | null;
   readonly result: ResultDocument | null;
+  /** The statement with its parameters. Present only for an own program. */
+  readonly sql?: { readonly text: string; readonly values: readonly (string | null)[] };
   /** The item written. Present only if the scenario names one. */
   readonly writes?: { readonly item: string; readonly value?: string | null };
   /** The result of reading an item. Present only if the scenario names one. */

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { words } from '../../app/words.js';
+import { currentLanguage, words } from '../../app/words.js';
 import { limits } from '../../base/limits.js';
 import { formatDuration } from '../../base/time.js';
 import { intendedAnswer } from '../../model/intended-answer.js';
@@ -108,7 +108,7 @@ class RunningChild implements RunningProgram {
   }
 
   async #launch(command: string): Promise<void> {
-    const server = await serveWire(this.#host);
+    const server = await serveWire(this.#host, currentLanguage());
     this.#server = server;
     if (this.#killed) return;
     const { port, user, password } = server;

@@ -3,6 +3,7 @@ import type { LoadedScenario } from '../../app/load.js';
 import { words } from '../../app/words.js';
 import type { OwnProgram } from '../../model/own-program.js';
 import { history } from '../../programs/history/program.js';
+import { programOf } from '../../programs/registry.js';
 import { withOwnPrograms } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
@@ -14,6 +15,14 @@ export function applyProgramFlags(loaded: LoadedScenario, flags: ProgramFlags): 
   if (!flags.program) return loaded;
   const { scenario } = loaded;
   return { ...loaded, scenario: programReplacer([scenario], flags)(scenario) ?? scenario };
+}
+
+/** @throws UsageError if `--variant` names a variant of a program that `--program` has replaced. */
+export function checkVariantNotReplaced({ processes }: Scenario, variant: string | undefined): void {
+  const spec = processes.find(
+    (each) => each.ownProgram && programOf(each).variants.some(({ name }) => name === variant),
+  );
+  if (spec) throw new UsageError(words().programFlag.variantReplaced(spec.name));
 }
 
 /**

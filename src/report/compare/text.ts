@@ -1,9 +1,10 @@
 import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { isOptionalOperation, logLines, mistakeTexts, programFailureText } from '../findings/own-program.js';
 import { scenarioHeading } from '../story/heading.js';
 import { excerpt } from '../text/excerpt.js';
-import { padEnd, paragraph, widthOf, wrap } from '../text/layout.js';
+import { differenceLine, padEnd, paragraph, widthOf, wrap } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
@@ -190,6 +191,10 @@ function endLines({ runs, end, invariants }: ComparedBranch, context: Context): 
 }
 
 function verdictLines(run: Run, name: string, { wording, paint, columns }: Context): string[] {
+  const failed = run.trace.find((event) => event.kind === 'program-failed');
+  const log = logLines(run, wording).flatMap((line) => differenceLine(line, 3, columns));
+  if (failed)
+    return [...paragraph(`${name}: ${programFailureText(failed.problem, wording)}`, 0, columns).map(paint.bad), ...log];
   const violated = run.invariants.filter(({ verdict }) => verdict === 'violated');
   const sentences = violated.flatMap(({ evidence, furtherEvidence }) => [
     ...evidence.map(
@@ -208,6 +213,8 @@ function verdictLines(run: Run, name: string, { wording, paint, columns }: Conte
     ...(run.invariants.length === 0 ? [] : conclusion),
     ...[...new Set(sentences)].flatMap((sentence) => paragraph(sentence, 3, columns)),
     ...(isInconclusive(run) ? paragraph(inconclusive(name), 3, columns).map(paint.warning) : []),
+    ...log,
+    ...mistakeTexts(run, wording).flatMap((text) => paragraph(text, 3, columns).map(paint.warning)),
   ];
 }
 
@@ -216,8 +223,8 @@ function verdictLines(run: Run, name: string, { wording, paint, columns }: Conte
  * precedence over `inconclusive`. A branch without invariants gets a separate message.
  */
 function isInconclusive({ verdict, invariants, trace }: Run): boolean {
-  const isIncomplete = trace.some(
-    ({ kind }) => kind === 'fault-unfired' || kind === 'step-skipped' || kind === 'run-stopped',
-  );
+  const isIncomplete = trace
+    .filter((event) => !isOptionalOperation(event))
+    .some(({ kind }) => kind === 'fault-unfired' || kind === 'step-skipped' || kind === 'run-stopped');
   return isIncomplete || (verdict === 'inconclusive' && invariants.length > 0);
 }

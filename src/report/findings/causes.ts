@@ -2,6 +2,7 @@ import type { Run } from '../../engine/run.js';
 import type { FileLine } from '../../model/file-line.js';
 import { visibleLines } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
+import { programDetails } from './own-program.js';
 import { type Symptom, symptomsOf } from './symptoms.js';
 
 export interface LinkedFinding<Code extends string = string> {
@@ -32,17 +33,18 @@ export function linkedFindings(runs: readonly Run[], file: string, wording: Word
     const causes: Symptom[] = [];
     const sqlCauseByStep = new Map<number, Symptom>();
     const { name } = run.branch;
-    return symptomsOf(run, file, wording).map((symptom) => {
+    return symptomsOf(run, file, wording).map((symptom, index) => {
       const ofSameStep = symptom.code === 'expectation' ? sqlCauseByStep.get(symptom.step) : undefined;
       const cause = ofSameStep ?? findCause(symptom, causes);
       if (symptom.code === 'postgres') sqlCauseByStep.set(symptom.step, cause ?? symptom);
       if (!cause) causes.push(symptom);
       const { code, line, text, included } = symptom;
+      const sentence = name === null || code === 'postgres' ? text : wording.atEnd.inBranch(name, text);
       return {
         code,
         line,
         ...(included && { included }),
-        text: visibleLines(name === null || code === 'postgres' ? text : wording.atEnd.inBranch(name, text)),
+        text: visibleLines([sentence, ...(index === 0 ? programDetails(run, wording) : [])].join('\n')),
         causeKey: (cause ?? symptom).key,
         brief: visibleLines(text),
       };

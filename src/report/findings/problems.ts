@@ -1,4 +1,5 @@
 /** Snapshots use this file too, so a change here can change stored output. */
+
 import { hasChecks, type Run } from '../../engine/run.js';
 import type { ProblemDocument } from '../../trace/document.js';
 import type { Expectation, StepBegan, TraceEvent } from '../../trace/event.js';
@@ -6,6 +7,7 @@ import { stopText } from '../errors/failures.js';
 import type { ShownCounts } from '../report.js';
 import type { ReportWords, TraceWords } from '../stored-words/words.js';
 import { differenceLines, summarizeUnmet } from './difference.js';
+import { isOptionalOperation, programFailureText } from './own-program.js';
 
 export interface Problem extends ProblemDocument {
   /** Set for an unmet expectation of a step. A report prints it at the step and summarizes it at the end. */
@@ -26,6 +28,7 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
   let withinStep = false;
   const startedSteps: StepBegan[] = [];
   for (const event of trace) {
+    if (isOptionalOperation(event)) continue;
     if (event.kind === 'step-began') {
       step = event;
       startedSteps.push(event);
@@ -46,7 +49,12 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
       problems.push({ code: 'step-skipped', line, text, unmetInStep: null, event });
     } else if (event.kind === 'run-stopped') {
       const { line } = event;
-      const text = wording.stoppedStep(String(line ?? '-'), event.step, stopText(event, wording));
+      const failed = trace.find((each) => each.kind === 'program-failed');
+      const { programReport } = wording;
+      const text =
+        failed && programReport
+          ? `${failed.process}: ${programFailureText(failed.problem, { programReport })}`
+          : wording.stoppedStep(String(line ?? '-'), event.step, stopText(event, wording));
       problems.push({ code: 'stopped', line, text, unmetInStep: null, event });
     }
   }

@@ -1,6 +1,7 @@
 /** Snapshots use this file too, so a change here can change stored output. */
 import { isSqlOperation } from '../../model/names.js';
 import { recordName } from '../../model/record.js';
+import { rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import type { OperationDone } from '../../trace/event.js';
 import type { ReportWords } from '../stored-words/words.js';
@@ -78,7 +79,7 @@ function successReply({ name, result, subject }: OperationDone, { reply, note }:
     return { reply: result.tag, note: aborted ? note.rolledBackInstead : '' };
   }
   if (statementKindOf(name) === 'marker' && result?.kind === 'sql') {
-    return result.rows.length > 0
+    return rowCountOf(result.tag)
       ? { reply: 'true', note: note.markerNew }
       : { reply: 'false', note: note.markerKnown };
   }

@@ -29,6 +29,8 @@ export type TraceWords = Pick<
 > & {
   /** Stored output lacks this text, and prints the plain difference instead. */
   readonly unmetInRebalance?: Wording['unmetInRebalance'];
+  /** Snapshots and `runScenario` never run an own program, so they lack these texts. */
+  readonly programReport?: Wording['programReport'];
   readonly subjects: Pick<SubjectWording, 'lag' | 'lsn' | 'members' | 'offset'>;
   readonly failure: Pick<Wording['failure'], 'raise' | 'stopped'>;
 };

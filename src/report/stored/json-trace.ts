@@ -17,6 +17,7 @@ import type {
 import type { OperationDone } from '../../trace/event.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { programSummaries, runsOwnProgram } from '../findings/own-program.js';
 import { problemsOf } from '../findings/problems.js';
 import type { Report } from '../report.js';
 import { faultText } from '../show/fault-text.js';
@@ -24,6 +25,7 @@ import { traceEn } from '../stored-words/trace-en.js';
 import { traceRu } from '../stored-words/trace-ru.js';
 import type { TraceWords } from '../stored-words/words.js';
 import { escapedJson } from '../text/escaped-json.js';
+import { wordings } from '../wording/wordings.js';
 
 const traceWords: Readonly<Record<Language, TraceWords>> = { en: traceEn, ru: traceRu };
 
@@ -51,7 +53,8 @@ export function traceDocument({ scenario, runs, options }: Report): TraceDocumen
 }
 
 function branchDocument(run: Run, language: Language): BranchDocument {
-  const wording = traceWords[language];
+  const wording = { ...traceWords[language], programReport: wordings[language].programReport };
+  const programs = programSummaries(run);
   return {
     branch: run.branch.name,
     steps: stepsOf(run.trace).map((step) => stepDocument(step, run.world, language)),
@@ -65,6 +68,7 @@ function branchDocument(run: Run, language: Language): BranchDocument {
         .map(({ code, step, args }) => ({ code, step, args, text: wording.evidence[code](args) })),
     })),
     problems: problemsOf(run, wording, limits.stored).map(({ code, line, text }) => ({ code, line, text })),
+    ...(programs.length > 0 && { programs }),
   };
 }
 
@@ -76,14 +80,19 @@ export function stepDocument({ began, events }: StepEvents, world: WorldState, l
     actor: began.actor,
     action: began.action,
     question: began.ask?.[language] ?? null,
-    operations: eventsOf(events, 'operation').map(operationDocument),
+    operations: eventsOf(events, 'operation').map((event) => operationDocument(event, world)),
     outcome: began.action === 'run' ? (concluded.at(-1)?.outcome ?? null) : null,
-    records: concluded.map(({ process, record, outcome }) => ({ ...record, process, outcome })),
+    records: concluded.map(({ process, record, outcome, reason }) => ({
+      ...record,
+      process,
+      outcome,
+      ...(reason && runsOwnProgram(process, world) && { reason }),
+    })),
     changes: changesDocument(events, world),
   };
 }
 
-function operationDocument(event: OperationDone): OperationDocument {
+function operationDocument(event: OperationDone, world: WorldState): OperationDocument {
   const { id, arrived, actor, name, subject, fault, client, server, blockedBy, resumed } = event;
   return {
     id,
@@ -97,6 +106,7 @@ function operationDocument(event: OperationDone): OperationDocument {
     blockedBy: blockedBy ?? null,
     resumed: resumed ?? null,
     result: resultDocument(event),
+    ...(event.sql && runsOwnProgram(actor, world) && { sql: { text: event.sql.text, values: event.sql.values } }),
     ...(event.writes ? { writes: event.writes } : {}),
     ...(event.reads ? { reads: event.reads } : {}),
   };

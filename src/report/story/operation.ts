@@ -116,8 +116,8 @@ export function partitionNote(
 
 function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Formatter): string {
   const { words } = format;
-  if (statementKindOf(name) === 'marker') return rows.length > 0 ? words.markerNew : words.markerKnown;
   const count = rowCountOf(tag);
+  if (statementKindOf(name) === 'marker') return count ? words.markerNew : words.markerKnown;
   if (count === null) return '';
   if (count === 0 && !tag.startsWith('SELECT')) return words.nothingChanged;
   if (subject !== null || count === 0 || columns.join() === '?column?') return words.rows(count);

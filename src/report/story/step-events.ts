@@ -5,6 +5,7 @@ import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { stopText } from '../errors/failures.js';
 import { differenceLines } from '../findings/difference.js';
+import { isOptionalOperation, runsOwnProgram } from '../findings/own-program.js';
 import { awaitedGap } from '../run-facts/awaited-gap.js';
 import { backgroundEventText } from '../run-facts/background-events.js';
 import {
@@ -117,8 +118,13 @@ class EventWriter {
       this.#addLines(abnormalOperationLines(operation, this.#prefix(actor) + name, world, format));
     else if (values !== '') this.#addSuccess(actor, `${values}: ${replyText(operation, world, format)}`);
     else if (!this.inHeading.has(operation)) this.#addSuccess(actor, successText(operation, world, format));
-    // `--sql` shows a program's statements, except one-word ones such as COMMIT.
-    if (format.options.sql && unit > 0 && sql?.text.includes(' ') && !operation.arrived)
+    // `--sql` shows a program's statements, except one-word ones such as COMMIT. An own program needs no flag.
+    if (
+      (format.options.sql || runsOwnProgram(actor, world)) &&
+      unit > 0 &&
+      sql?.text.includes(' ') &&
+      !operation.arrived
+    )
       this.#addLines(format.sql(sqlText(sql), indent + 2));
     this.#addLines(returnedRowLines(operation, format));
     if (this.#appended?.event === operation.subject) this.#addLines(payloadLines(this.#appended, world, format));
@@ -131,7 +137,11 @@ class EventWriter {
     const { step, world, format } = this;
     const { words, wording, paint } = format;
     const { process, outcome, record, unit } = concluded;
-    if (outcome === 'unknown')
+    if (outcome === 'unknown' && runsOwnProgram(process, world))
+      this.#addLines(
+        format.item(wording.programReport.answersUnknown(process, concluded.reason ?? '')).map(paint.warning),
+      );
+    else if (outcome === 'unknown')
       this.#addLines(format.item(words.returnsUnknown(process, this.#errorOf(concluded))).map(paint.warning));
     else if (!this.inHeading.has(concluded))
       this.#addSuccess(process, `${unit === 0 && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`);
@@ -159,7 +169,9 @@ class EventWriter {
     const { wording, paint, columns } = format;
     if (event.kind === 'step-skipped') {
       const text = wording.step.skipped[event.why](event.subject, event.holds, event.occurrence);
-      return format.item(event.of ? wording.step.ofStep(event.of.step, text) : text).map(paint.bad);
+      return format
+        .item(event.of ? wording.step.ofStep(event.of.step, text) : text)
+        .map(isOptionalOperation(event) ? paint.quiet : paint.bad);
     }
     if (event.kind === 'run-stopped') return format.item(stopText(event, wording)).map(paint.bad);
     if (event.kind === 'expectation') {

@@ -1,4 +1,5 @@
 import type { Run } from '../../engine/run.js';
+import { ownProgramsOf } from '../../scenario/own-programs.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { ownVariants } from '../../scenario/variants.js';
 import { overallVerdict } from '../../suite/play.js';
@@ -14,6 +15,7 @@ import { dataFlowLines } from './data-flow.js';
 import { block, Formatter, indent, type TextOptions } from './formatter.js';
 import { scenarioHeading } from './heading.js';
 import { isImmediateSuccess } from './operation.js';
+import { commandNotes, diagnosisLines } from './own-program.js';
 import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
 import { initialKafkaLines, storeLines } from './stores.js';
@@ -75,7 +77,11 @@ export class Story {
       );
     const own = ownVariants(scenario).find(({ name }) => name === options.variant);
     if (own) variants.push(format.words.variant(scenario.id, own.name, own.correct, own.summary[options.lang]));
-    const notes = [...variants, ...(options.server ? [format.wording.atEnd.playedOn(options.server)] : [])];
+    const notes = [
+      ...commandNotes(scenario, format),
+      ...variants,
+      ...(options.server ? [format.wording.atEnd.playedOn(options.server)] : []),
+    ];
     const title = format.prose(scenarioHeading(scenario, options.lang), 0).map(format.paint.heading);
     return `${[...title, ...this.dataFlow(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;
   }
@@ -113,7 +119,7 @@ export class Story {
     const step = this.#steps.add(event);
     if (event.kind === 'step-began' && event.step === 1) this.#initialKafka = initialKafkaLines(world, this.format);
     if (!step || isIdleDrain(step)) return emptyStep;
-    if (!this.#hidesNarration) return this.#stepText(step, world);
+    if (!this.#hidesNarration && !this.#hasOwnProgram) return this.#stepText(step, world);
     const { quiz, ...began } = step.began;
     // A `say` step is empty without its narration, so show the state instead, as `check` does.
     const action = began.action === 'say' ? 'check' : began.action;
@@ -179,12 +185,13 @@ export class Story {
     const { words, wording, paint } = format;
     const verdict = overallVerdict(runs);
     const isExpected = verdict === 'as-announced';
+    const verdictText = (this.#hasOwnProgram ? wording.programReport.verdict : wording.run)[verdict];
     const conclusion = [
       ...(isExpected && scenario.teaches && this.#overridden.size === 0
         ? format.prose(scenario.teaches[options.lang])
         : []),
       ...(scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, format))),
-      ...(isExpected ? format.prose(wording.run[verdict]).map(paint.quiet) : []),
+      ...(isExpected ? format.prose(verdictText).map(paint.quiet) : []),
     ];
     const shown = runs.filter(({ branch }) => this.shows(branch));
     // Do not wrap a command, so that the user can copy it.
@@ -197,14 +204,19 @@ export class Story {
     const { variant } = options;
     const reasons = [
       ...format
-        .prose(wording.run[verdict], 0)
+        .prose(verdictText, 0)
         .map((line) => paint.heading(verdict === 'inconclusive' ? paint.warning(line) : paint.bad(line))),
-      ...(variant === null || hasExpectationsFor(scenario, variant)
+      ...(variant === null || this.#hasOwnProgram || hasExpectationsFor(scenario, variant)
         ? []
         : format.prose(wording.noExpectationsFor(variant))),
       ...runs.flatMap((run) => reasonLines(run, format)),
+      ...diagnosisLines(runs, format),
     ];
     return text + block(reasons);
+  }
+
+  get #hasOwnProgram(): boolean {
+    return ownProgramsOf(this.scenario).size > 0;
   }
 
   #section(title: string, lines: readonly string[]): string {

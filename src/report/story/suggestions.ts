@@ -29,6 +29,15 @@ export function suggestionsFor(
   });
   const stepping = { command: `${rerun} --step`, why: suggestions.step };
   const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
+  const replaced = scenario.processes.find(({ ownProgram }) => ownProgram);
+  if (replaced) {
+    // Any other command would meet the same failure.
+    if (shown.some(({ trace }) => trace.some(({ kind }) => kind === 'program-failed'))) return [];
+    const { defaultVariant } = programOf(replaced);
+    const why = format.wording.programReport.compare(defaultVariant);
+    if (failed && !shown.includes(failed)) return [branch(failed)];
+    return [...(failed ? [{ command: `compare ${target} ${defaultVariant}`, why }] : []), stepping];
+  }
   if (failed) return [shown.includes(failed) ? stepping : branch(failed)];
   const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
   const all = [

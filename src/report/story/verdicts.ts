@@ -1,16 +1,19 @@
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { eventsOf } from '../../trace/steps.js';
+import { isOptionalOperation } from '../findings/own-program.js';
 import { problemsOf, unmetInStepText } from '../findings/problems.js';
 import { notExercisedReason } from '../findings/run-findings.js';
 import { differenceLine } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
+import { excuseLines } from './own-program.js';
 
 const shownCounts = limits.report;
 
 /** Lists the verdicts, with evidence for violations. If over two invariants hold, only `--tables all` names them. */
-export function invariantLines({ invariants, trace }: Run, format: Formatter): string[] {
+export function invariantLines(run: Run, format: Formatter): string[] {
+  const { invariants, trace } = run;
   const { wording, words, paint } = format;
   const blocked = eventsOf(trace, 'run-ended').flatMap((ended) => ended.blocked);
   const withVerdict = (wanted: CheckedInvariant['verdict']) =>
@@ -31,6 +34,7 @@ export function invariantLines({ invariants, trace }: Run, format: Formatter): s
       ...format.item(`✗ ${words.violated(invariant.name, invariant.announced)}`).map(paint.bad),
       ...evidenceTexts(invariant, format).flatMap((text) => format.prose(text, indent + 2)),
     ]),
+    ...excuseLines(run, format),
     ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
     ...holding.flatMap((invariant) => columnLines(invariant, format)),
     ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
@@ -82,6 +86,7 @@ export function reasonLines(run: Run, format: Formatter): string[] {
       ...rows.flatMap((row) => differenceLine(format.truncate(row), indent, columns)),
     ]),
     ...eventsOf(run.trace, 'step-skipped')
+      .filter((event) => !isOptionalOperation(event))
       .slice(0, 1)
       .flatMap(({ why, subject, holds, occurrence }) =>
         format.item(wording.step.skipped[why](subject, holds, occurrence)),

@@ -4,7 +4,7 @@ import type { LoadedScenario } from '../../../app/load.js';
 import { playLoaded, renderNotes } from '../../../app/play.js';
 import { checkVariant } from '../../../app/variants.js';
 import { words } from '../../../app/words.js';
-import { type Run, runBranch } from '../../../engine/run.js';
+import type { Run } from '../../../engine/run.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import type { ReportOptions } from '../../../report/report.js';
@@ -15,11 +15,12 @@ import { visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
 import { overallVerdict } from '../../../suite/play.js';
+import { playBranch } from '../../../suite/play-branch.js';
 import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
-import { applyProgramFlags } from '../../own-program/program-flag.js';
+import { applyProgramFlags, checkVariantNotReplaced } from '../../own-program/program-flag.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager, pagerPrompt } from '../../terminal/pager.js';
@@ -50,6 +51,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   const loaded = applyProgramFlags(written, flags);
   const { scenario } = loaded;
   checkVariant(scenario, flags.variant);
+  checkVariantNotReplaced(scenario, flags.variant);
   const textOptions = textOptionsOf(scenario, flags, lang);
   return withReportOutput(command, inputPathsOf(loaded), async (output) => {
     const engine = await command.engine;
@@ -120,7 +122,7 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
     const named = typeof textOptions.branch === 'number' ? scenario.branches[textOptions.branch - 1] : undefined;
     const branch = named ?? (await chooseBranch(scenario, lang, prompter));
     const base = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
-    const runOriginal = () => runBranch(scenario, branch, server, { variant: flags.variant });
+    const runOriginal = () => playBranch(scenario, branch, server, { variant: flags.variant });
     const screen = new StepScreen(
       scenario,
       options,

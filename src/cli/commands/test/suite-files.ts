@@ -23,6 +23,8 @@ export interface SuiteFile {
   /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */
   readonly file: string;
   readonly path: string;
+  /** The lesson id or the path that `run` takes. */
+  readonly target: string;
   readonly lineIndex: LineIndex;
 }
 
@@ -123,7 +125,7 @@ function loadSuiteFile(
   fileById.set(scenario.id, file);
   const variantCase = variant === undefined ? null : caseOfVariant(scenario, variant);
   const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
-  const source = { file, path, lineIndex };
+  const source = { file, path, target, lineIndex };
   const inputs = [...new Set([...inputPathsOf({ file: scenarioFile, scenario }), ...named])];
   return {
     inputs,

@@ -9,6 +9,7 @@ import { type CaseResult, type Finding, toCaseResult } from '../../../report/rep
 import type { CaseStatus } from '../../../report/reporters/status.js';
 import { renderSnapshotAsync } from '../../../report/stored/snapshot.js';
 import { wordings } from '../../../report/wording/wordings.js';
+import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { playCase } from '../../../suite/play-case.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
@@ -108,7 +109,12 @@ async function runEntry(
   try {
     const played = await playCase(suiteCase, server, options);
     const updateCommand = commandWith('-u', flags);
-    return toCaseResult({ suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame }, played, wordings[lang]);
+    const result = toCaseResult(
+      { suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame },
+      played,
+      wordings[lang],
+    );
+    return flags.program ? withRunCommand(result, entry, flags, lang) : result;
   } catch (error) {
     const line = (error as { readonly line?: number | null }).line ?? null;
     const included = includedEntry(error, suiteCase.scenario, file);
@@ -121,6 +127,23 @@ async function runEntry(
       findings: [{ code, line, text, ...(included && { included }), frame: line === null ? [] : frame(line) }],
     };
   }
+}
+
+/** Adds the command that tells the story of an own program's failure. */
+function withRunCommand(
+  result: CaseResult,
+  { source, suiteCase }: SuiteEntry & { readonly kind: 'case' },
+  flags: TestFlags,
+  lang: Language,
+): CaseResult {
+  const [first, ...others] = result.findings;
+  if (!first) return result;
+  // The suite's flags may name processes of other scenarios.
+  const program = [...ownProgramsOf(suiteCase.scenario)].map(([name, { command }]) => `${name}=${command}`);
+  const branch = suiteCase.scenario.branches.length > 1 ? ' --branch all' : '';
+  const command = advisedCommand(`run ${pathWord(source.target)}${branch}`, { ...flags, program });
+  const text = [first.text, wordings[lang].programReport.toSeeSteps, `$ ${command}`].join('\n');
+  return { ...result, findings: [{ ...first, text }, ...others] };
 }
 
 function classifyError(

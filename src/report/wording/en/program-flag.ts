@@ -13,6 +13,8 @@ export const programFlag = {
     `--program gives two commands for ${name ?? 'the same process'}; give each process one: --program 'process=command'`,
   whichProcess: (consumers: string) =>
     `${consumers} run different programs; say which one to replace: --program 'process=command'`,
+  variantReplaced: (process: string) =>
+    `--variant and --program both choose the program of ${process}; keep one, or use "inbox-sim compare"`,
   oneVariant: 'with --program, name one variant: your program is the other side',
   leftOut: (count: number) => `Scenarios left out, with no consumer for your program to replace: ${count}`,
   waiting: (hasStarted: boolean, waited: string, limit: string) =>

@@ -11,6 +11,7 @@ import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
 import { failure } from './failure.js';
 import { prediction } from './prediction.js';
+import { programReport } from './program-report.js';
 import { step } from './step.js';
 import { story } from './story.js';
 import { suite } from './suite.js';
@@ -34,6 +35,7 @@ export const en = {
 
   step,
   story,
+  programReport,
 
   /** Background activity of servers and client libraries. */
   background: {

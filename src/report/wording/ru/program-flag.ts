@@ -14,6 +14,8 @@ export const programFlag = {
     `в --program две команды для ${name ?? 'одного процесса'}; каждому процессу нужна одна: --program 'процесс=команда'`,
   whichProcess: (consumers) =>
     `у ${consumers} разные программы; укажите, какой процесс заменить: --program 'процесс=команда'`,
+  variantReplaced: (process) =>
+    `и --variant, и --program задают программу для ${process}; оставьте один флаг или запустите "inbox-sim compare"`,
   oneVariant: 'с --program нужен один вариант: он сравнивается с вашей программой',
   leftOut: (count) => `Пропущено сценариев без консьюмера для вашей программы: ${count}`,
   waiting: (hasStarted, waited, limit) =>

@@ -6,6 +6,7 @@ import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
 import { failure } from './failure.js';
 import { prediction } from './prediction.js';
+import { programReport } from './program-report.js';
 import { step } from './step.js';
 import { story } from './story.js';
 import { suite } from './suite.js';
@@ -26,6 +27,7 @@ export const ru = {
 
   step,
   story,
+  programReport,
 
   background: {
     queued: (place) => `в очереди для ${place}; брокер о записи ещё не знает`,

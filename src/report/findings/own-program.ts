@@ -1,0 +1,119 @@
+import { formatDuration } from '../../base/time.js';
+import type { Run } from '../../engine/run.js';
+import { mistakesOf } from '../../grade/mistakes.js';
+import { intendedAnswer } from '../../model/intended-answer.js';
+import { ownVariantName } from '../../model/own-program.js';
+import { toOneLine } from '../../model/text.js';
+import type { BranchDocument } from '../../trace/document.js';
+import type { TraceEvent } from '../../trace/event.js';
+import type { ProgramProblem } from '../../trace/program-event.js';
+import { eventsOf, stepsOf } from '../../trace/steps.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { sqlText } from '../story/sql.js';
+import type { Wording } from '../wording/wordings.js';
+
+type Words = Pick<Wording, 'programReport'>;
+
+const maxLines = 40;
+
+export function runsOwnProgram(process: string, world: WorldState): boolean {
+  return world.processes.get(process)?.variant === ownVariantName;
+}
+
+export function ownProcesses(world: WorldState): string[] {
+  return [...world.processes.keys()].filter((process) => runsOwnProgram(process, world));
+}
+
+/** Whether the event only says that an own program did not send an operation that the scenario mentions. */
+export function isOptionalOperation(event: TraceEvent): boolean {
+  return 'ofOwnProgram' in event;
+}
+
+/** Says why an own program cannot continue, and what to do about it. The caller escapes the text. */
+export function programFailureText(problem: ProgramProblem, { programReport: texts }: Words): string {
+  switch (problem.kind) {
+    case 'exited': {
+      const { code, signal } = problem;
+      if (code === null) return signal === null ? texts.notStarted : texts.killed(signal);
+      return { 0: texts.finished, 126: texts.notExecutable, 127: texts.notFound }[code] ?? texts.exited(code);
+    }
+    case 'silent':
+      return texts.silent(formatDuration(problem.milliseconds));
+    case 'garbage': {
+      const { line } = problem;
+      const outcome = intendedAnswer(line);
+      if (outcome === null) return texts.garbage(line);
+      if (outcome === 'unknown' ? line.startsWith('unknown:') : line === outcome) return texts.misplaced(line);
+      return texts.nearMiss(line, outcome === 'unknown' ? 'unknown: TEXT' : outcome);
+    }
+    case 'blocks-itself':
+      return texts.blocksItself(toOneLine(problem.statement));
+    case 'endless':
+      return texts.endless(problem.statements, toOneLine(problem.statement));
+    case 'unsupported':
+      return texts.unsupported(problem.words, texts.refusals[problem.code].why);
+  }
+}
+
+/** Names the mistakes of the own programs in a run that did not pass. */
+export function mistakeTexts(run: Run, { programReport: texts }: Words): string[] {
+  return ownMistakes(run).map(({ kind, step }) => {
+    const { name, what, advice } = texts.mistakes[kind];
+    return `${texts.mistake(step, name)} ${what} ${advice}`;
+  });
+}
+
+function ownMistakes(run: Run): ReturnType<typeof mistakesOf> {
+  if (run.verdict === 'as-announced' || ownProcesses(run.world).length === 0) return [];
+  return mistakesOf(run).filter(({ process }) => runsOwnProgram(process, run.world));
+}
+
+/** The log of each own program in a run that did not pass: a heading, then lines indented by two spaces. */
+export function logLines(run: Run, { programReport: texts }: Words): string[] {
+  return [...logsOf(run)].flatMap(([process, lines]) => listed(texts.log(process), lines));
+}
+
+export function programSummaries(run: Run): NonNullable<BranchDocument['programs']> {
+  return ownProcesses(run.world).map((process) => ({
+    process,
+    mistakes: ownMistakes(run).flatMap((each) => (each.process === process ? [each.kind] : [])),
+    log: logsOf(run).get(process) ?? [],
+  }));
+}
+
+function logsOf({ trace, verdict }: Run): ReadonlyMap<string, readonly string[]> {
+  const logs = new Map<string, readonly string[]>();
+  if (verdict === 'as-announced') return logs;
+  for (const { process, lines } of eventsOf(trace, 'program-log'))
+    logs.set(process, [...(logs.get(process) ?? []), ...lines].slice(-maxLines));
+  for (const { process, log } of eventsOf(trace, 'program-failed')) logs.set(process, log);
+  return logs;
+}
+
+/** What a reporter, which shows no steps, adds to the first finding of a run. Empty without an own program. */
+export function programDetails(run: Run, wording: Words): string[] {
+  if (ownProcesses(run.world).length === 0) return [];
+  return [...mistakeTexts(run, wording), ...tellingStepLines(run, wording), ...logLines(run, wording)];
+}
+
+/** The statements and answers in the step of the first mistake or violation, or else in the last step that has any. */
+function tellingStepLines(run: Run, { programReport: texts }: Words): string[] {
+  const lineOf = (event: TraceEvent): string | [] => {
+    if (event.kind === 'concluded' && runsOwnProgram(event.process, run.world))
+      return `→ ${event.outcome}${event.reason ? `: ${event.reason}` : ''}`;
+    if (event.kind !== 'operation' || !event.sql || !runsOwnProgram(event.actor, run.world)) return [];
+    const failure = event.error?.code ?? event.fault?.kind;
+    return sqlText(event.sql) + (failure ? `  ✗ ${failure}` : '');
+  };
+  const steps = stepsOf(run.trace)
+    .map(({ began, events }) => ({ step: began.step, lines: events.flatMap(lineOf) }))
+    .filter(({ lines }) => lines.length > 0);
+  const violated = run.invariants.find(({ verdict, announced }) => verdict === 'violated' && !announced);
+  const wanted = ownMistakes(run)[0]?.step ?? violated?.evidence[0]?.step;
+  const telling = steps.find(({ step }) => step === wanted) ?? steps.at(-1);
+  return telling ? listed(texts.statements(telling.step), telling.lines.slice(-maxLines)) : [];
+}
+
+function listed(heading: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line.replaceAll('\t', '    ')}`)];
+}
