@@ -95,9 +95,16 @@ export function errorResponse({ failure, severity, hint }: WireError): Buffer {
     ['V', severity],
     ['C', failure.code],
     ['M', failure.message],
-    ['H', hint ?? null],
+    ['D', failure.fields?.detail],
+    ['H', hint ?? failure.fields?.hint],
     ['P', failure.position],
+    ['W', failure.fields?.where],
+    ['s', failure.fields?.schema],
+    ['t', failure.fields?.table],
+    ['c', failure.fields?.column],
+    ['d', failure.fields?.dataType],
     ['n', failure.constraint],
-  ].filter(([, value]) => value !== null);
+    ['R', failure.fields?.routine],
+  ].filter(([, value]) => value !== null && value !== undefined);
   return message('E', [...fields.map(([type, value]) => string(`${type}${value}`)), string('')]);
 }

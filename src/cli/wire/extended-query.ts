@@ -58,8 +58,10 @@ export class ExtendedQuery {
     this.client.send(backend.bindComplete);
   }
 
-  describe(body: MessageBody): void {
+  async describe(body: MessageBody): Promise<void> {
     const { isPortal, name } = readTarget(body, 'DESCRIBE');
+    const cursorColumns = isPortal && (await this.session.cursorColumns(name));
+    if (cursorColumns) return this.client.send(backend.rowDescription(cursorColumns));
     const portal = isPortal ? this.session.portal(name) : null;
     const { columns, command, parameterTypes } = portal?.statement ?? this.session.statement(name);
     if (columns) this.session.refuseIfAborted(command);

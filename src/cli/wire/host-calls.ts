@@ -3,6 +3,7 @@ import { closesSession } from '../../model/sql.js';
 import type { Command } from './command.js';
 import { Disconnected, WireError } from './wire-error.js';
 
+type QueryPart = Pick<Command, 'text' | 'prefix'>;
 export type BoundValues = Pick<HostRequest, 'parameters' | 'parameterTypes'>;
 
 export const noValues: BoundValues = { parameters: [], parameterTypes: [] };
@@ -18,11 +19,11 @@ export class HostCalls {
     return this.openSession().transaction;
   }
 
-  async describe({ text, prefix }: Command, parameterTypes: readonly number[]): Promise<StatementShape> {
+  async describe({ text, prefix }: QueryPart, parameterTypes: readonly number[]): Promise<StatementShape> {
     return unwrap(await this.openSession().describe(text, parameterTypes), prefix);
   }
 
-  async execute({ text, prefix }: Pick<Command, 'text' | 'prefix'>, values = noValues): Promise<HostResult> {
+  async execute({ text, prefix }: QueryPart, values = noValues): Promise<HostResult> {
     return unwrap(await this.openSession().execute({ statement: text, ...values }), prefix);
   }
 
@@ -31,7 +32,10 @@ export class HostCalls {
   }
 
   async toText(type: number, value: Uint8Array): Promise<string> {
-    return unwrap(await this.openSession().toText(type, value));
+    const reply = await this.openSession().toText(type, value);
+    // A value that is too short gives 08P01, which does not close the connection here.
+    if (reply.kind === 'error' && reply.failure.code === '08P01') throw new WireError(reply.failure, 'ERROR');
+    return unwrap(reply);
   }
 
   async toBinary(type: number, value: string): Promise<Uint8Array> {

@@ -1,4 +1,4 @@
-import { errorResponse, readyForQuery } from './backend-messages.js';
+import { errorResponse, parameterStatus, readyForQuery } from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
 import { ExtendedQuery } from './extended-query.js';
 import type { MessageBody } from './message-body.js';
@@ -40,6 +40,7 @@ export async function answerMessages(client: ClientSocket, session: WireSession)
     }
     if (answeredWithReady.includes(type)) {
       skipsUntilSync = false;
+      for (const [name, value] of await session.settings.takeChanges()) client.send(parameterStatus(name, value));
       sendReady();
     }
   }

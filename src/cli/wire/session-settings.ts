@@ -1,4 +1,7 @@
 import { identifier, literal } from '../../postgres/sql/quote.js';
+import { isWord } from '../../postgres/sql/split.js';
+import type { Command } from './command.js';
+import type { HostCalls } from './host-calls.js';
 import { fatalError } from './wire-error.js';
 import type { WireHints } from './wire-words.js';
 
@@ -6,35 +9,97 @@ import type { WireHints } from './wire-words.js';
  * Drivers fill these from the machine's locale and time zone. The session keeps its own values, so that a run is the
  * same everywhere, and ParameterStatus tells the driver.
  */
-const ignoredAtStartup = ['client_encoding', 'datestyle', 'timezone', 'extra_float_digits'];
+const ignoredAtStartup = ['client_encoding', 'datestyle', 'timezone'];
 
-/** The SET statements that apply the settings of a startup message. */
-export function startupStatements(settings: ReadonlyMap<string, string>, hints: WireHints): string[] {
-  const encoding = settings.get('client_encoding') ?? 'UTF8';
-  if (!/^(?:utf8|unicode|sqlascii)$/i.test(encoding.replace(/[\W_]/g, ''))) {
-    throw fatalError('0A000', `inbox-sim does not support the client encoding "${encoding}"`, hints.encoding);
+const fixed = {
+  in_hot_standby: 'off',
+  integer_datetimes: 'on',
+  is_superuser: 'off',
+  server_encoding: 'UTF8',
+  server_version: '18.0',
+};
+
+const changeable = {
+  application_name: '',
+  client_encoding: 'UTF8',
+  DateStyle: 'ISO, MDY',
+  default_transaction_read_only: 'off',
+  IntervalStyle: 'postgres',
+  standard_conforming_strings: 'on',
+  TimeZone: 'UTC',
+};
+
+/** The reported settings by a word of the SET statement that changes them. */
+const settingByWord = new Map([
+  ...Object.keys(changeable).map((name) => [name.toLowerCase(), name] as const),
+  ['zone', 'TimeZone'],
+  ['names', 'client_encoding'],
+  ['characteristics', 'default_transaction_read_only'],
+]);
+
+/** Applies the settings of the startup message, and follows the ones that ParameterStatus reports. */
+export class SessionSettings {
+  private readonly current: Map<string, string>;
+  private readonly reported = new Map<string, string>();
+  /** Settings to read from the host. They stay here until the transaction ends, because its end may undo a SET. */
+  private readonly stale = new Set<string>();
+
+  constructor(
+    private readonly host: HostCalls,
+    private readonly startup: ReadonlyMap<string, string>,
+    user: string,
+    private readonly hints: WireHints,
+  ) {
+    this.current = new Map(Object.entries({ ...fixed, ...changeable, session_authorization: user }));
   }
-  return [...settings]
-    .filter(([name]) => !ignoredAtStartup.includes(name))
-    .map(([name, value]) => `SET ${name.split('.').map(identifier).join('.')} TO ${literal(value)}`);
-}
 
-/** The values that a new session reports with ParameterStatus. */
-export function reportedSettings(settings: ReadonlyMap<string, string>, user: string): Map<string, string> {
-  const chosen = (name: string, fallback: string) => [name, settings.get(name.toLowerCase()) ?? fallback] as const;
-  return new Map([
-    chosen('application_name', ''),
-    ['client_encoding', 'UTF8'],
-    ['DateStyle', 'ISO, MDY'],
-    chosen('default_transaction_read_only', 'off'),
-    ['in_hot_standby', 'off'],
-    ['integer_datetimes', 'on'],
-    ['IntervalStyle', 'postgres'],
-    ['is_superuser', 'off'],
-    ['server_encoding', 'UTF8'],
-    ['server_version', '18.0'],
-    ['session_authorization', user],
-    ['standard_conforming_strings', 'on'],
-    ['TimeZone', 'UTC'],
-  ]);
+  async start(): Promise<void> {
+    this.checkEncoding(this.startup.get('client_encoding'));
+    await this.applyStartup('all');
+  }
+
+  /** Call it after the host has run `command`. */
+  async follow({ tokens }: Command): Promise<void> {
+    if (!isWord(tokens[0], 'set', 'reset', 'discard')) return;
+    const words = tokens.slice(1).map(({ value }) => value.toLowerCase());
+    for (const word of words.slice(0, 3)) this.markStale(word);
+    if (isWord(tokens[0], 'set')) return;
+    for (const [name, value] of Object.entries(changeable)) if (this.current.get(name) !== value) this.stale.add(name);
+    // The host does not know that the startup values are this session's defaults.
+    await this.applyStartup(words.join(''));
+  }
+
+  /** The settings that have changed since the last call; at first, all of them. */
+  async takeChanges(): Promise<[name: string, value: string][]> {
+    if (this.host.transaction === 'aborted') return [];
+    for (const name of this.stale) {
+      const { rows } = await this.host.execute({ text: `SHOW ${name}`, prefix: '' });
+      this.current.set(name, rows[0]?.[0] ?? '');
+    }
+    if (this.host.transaction === 'none') this.stale.clear();
+    this.checkEncoding(this.current.get('client_encoding'));
+    const changes = [...this.current].filter(([name, value]) => this.reported.get(name) !== value);
+    for (const [name, value] of changes) this.reported.set(name, value);
+    return changes;
+  }
+
+  /** `target` is the name of one setting, or `all`. */
+  private async applyStartup(target: string): Promise<void> {
+    for (const [name, value] of this.startup) {
+      if (ignoredAtStartup.includes(name) || (target !== 'all' && target !== name)) continue;
+      const text = `SET ${name.split('.').map(identifier).join('.')} TO ${literal(value)}`;
+      await this.host.execute({ text, prefix: '' });
+      this.markStale(name);
+    }
+  }
+
+  private markStale(word: string): void {
+    const name = settingByWord.get(word);
+    if (name) this.stale.add(name);
+  }
+
+  private checkEncoding(encoding = 'UTF8'): void {
+    if (/^(?:utf8|unicode|sqlascii)$/i.test(encoding.replace(/[\W_]/g, ''))) return;
+    throw fatalError('0A000', `inbox-sim does not support the client encoding "${encoding}"`, this.hints.encoding);
+  }
 }

@@ -7,7 +7,7 @@ import { authenticationOk, backendKeyData, errorResponse, parameterStatus } from
 import { ClientSocket } from './client-socket.js';
 import { HostCalls } from './host-calls.js';
 import { answerMessages } from './message-loop.js';
-import { reportedSettings, startupStatements } from './session-settings.js';
+import { SessionSettings } from './session-settings.js';
 import { type Credentials, readStartup } from './startup.js';
 import { Disconnected, fatalError, WireError } from './wire-error.js';
 import { wireLimits } from './wire-limits.js';
@@ -86,23 +86,20 @@ class Connections {
     for (const socket of this.sockets) socket.destroy();
   }
 
-  private async serveSession(client: ClientSocket, settings: ReadonlyMap<string, string>): Promise<void> {
+  private async serveSession(client: ClientSocket, startup: ReadonlyMap<string, string>): Promise<void> {
     if (this.sessions.size >= wireLimits.connections) {
       throw fatalError('53300', 'sorry, too many clients already', this.hints.connections);
     }
-    const statements = startupStatements(settings, this.hints);
     const calls = new HostCalls(this.host.connect(), this.closing.signal);
     const [processId, secret] = [++this.lastProcessId, randomInt(2 ** 31)];
     this.sessions.set(processId, { secret, calls });
     try {
       client.send(authenticationOk);
-      const session = new WireSession(calls, this.hints, statements);
-      await session.applyStartupSettings();
-      for (const [name, value] of reportedSettings(settings, this.credentials.user)) {
-        client.send(parameterStatus(name, value));
-      }
+      const settings = new SessionSettings(calls, startup, this.credentials.user, this.hints);
+      await settings.start();
+      for (const [name, value] of await settings.takeChanges()) client.send(parameterStatus(name, value));
       client.send(backendKeyData(processId, secret));
-      await answerMessages(client, session);
+      await answerMessages(client, new WireSession(calls, this.hints, settings));
     } finally {
       this.sessions.delete(processId);
       calls.close();

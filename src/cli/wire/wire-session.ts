@@ -1,7 +1,9 @@
 import type { HostResult, StatementShape } from '../../model/own-program.js';
+import { identifier } from '../../postgres/sql/quote.js';
 import { isWord } from '../../postgres/sql/split.js';
 import { type Command, needsTransactionBlock } from './command.js';
 import type { BoundValues, HostCalls } from './host-calls.js';
+import type { SessionSettings } from './session-settings.js';
 import { sqlError } from './wire-error.js';
 import type { WireHints } from './wire-words.js';
 
@@ -34,12 +36,8 @@ export class WireSession {
   constructor(
     readonly host: HostCalls,
     readonly hints: WireHints,
-    private readonly startupStatements: readonly string[],
+    readonly settings: SessionSettings,
   ) {}
-
-  async applyStartupSettings(): Promise<void> {
-    for (const text of this.startupStatements) await this.host.execute({ text, prefix: '' });
-  }
 
   statement(name: string): PreparedStatement {
     const statement = this.statements.get(name);
@@ -51,6 +49,12 @@ export class WireSession {
     const portal = this.portals.get(name);
     if (!portal) throw sqlError('34000', `portal "${name}" does not exist`);
     return portal;
+  }
+
+  /** The columns of a portal that DECLARE has opened on the host; null if there is no such cursor. */
+  async cursorColumns(name: string): Promise<StatementShape['columns']> {
+    if (name === '' || this.portals.has(name) || this.host.transaction === 'aborted') return null;
+    return (await this.host.describe({ text: `FETCH FROM ${identifier(name)}`, prefix: '' }, [])).columns;
   }
 
   /** An aborted transaction accepts only the commands that end it or roll it back. */
@@ -83,6 +87,7 @@ export class WireSession {
     const result = await this.host.execute(command, values);
     if (kind === 'begin' || kind === 'end') this.isImplicit = false;
     if (kind === 'end') this.portals.clear();
+    await this.settings.follow(command);
     return result;
   }
 
@@ -107,7 +112,7 @@ export class WireSession {
     const target = command.tokens.at(-1);
     const name = target?.value ?? '';
     if (command.kind === 'discard') {
-      if (name === 'all') await this.discardAll();
+      if (name === 'all') await this.discardAll(command);
       return `DISCARD ${name === 'temporary' ? 'TEMP' : name.toUpperCase()}`;
     }
     if (isWord(target, 'all')) {
@@ -118,12 +123,12 @@ export class WireSession {
     return 'DEALLOCATE';
   }
 
-  private async discardAll(): Promise<void> {
+  private async discardAll(command: Command): Promise<void> {
     if (this.host.transaction !== 'none') throw sqlError('25001', 'DISCARD ALL cannot run inside a transaction block');
     this.deallocateAll();
     this.portals.clear();
-    await this.host.execute({ text: 'RESET ALL', prefix: '' });
-    await this.applyStartupSettings();
+    await this.host.execute(command);
+    await this.settings.follow(command);
   }
 
   private deallocateAll(): void {
