@@ -1,6 +1,7 @@
 import { Command, Option } from 'commander';
 import { setLanguage, words } from '../app/words.js';
 import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
+import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
 import {
@@ -77,6 +78,9 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   addCompare(program, setExitCode);
   addExplore(program, setExitCode);
   addPlay(program, setExitCode);
+  defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
+    setExitCode(await (await import('./commands/check/check.js')).check(command, lessons, flags)),
+  );
   addAuthoringCommands(program, setExitCode);
   addTest(program, setExitCode);
   return program;

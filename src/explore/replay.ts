@@ -9,16 +9,23 @@ import { type Counterexample, scheduleToYaml } from './counterexample/counterexa
 const version = '1';
 const hashChars = 12;
 
-interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant' | 'processes'> {
+interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'asWritten'> {
   readonly violates: readonly string[];
 }
 
 /** Encodes a schedule for `run --replay`. The token includes the scenario's hash and works only with that text. */
 export function encodeReplayToken(
-  { scenario, branch, variant, processes }: BaseScenario,
+  { scenario, branch, variant, processes, asWritten }: BaseScenario,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
 ): string {
-  const payload: TokenPayload = { ...schedule, branch, variant, processes, violates: violated };
+  const payload: TokenPayload = {
+    ...schedule,
+    branch,
+    variant,
+    processes,
+    violates: violated,
+    ...(asWritten && { asWritten }),
+  };
   const packed = platform.deflate(JSON.stringify(payload));
   return [version, scenario.hash.slice(0, hashChars), packed].join('.');
 }
@@ -40,7 +47,12 @@ export function applyReplayToken(
   if (!payload || !scenario.branches.some(({ name }) => name === payload.branch)) return { problem: 'no-token' };
   const { branch, variant, processes, violates, steps, without } = payload;
   try {
-    return { text: scheduleToYaml({ source, scenario, branch, variant, processes }, { steps, without }, { violates }) };
+    const base = { source, scenario, branch, variant, processes, asWritten: payload.asWritten === true };
+    // A token of `check` changes one step of a lesson, which keeps its title.
+    const { title, teaches } = scenario;
+    return {
+      text: scheduleToYaml(base, { steps, without }, { violates }, base.asWritten ? { title, teaches } : undefined),
+    };
   } catch {
     return { problem: 'no-token' };
   }

@@ -18,6 +18,7 @@ export const ranks: Readonly<Record<string, number>> = {
   scenario: 4,
   engine: 5,
   explore: 6,
+  grade: 6,
   suite: 6,
   report: 7,
   app: 8,

@@ -10,7 +10,7 @@ import { type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from
 import type { CaseResult, Finding } from './result.js';
 import type { CaseStatus } from './status.js';
 
-const signs: Readonly<Record<CaseStatus, string>> = {
+export const signs: Readonly<Record<CaseStatus, string>> = {
   passed: '✓',
   failed: '✗',
   inconclusive: '○',
@@ -41,7 +41,7 @@ function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, pa
   return colourOf(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
 }
 
-function colourOf(status: CaseStatus, paint: Paint): (text: string) => string {
+export function colourOf(status: CaseStatus, paint: Paint): (text: string) => string {
   return { passed: paint.good, inconclusive: paint.warning, failed: paint.bad, invalid: paint.bad, bug: paint.bad }[
     status
   ];

@@ -14,7 +14,7 @@ export interface SuiteSummary {
   readonly results: readonly CaseResult[];
   /** Cases skipped because the suite ended early; `endedBy` says why. */
   readonly notRun: readonly Pick<CaseResult, 'name' | 'file'>[];
-  readonly endedBy: 'interrupted' | 'bail' | null;
+  readonly endedBy: 'interrupted' | 'bail' | 'no-start' | null;
   /** Snapshot files that belong to no scenario. */
   readonly obsolete: readonly string[];
   /** Whether the obsolete files were removed. */

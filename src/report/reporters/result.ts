@@ -38,6 +38,9 @@ export type FindingCode =
   | 'unreadable'
   | 'same-id'
   | 'refused'
+  | 'program'
+  | 'no-start'
+  | 'mistake'
   | 'bug';
 
 /** The files of a case, used to locate its findings. */

@@ -25,6 +25,7 @@ export function openSuiteOutputs(
   targets: readonly ReporterTarget[],
   inputs: readonly string[],
   lang: Language,
+  createDefault = defaultReporter,
 ): SuiteOutputs {
   // CI commands are escaped per reporter instead, in `withEscapedCommands`.
   const standard = standardOutput(process.stdout, (text) => text);
@@ -32,7 +33,7 @@ export function openSuiteOutputs(
   const pairs = targets.map((target): [SuiteReporter, Output] => {
     const output = target.file === null ? standard : openReportFile(target.file, inputs);
     opened.push(output);
-    const reporter = createReporter(target, lang);
+    const reporter = createReporter(target, lang, createDefault);
     return [target.reporter === 'github' ? reporter : withEscapedCommands(reporter), output];
   });
   const broadcast = (render: (reporter: SuiteReporter) => string) => {
@@ -64,11 +65,15 @@ function withEscapedCommands({ begin, caseEnded, end }: SuiteReporter): SuiteRep
   };
 }
 
-function createReporter({ reporter, file }: ReporterTarget, lang: Language): SuiteReporter {
+function createReporter(
+  { reporter, file }: ReporterTarget,
+  lang: Language,
+  createDefault: typeof defaultReporter,
+): SuiteReporter {
   const wording = wordings[lang];
   switch (reporter) {
     case 'default':
-      return defaultReporter(wording, {
+      return createDefault(wording, {
         ...displayOf(process.stdout, process.env, file !== null),
         wraps: process.stdout.isTTY === true && file === null,
       });

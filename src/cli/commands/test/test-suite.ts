@@ -146,7 +146,7 @@ function withRunCommand(
   return { ...result, findings: [{ ...first, text }, ...others] };
 }
 
-function classifyError(
+export function classifyError(
   error: unknown,
   file: string,
   lang: Language,

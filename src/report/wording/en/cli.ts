@@ -1,4 +1,5 @@
 import { examples } from './examples.js';
+import { grade } from './grade.js';
 import { help } from './help.js';
 import { menu } from './menu.js';
 import { programFlag } from './program-flag.js';
@@ -84,6 +85,7 @@ export const en = {
   noArchive:
     'warning: no prebuilt data directory matches this PGlite version, so initdb must run, which takes a few seconds; reinstall inbox-sim, or in a clone run "npm run build".',
 
+  grade,
   help,
   usage,
   server,

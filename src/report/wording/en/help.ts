@@ -132,6 +132,13 @@ export const help = {
       1: 'a correct variant broke, or a wrong variant survived',
       3: 'nothing was explored',
     },
+    check: {
+      ...commonExitCodes,
+      0: 'the program passed every lesson',
+      1: 'the program failed a lesson or did not start',
+      2: 'wrong usage, or the program needs --postgres',
+      3: 'a lesson could not be played to its end',
+    },
     validate: { 0: 'all files are valid', 2: 'a file is invalid or cannot be read' },
   },
 };

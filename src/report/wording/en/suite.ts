@@ -10,8 +10,9 @@ const status: Readonly<Record<CaseStatus, string>> = {
   bug: 'stopped by a bug',
 };
 
-const notRun: Readonly<Record<'interrupted' | 'bail', (count: number) => string>> = {
+const notRun: Readonly<Record<'interrupted' | 'bail' | 'no-start', (count: number) => string>> = {
   interrupted: (count) => `Interrupted: ${count} did not run.`,
+  'no-start': (count) => `The program did not answer its first record, so ${count} did not run.`,
   bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
 };
 

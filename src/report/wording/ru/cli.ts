@@ -1,5 +1,6 @@
 import type { en } from '../en/cli.js';
 import { examples } from './examples.js';
+import { grade } from './grade.js';
 import { help } from './help.js';
 import { menu } from './menu.js';
 import { programFlag } from './program-flag.js';
@@ -75,6 +76,7 @@ export const ru = {
   noArchive:
     'предупреждение: для этой версии PGlite нет готового каталога данных, поэтому несколько секунд уйдёт на initdb; переустановите inbox-sim, а в клоне выполните "npm run build".',
 
+  grade,
   help,
   usage,
   server,

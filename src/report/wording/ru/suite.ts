@@ -45,6 +45,7 @@ export const suite = {
   isObsolete: 'для этого снимка нет сценария; его удалит --prune',
   notRun: {
     interrupted: (count) => `Прервано: не запускалось ${count}.`,
+    'no-start': (count) => `Программа не ответила на первую же запись. Не запускалось: ${count}.`,
     bail: (count) => `Остановлено на первом непрошедшем тесте (--bail): не запускалось ${count}.`,
   },
 } satisfies typeof en.suite;

@@ -1,0 +1,34 @@
+import type { Command } from 'commander';
+import type { LimitOptions } from '../../../app/limits.js';
+import { words } from '../../../app/words.js';
+import { SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
+import { exitCodesHelp } from '../../help.js';
+import { programTimeoutOption } from '../../own-program/program-options.js';
+import { addEngineOptions, languageOption } from '../../shared-options.js';
+import { parseReporter, parseWorkers, type TestFlags } from '../test/test-flags.js';
+
+export interface CheckFlags
+  extends LimitOptions,
+    Pick<TestFlags, 'bail' | 'workers' | 'reporter' | 'lang' | 'postgres' | 'programTimeout'> {
+  readonly everyFault?: boolean;
+}
+
+/** Adds the command `check`, still without its action. */
+export function defineCheck(program: Command): Command {
+  const { help, grade } = words();
+  return addEngineOptions(
+    program
+      .command('check')
+      .summary(grade.help.about)
+      .description(`${grade.help.about}\n\n${grade.help.details}`)
+      .argument('<command>', grade.help.command)
+      .argument('[lessons...]', grade.help.lessons)
+      .option('--every-fault', grade.help.everyFault)
+      .option('--bail', grade.help.bail)
+      .option('--workers <n>', help.test.workers, parseWorkers, 1)
+      .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+      .addOption(programTimeoutOption()),
+  )
+    .addOption(languageOption())
+    .addHelpText('after', exitCodesHelp('check'));
+}

@@ -1,0 +1,21 @@
+/** The lessons whose only program is the history consumer, in the order of the course. */
+export const gradedLessons: readonly string[] = [
+  'duplicate-900',
+  'two-events-901',
+  'crash-before-offset-commit',
+  'split-transaction-bug',
+  'history-first-refused',
+  'storage-unavailable',
+  'no-shared-transaction',
+  'commit-lost-in-network',
+  'commit-never-arrived',
+  'unknown-holds-checkpoint',
+  'offset-before-commit',
+  'manual-seek-recovers',
+  'new-group-replays',
+  'crash-before-first-commit',
+  'retention-before-restart',
+  'group-position-gone',
+  'select-then-insert-race',
+  'concurrent-duplicate',
+];

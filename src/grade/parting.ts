@@ -1,0 +1,33 @@
+import type { Run } from '../engine/run.js';
+import type { TraceEvent } from '../trace/event.js';
+import { stepsOf } from '../trace/steps.js';
+
+/** The first point at which a program acted differently in two runs of one schedule. */
+export interface Parting {
+  readonly step: number;
+  /** A statement or an answer; null if the program did nothing more in that step. */
+  readonly first: string | null;
+  readonly second: string | null;
+}
+
+/** Compares parameters last, because a timestamp differs in every run and is rarely the cause. */
+export function partingOf(first: Run, second: Run): Parting | null {
+  for (const withValues of [false, true]) {
+    const [one = [], other = []] = [first, second].map(({ trace }) =>
+      stepsOf(trace).map(({ events }) => events.flatMap((event) => actionOf(event, withValues) ?? [])),
+    );
+    for (const [index, actions] of one.entries()) {
+      const others = other[index] ?? [];
+      const at = [...actions, undefined].findIndex((action, each) => action !== others[each]);
+      if (at >= 0) return { step: index + 1, first: actions[at] ?? null, second: others[at] ?? null };
+    }
+  }
+  return null;
+}
+
+function actionOf(event: TraceEvent, withValues: boolean): string | null {
+  if (event.kind === 'concluded') return event.outcome;
+  if (event.kind !== 'operation' || !event.sql) return null;
+  const text = event.sql.text.replace(/\s+/g, ' ').trim();
+  return withValues ? `${text} ${JSON.stringify(event.sql.values)}` : text;
+}

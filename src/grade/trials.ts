@@ -1,0 +1,102 @@
+// The schedules that `check` plays besides the branches of a lesson.
+
+import type { Run } from '../engine/run.js';
+import type { Fault } from '../model/fault.js';
+import { isSqlOperation, type Operation } from '../model/names.js';
+import type { OperationOccurrence, Schedule, ScheduledFault } from '../scenario/generate/schedule.js';
+import type { BranchSpec, Step } from '../scenario/scenario.js';
+import { eventsOf, stepsOf } from '../trace/steps.js';
+import { mistakesOf } from './mistakes.js';
+
+/** A branch of a lesson, as written or with one change. Steps count from 1. */
+export interface Trial {
+  /** An index into the lesson's branches. */
+  readonly branch: number;
+  /** Replaces the lesson's fault of the same operation, if there is one. */
+  readonly added?: ScheduledFault & { readonly step: number };
+  /** Leaves out the later steps, so that the drain does their work. */
+  readonly lastStep?: number;
+}
+
+/** A statement of the program that a fault of `step` can hit. */
+interface Site extends OperationOccurrence {
+  readonly step: number;
+  readonly fault: Fault | null;
+}
+
+/** Out of memory, which can hit any statement. */
+const serverError: Fault = { kind: 'error', code: '53200' };
+
+export function applyTrial(branch: BranchSpec, { added, lastStep }: Trial): BranchSpec {
+  const steps = branch.steps.slice(0, lastStep).map((step, index): Step => {
+    if (added?.step !== index + 1) return step;
+    const { operation, occurrence, fault } = added;
+    const others = step.faults.filter((each) => each.operation !== operation || each.occurrence !== occurrence);
+    return { ...step, faults: [...others, { line: step.line, operation, occurrence, fault }] };
+  });
+  return { ...branch, steps };
+}
+
+/** The trial as a schedule over the steps as written, for a replay token. */
+export function scheduleOf(branch: BranchSpec, trial: Trial): Schedule {
+  const steps = applyTrial(branch, trial).steps.map(({ faults }, step) =>
+    trial.added?.step === step + 1 ? { step, faults: faults.map(({ line: _, ...fault }) => fault) } : { step },
+  );
+  return { steps, without: {} };
+}
+
+/** The trials that find what the branch as written cannot. `run` is the program's run of that branch. */
+export function extraTrials(branch: number, run: Run): Trial[] {
+  const sites = sitesOf(run);
+  // Without COMMIT, the statement that writes is the one that commits.
+  const moved = run.branch.steps.flatMap(({ faults }, index) => {
+    const sent = sites.filter(({ step }) => step === index + 1);
+    const planned = faults.find(({ operation }) => operation === 'commit')?.fault;
+    const last = sent.findLast(({ operation }) => operation !== 'sql') ?? sent.at(-1);
+    if (!planned || !last || sent.some(({ fault }) => fault !== null)) return [];
+    return 'connection' in planned ? [] : [{ ...last, fault: planned }];
+  });
+  // The lesson about a failing database gives no error to COMMIT or to a query. Its branch with a timeout sends both.
+  const timeoutStep = run.branch.steps.findIndex(({ faults }) => faults.some(({ fault }) => 'connection' in fault)) + 1;
+  const refused = sites
+    .filter(({ step, operation }) => step === timeoutStep && (operation === 'commit' || operation === 'sql'))
+    .map((site) => ({ ...site, fault: serverError }));
+  // The restart in the drain would close an open transaction, so the record has to come after that restart.
+  const leftOpen = mistakesOf(run).find(({ kind }) => kind === 'transaction-left-open');
+  const crash = run.branch.steps.slice(0, leftOpen?.step ?? 0).findLastIndex(({ action }) => action === 'restart');
+  return [
+    ...[...moved, ...refused].map((added) => ({ branch, added })),
+    ...(crash > 0 ? [{ branch, lastStep: crash }] : []),
+  ];
+}
+
+/** One trial for each fault at each statement that the program sent in `run`. */
+export function singleFaultTrials(
+  branch: number,
+  run: Run,
+  faultsOf: (operation: Operation) => readonly Fault[],
+): Trial[] {
+  return sitesOf(run).flatMap((site) =>
+    faultsOf(site.operation)
+      .filter((fault) => JSON.stringify(fault) !== JSON.stringify(site.fault))
+      .map((fault) => ({ branch, added: { ...site, fault } })),
+  );
+}
+
+/** A statement that follows a wait belongs to the step that ran its process, not to the step that ended the wait. */
+function sitesOf({ trace }: Run): Site[] {
+  const sites: Site[] = [];
+  const runSteps = new Map<string | null, number>();
+  for (const { began, events } of stepsOf(trace)) {
+    if (began.line === null) break;
+    const isSkipped = eventsOf(events, 'step-skipped').some(({ why }) => why === 'waiting');
+    if (began.action === 'run' && !isSkipped) runSteps.set(began.actor, began.step);
+    for (const { actor, name: operation, arrived, client, fault } of eventsOf(events, 'operation')) {
+      const step = runSteps.get(actor);
+      if (step === undefined || arrived || client === 'not-sent' || !isSqlOperation(operation)) continue;
+      const earlier = sites.filter((site) => site.step === step && site.operation === operation);
+      sites.push({ step, operation, occurrence: earlier.length + 1, fault });
+    }
+  }
+  return sites;
+}
