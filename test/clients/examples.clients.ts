@@ -1,0 +1,90 @@
+// Runs only through main.mjs, because `npm test` must not need Go, Python or Java.
+
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import type { ExampleName } from '../../src/cli/commands/new/templates/template.js';
+import { gradedLessons } from '../../src/grade/lessons.js';
+import { mistakes } from '../../src/report/wording/en/mistakes.js';
+import { sharedServer } from '../support/embedded-server.js';
+import { edits } from './edits.js';
+import { buildProject, inboxSim, type Project } from './project.js';
+
+const { folder, languages, parts } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
+  folder: string;
+  languages: ExampleName[];
+  parts: string[];
+};
+const projects = new Map<ExampleName, Promise<Project>>();
+
+function projectOf(language: ExampleName): Promise<Project> {
+  if (!projects.has(language)) projects.set(language, buildProject(join(folder, `example-${language}`), language));
+  return projects.get(language)!;
+}
+
+/** Leaves out a part instead of skipping it, because `.ci/run` counts a skipped test as failed. */
+function part(name: string, define: (language: ExampleName) => void): void {
+  if (parts.includes(name)) describe.concurrent(name, () => languages.forEach(define));
+}
+
+async function expectToPass(language: ExampleName, lessons: readonly string[], ...flags: string[]): Promise<void> {
+  const { cwd, start } = await projectOf(language);
+  const { code, out, err } = await inboxSim(cwd, 'check', start, ...lessons, ...flags);
+  expect({ code, err }, out).toEqual({ code: 0, err: '' });
+  expect(out).toContain(`Passed ${lessons.length} of ${lessons.length} `);
+  expect(mistakesIn(out), out).toEqual([]);
+}
+
+async function outcomesOf(language: ExampleName, scenario: string): Promise<string[] | null> {
+  const { cwd, start } = await projectOf(language);
+  const { code, out, err } = await inboxSim(cwd, 'run', scenario, '--program', start);
+  expect({ code, err }, out).toEqual({ code: 0, err: '' });
+  return out.match(/(?<= {2})(?:applied|already-applied|unknown)$/gm);
+}
+
+function mistakesIn(report: string): string[] {
+  return Object.entries(mistakes).flatMap(([kind, { name }]) => (report.includes(name) ? [kind] : []));
+}
+
+part('build', (language) => {
+  test(`${language}: the commands that new prints succeed`, () => projectOf(language));
+});
+
+part('lesson', (language) => {
+  test(`${language} recovers from a lost reply to COMMIT`, async () => {
+    expect(await outcomesOf(language, 'commit-lost-in-network')).toEqual(['unknown', 'already-applied']);
+  });
+});
+
+part('poison', (language) => {
+  test(`${language} survives poison records and reconnects`, async () => {
+    const outcomes = await outcomesOf(language, fileURLToPath(new URL('poison.yaml', import.meta.url)));
+    expect(outcomes).toEqual(['unknown', 'unknown', 'unknown', 'unknown', 'applied', 'already-applied']);
+  });
+});
+
+part('check', (language) => {
+  test(`${language} passes the course`, () => expectToPass(language, gradedLessons));
+});
+
+part('mistakes', (language) => {
+  for (const edit of edits.filter((each) => each.language === language)) {
+    test(`${language}: ${edit.mistake} is caught and named`, async () => {
+      const { cwd, start } = await buildProject(join(folder, `example-${edit.mistake}`), language, edit);
+      const { code, out, err } = await inboxSim(cwd, 'check', start, '--bail');
+      expect({ code, err, named: mistakesIn(out) }, out).toEqual({ code: 1, err: '', named: [edit.mistake] });
+    });
+  }
+});
+
+part('postgres', (language) => {
+  test(`${language} passes the course on a server`, async () => {
+    await expectToPass(language, gradedLessons, '--postgres', (await sharedServer()).url);
+  });
+});
+
+part('every-fault', (language) => {
+  for (const lesson of gradedLessons) {
+    test(`${language} passes ${lesson}`, () => expectToPass(language, [lesson], '--every-fault'));
+  }
+});

@@ -1,0 +1,12 @@
+import { availableParallelism } from 'node:os';
+import { mergeConfig } from 'vitest/config';
+import base from '../vitest.config.js';
+
+export default mergeConfig(base, {
+  test: {
+    include: ['test/clients/examples.clients.ts'],
+    maxConcurrency: availableParallelism(),
+    // One lesson under every fault starts the JVM hundreds of times.
+    testTimeout: 30 * 60_000,
+  },
+});
