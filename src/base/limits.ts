@@ -49,6 +49,13 @@ export const limits = {
     /** The last lines kept of standard output, and as many of standard error. */
     logLines: 20,
     lineChars: 1000,
+    /** Statements for one record, and how many of them may fail. */
+    statements: 1000,
+    errors: 25,
+    /** Real time to end a transaction after the answer. */
+    cleanUpMilliseconds: 250,
+    /** Real time to release a lock that another connection of the program waits for. */
+    selfBlockMilliseconds: 1000,
   },
   /** Default resource limits for PostgreSQL. */
   engine: {

@@ -10,6 +10,7 @@ import type { ExpectationChecker } from './expectations/expectation-checker.js';
 import { checkStep, operationsOf } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
 import { FaultPlan } from './operations/fault-plan.js';
+import { ProgramStopped } from './own-program/program-stopped.js';
 import { Actor } from './participants/actor.js';
 import { NoValue } from './participants/memory.js';
 import { isActorStep } from './steps/actor-steps.js';
@@ -103,15 +104,18 @@ export class Player {
     await this.#end();
   }
 
-  /** Records why and where PostgreSQL became unusable, and ends the current step. */
-  stop(error: LimitExceeded | EngineBroken | ServerUnavailable): void {
+  /** Records why and where PostgreSQL or an own program became unusable, and ends the current step. */
+  stop(error: LimitExceeded | EngineBroken | ServerUnavailable | ProgramStopped): void {
     const { recorder } = this.world;
     const isLimit = error instanceof LimitExceeded;
+    const isProgram = error instanceof ProgramStopped;
+    if (isProgram) recorder.emit(error.event);
+    const why = isLimit ? error.limit : error instanceof ServerUnavailable ? 'server-gone' : 'broken';
     recorder.emit({
       kind: 'run-stopped',
       step: this.#step,
       line: this.#current?.line ?? null,
-      why: isLimit ? error.limit : error instanceof ServerUnavailable ? 'server-gone' : 'broken',
+      why: isProgram ? 'program' : why,
       limit: isLimit ? error.value : null,
     });
     // Uncommitted rows can no longer be queried.
@@ -139,8 +143,10 @@ export class Player {
   async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
     const { recorder } = this.world;
     for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
+      const isOwn = step.action === 'run' && this.world.processes.get(step.actor)?.spec.ownProgram;
+      const own = isOwn && ({ ofOwnProgram: true } as const);
       for (const { line, operation, fault, occurrence } of plan.unfired()) {
-        recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence });
+        recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence, ...own });
       }
       const events = recorder.events.slice(firstEvent);
       // Query the invariants only now, so that they see the changes of a delayed request.
@@ -154,15 +160,28 @@ export class Player {
 
   /** Adds the step's position to an EngineRefusal. Records a missing value or a Kafka refusal as a skip. */
   async #runGuarded(line: number | null, act: () => Promise<void>): Promise<void> {
+    const { driverSessions } = this.world;
     try {
+      await this.#interruptWaits();
       await act();
+      driverSessions.throwRefusal();
     } catch (error) {
-      if (error instanceof EngineRefusal) throw new StepRefused(this.#step, line, error);
+      if (error instanceof EngineRefusal)
+        throw new StepRefused(this.#step, line, driverSessions.withTracedNames(error));
       const { recorder } = this.world;
       if (error instanceof NoValue) recorder.emit(error.skipped);
       else if (error instanceof KafkaRefusal)
         recorder.emit({ kind: 'step-skipped', why: 'refused', subject: error.code });
       else throw error;
+    }
+  }
+
+  /** If an own program has cancelled a blocked statement or disconnected, that takes effect when a step begins. */
+  async #interruptWaits(): Promise<void> {
+    for (const { host, state } of this.world.processes.values()) {
+      if (!host || state !== 'waiting') continue;
+      await host.interruptWaits();
+      await this.world.lockWaits.resumeSenders();
     }
   }
 

@@ -8,6 +8,7 @@ import { branchInVariant, writtenVariant } from '../scenario/variants.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
+import { ProgramStopped } from './own-program/program-stopped.js';
 import { Player } from './player.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
 import { World } from './world/world.js';
@@ -75,7 +76,7 @@ export async function runBranch(
     world,
     new ExpectationChecker(recorder, variant, defaultVariant, branch.end.violates, branch !== written),
   );
-  const end = await playToTheEnd(scenario, branch, world, player, visit);
+  const end = await playToTheEnd(scenario, branch, world, player, visit).finally(() => world.close());
   const complete = end !== 'stopped';
   if (complete) {
     recorder.emit({ kind: 'run-ended', unfinished: world.unfinishedParticipants(), blocked: world.blockedSessions() });
@@ -104,10 +105,10 @@ export async function runBranch(
 
 /**
  * Returns `invariants-skipped` if an open transaction prevented the final invariant queries, and `stopped` if
- * PostgreSQL became unusable.
+ * PostgreSQL or an own program became unusable.
  */
 async function playToTheEnd(
-  { databases }: Scenario,
+  { databases, processes }: Scenario,
   { invariants, customInvariants, steps }: BranchSpec,
   world: World,
   player: Player,
@@ -123,9 +124,11 @@ async function playToTheEnd(
     // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
     const hasUserSql =
       customInvariants.length > 0 ||
+      processes.some(({ ownProgram }) => ownProgram) ||
       databases.some(({ schema }) => schema.kind === 'custom') ||
       steps.some(({ action }) => action === 'sql');
     const stopsRun =
+      error instanceof ProgramStopped ||
       error instanceof LimitExceeded ||
       error instanceof ServerUnavailable ||
       (error instanceof EngineBroken && hasUserSql);
@@ -146,9 +149,14 @@ export function hasChecks(trace: readonly TraceEvent[], invariants: readonly Che
   return invariants.length > 0 || trace.some(({ kind }) => kind === 'expectation');
 }
 
+function leavesRunIncomplete(event: TraceEvent): boolean {
+  if (event.kind === 'fault-unfired' || event.kind === 'step-skipped') return !event.ofOwnProgram;
+  return event.kind === 'run-stopped';
+}
+
 /** An unexpected result takes precedence over an inconclusive one. */
 export function runVerdict(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): RunVerdict {
-  const unmet = trace.some((event) => event.kind === 'expectation' && !event.met);
+  const unmet = trace.some((event) => event.kind === 'program-failed' || (event.kind === 'expectation' && !event.met));
   if (
     unmet ||
     invariants.some(
@@ -160,7 +168,7 @@ export function runVerdict(trace: readonly TraceEvent[], invariants: readonly Ch
   const incomplete =
     !hasChecks(trace, invariants) ||
     !trace.some(({ kind }) => kind === 'step-began') ||
-    trace.some(({ kind }) => kind === 'fault-unfired' || kind === 'step-skipped' || kind === 'run-stopped');
+    trace.some(leavesRunIncomplete);
   const unexercised = invariants.some(({ verdict, needed }) => verdict === 'not-exercised' && needed);
   return incomplete || unexercised ? 'inconclusive' : 'as-announced';
 }

@@ -3,6 +3,7 @@
 
 import type { Outcome } from './names.js';
 import type { Row, SqlFailure, SqlValue } from './sql.js';
+import type { Language } from './text.js';
 
 /** The variant of a process that runs an own program, as traces and reports name it. */
 export const ownVariantName = 'own-program';
@@ -10,6 +11,8 @@ export const ownVariantName = 'own-program';
 export interface OwnProgram {
   /** The command as the user typed it. */
   readonly command: string;
+  /** The language of the hints in the simulator's SQL errors. The default is English. */
+  readonly language?: Language;
   /** Starts a fresh process, whose database connections go to `host`. A failure to start surfaces in `handle`. */
   start(host: SqlHost): RunningProgram;
 }

@@ -2,6 +2,7 @@
 
 import type { Instant } from '../base/time.js';
 import type { Outcome, StatementName } from '../model/names.js';
+import type { ProgramAnswer } from '../model/own-program.js';
 import type { Headers, NewRecord } from '../model/record.js';
 import type { SqlResult, SqlValue } from '../model/sql.js';
 
@@ -134,6 +135,13 @@ export interface Clock {
   sleepUntil(instant: Instant): Promise<void>;
 }
 
+/** The handler of an own program, which reaches the database through its own driver. */
+export interface OwnHandler {
+  handle(record: ConsumedRecord): Promise<ProgramAnswer>;
+  /** Gives the program a moment to end a transaction that was still open when it answered. */
+  cleanUp(): Promise<void>;
+}
+
 /** The dependencies of a unit of work. A program declares the ones that it needs in `Program.ports`. */
 export interface Ports {
   readonly sql: SqlClient;
@@ -143,6 +151,7 @@ export interface Ports {
   readonly changes: ChangeStream;
   readonly requests: RequestQueue;
   readonly clock: Clock;
+  readonly ownHandler?: OwnHandler | undefined;
   /** Generates a UUID. */
   newId(): string;
   /** Reports the outcome of handling a record. */

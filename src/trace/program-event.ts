@@ -1,15 +1,12 @@
 /** Trace events about own programs. */
 import type { ProgramFailure } from '../model/own-program.js';
-import type { RefusalCode } from '../model/refusal.js';
 
 export type ProgramProblem =
   | ProgramFailure
   /** The statement waits for a lock that another connection of the same program holds and does not release. */
   | { readonly kind: 'blocks-itself'; readonly statement: string }
   /** It sent this many statements for one record without answering. `statement` is the last one. */
-  | { readonly kind: 'endless'; readonly statements: number; readonly statement: string }
-  /** It sent SQL that the simulator refuses on any server. */
-  | { readonly kind: 'unsupported'; readonly code: RefusalCode; readonly words: string };
+  | { readonly kind: 'endless'; readonly statements: number; readonly statement: string };
 
 /** An own program cannot continue. A `run-stopped` event follows, and the run counts as failed. */
 export interface ProgramFailed {

@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
-import type { RowChange, SqlValue } from '../../model/sql.js';
+import type { RowChange } from '../../model/sql.js';
 import type { Database, ResumedStatement, Session, SessionResult } from '../../postgres/ports.js';
 import { type Failure, failureResult, type ReleaseHandler, type ServerResult } from '../operations/server-call.js';
 import type { LockWaits } from '../world/lock-waits.js';
@@ -53,7 +53,6 @@ const adminShutdown: Failure = {
 
 /** One database connection, as the client and the server see it. */
 export class Connection {
-  readonly session: Session;
   readonly #timeouts: SessionTimeouts;
   #state: State = {
     kind: 'open',
@@ -63,10 +62,11 @@ export class Connection {
   constructor(
     readonly database: Database,
     readonly owner: string,
-    name: string,
+    /** The name of the session in the trace. */
+    public name: string,
     readonly lockWaits: LockWaits,
+    readonly session: Session = database.session(name),
   ) {
-    this.session = database.session(name);
     this.#timeouts = new SessionTimeouts(this.session);
   }
 
@@ -121,8 +121,9 @@ export class Connection {
     return this.sessionEnded ? null : this.#timeouts.next(this.blocked);
   }
 
-  execute(statement: string, parameters: readonly SqlValue[], now: Instant): Promise<SessionResult> {
-    return this.#timeouts.execute(statement, parameters, now);
+  /** `send` runs the statement in this connection's session. */
+  execute(statement: string, send: () => Promise<SessionResult>, now: Instant): Promise<SessionResult> {
+    return this.#timeouts.execute(statement, send, now);
   }
 
   statementEnded(now: Instant): void {

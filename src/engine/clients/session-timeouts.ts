@@ -1,5 +1,4 @@
 import type { Instant } from '../../base/time.js';
-import type { SqlValue } from '../../model/sql.js';
 import type { Session, SessionResult } from '../../postgres/ports.js';
 import { describeStatement } from '../../postgres/sql/statement.js';
 import type { Failure } from '../operations/server-call.js';
@@ -60,10 +59,10 @@ export class SessionTimeouts {
 
   constructor(readonly session: Session) {}
 
-  async execute(statement: string, parameters: readonly SqlValue[], now: Instant): Promise<SessionResult> {
+  async execute(statement: string, send: () => Promise<SessionResult>, now: Instant): Promise<SessionResult> {
     const usesTimeouts = mentionsTimeout.test(statement);
     if (usesTimeouts) await this.#setOnServer(this.#limits);
-    const executed = await this.session.execute(statement, parameters);
+    const executed = await send();
     const { answer, transaction } = executed;
     this.#lastActivity = now;
     if (!this.#inTransaction) this.#transactionStart = now;

@@ -1,9 +1,10 @@
 import type { Arrival } from '../../model/fault.js';
 import type { SqlOperation } from '../../model/names.js';
 import { closesSession, type SentSql, type SqlResult, type SqlValue, textOffset } from '../../model/sql.js';
-import type { Database, ResumedStatement, SessionResult } from '../../postgres/ports.js';
+import type { Database, ResumedStatement, Session, SessionResult } from '../../postgres/ports.js';
 import { SqlError } from '../../programs/ports.js';
 import type { Connection } from '../clients/connection.js';
+import type { DriverSessions } from '../own-program/driver-sessions.js';
 import type { Replication } from '../world/replication.js';
 import type { OperationWorld } from './send-with-fault.js';
 import { type Failure, failureResult, type ReleaseHandler, type ServerCall, type ServerResult } from './server-call.js';
@@ -29,8 +30,9 @@ export function transactionRequest(name: 'begin' | 'commit' | 'rollback'): SqlRe
 
 export interface SqlWorld extends OperationWorld {
   readonly replication: Replication;
+  readonly driverSessions: DriverSessions;
   /** Opens a connection and tracks it until its session ends. */
-  connect(database: Database, owner: string, session?: string): Connection;
+  connect(database: Database, owner: string, name?: string, session?: Session): Connection;
 }
 
 export class SqlCall implements ServerCall {
@@ -45,7 +47,7 @@ export class SqlCall implements ServerCall {
   }
 
   get session(): string {
-    return this.connection.session.name;
+    return this.connection.name;
   }
 
   get subject(): string | null {
@@ -66,11 +68,16 @@ export class SqlCall implements ServerCall {
   }
 
   async apply(): Promise<ServerResult> {
-    const { statement, parameters } = this.request;
     const ended = this.#failIfEnded();
     if (ended) return ended;
+    return this.handleAnswer(await this.execute());
+  }
+
+  protected execute(): Promise<SessionResult> {
+    const { connection } = this;
+    const { statement, parameters } = this.request;
     this.world.recorder.onStatement({ session: this.session, text: statement, parameters });
-    return this.handleAnswer(await this.connection.execute(statement, parameters, this.world.now()));
+    return connection.execute(statement, () => connection.session.execute(statement, parameters), this.world.now());
   }
 
   isServerDown(): boolean {
@@ -146,7 +153,8 @@ export class SqlCall implements ServerCall {
     if (answer.kind === 'error') return failureResult(this.#withSourcePosition(answer.failure));
     if (answer.kind === 'blocked') {
       const whenReleased = (handler: ReleaseHandler) => this.connection.block(this, handler);
-      return { failure: null, summary: null, blocked: { by: answer.by, whenReleased }, receive: () => undefined };
+      const by = this.world.driverSessions.tracedNames(answer.by);
+      return { failure: null, summary: null, blocked: { by, whenReleased }, receive: () => undefined };
     }
     const { result } = answer;
     return {

@@ -11,15 +11,18 @@ import type { Until } from '../../scenario/steps/world/run.js';
 import type { Connection } from '../clients/connection.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { ProducerSession } from '../clients/producer-session.js';
-import type { FaultPlan } from '../operations/fault-plan.js';
+import { FaultPlan } from '../operations/fault-plan.js';
 import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
 import type { ServerCall } from '../operations/server-call.js';
+import { DriverCall } from '../own-program/driver-call.js';
+import { ProgramHost } from '../own-program/program-host.js';
 import { type Life, Participant } from './participant.js';
 import { type Clients, type ProcessWorld, portsOf } from './process-ports.js';
 import { type Signal, UnitOfWork } from './unit-of-work.js';
 
 interface ProcessLife extends Clients {
   readonly memory: unknown;
+  readonly host: ProgramHost | null;
   unit: UnitOfWork | null;
   /** The request that the paused program sends next. */
   pausedCall: (Signal & { readonly kind: 'call' }) | null;
@@ -59,11 +62,13 @@ export class Process extends Participant<ProcessLife> {
 
   protected createLife({ consumer, connections, gate }: Life): ProcessLife {
     const { spec, world } = this;
+    const database = this.databases.get('');
     return {
       consumer,
       connections,
       gate,
       memory: this.program.variant.newMemory(),
+      host: spec.ownProgram && database ? new ProgramHost(world, spec, spec.ownProgram, database) : null,
       producer: spec.topic === null ? null : new ProducerSession(world, spec.producer),
       request: null,
       stream: { slot: null, position: 0 },
@@ -78,6 +83,25 @@ export class Process extends Participant<ProcessLife> {
 
   protected startConsumer(consumer: ConsumerSession): void {
     consumer.start();
+  }
+
+  /** Null unless the process is alive and has an own program. */
+  get host(): ProgramHost | null {
+    return this.life?.host ?? null;
+  }
+
+  override async end(state: 'crashed' | 'stopped'): Promise<void> {
+    const { host } = this;
+    await host?.kill();
+    await super.end(state);
+    await host?.disconnectAll();
+  }
+
+  /** An own program need not keep a connection between records, so the step counts even without one. */
+  override async killSession(session: string): Promise<boolean> {
+    if (!this.host) return super.killSession(session);
+    await this.host.killSessions();
+    return true;
   }
 
   get waiting(): boolean {
@@ -125,16 +149,18 @@ export class Process extends Participant<ProcessLife> {
       const signal: Signal = life.pausedCall ?? (await unit.next());
       if (signal.kind === 'failed') throw signal.error;
       if (signal.kind === 'ended') {
+        this.world.driverSessions.throwRefusal();
         life.unit = null;
         life.ids = [];
         life.consumer?.waitInPoll();
         return signal.end;
       }
-      assertDeclared(this.spec, signal.call);
+      const driverCall = signal.call instanceof DriverCall ? signal.call : null;
+      if (!driverCall) assertDeclared(this.spec, signal.call);
       // Never pause twice before the same request.
       const wasPaused = life.pausedCall !== null;
       life.pausedCall = null;
-      if (!wasPaused && pause && reachesPause(pause, signal.call)) {
+      if (!wasPaused && !driverCall?.started && pause && reachesPause(pause, signal.call)) {
         life.pausedCall = signal;
         return 'paused';
       }
@@ -143,15 +169,19 @@ export class Process extends Participant<ProcessLife> {
         unit: unit.number,
         onError: (error, operation) => this.#errorSources.set(error, operation),
       });
-      const result = await sendWithFault(this.world, sender, signal.call, plan, (late) =>
-        this.#resume(life, unit, signal, late, plan),
-      );
+      let keepsRunning = false;
+      const faults = driverCall?.started ? new FaultPlan([]) : plan;
+      const result = await sendWithFault(this.world, sender, signal.call, faults, async (late) => {
+        if (!keepsRunning) await this.#resume(life, unit, signal, late, plan);
+      });
       if (result.kind === 'dead') return 'dead';
-      if (result.kind === 'waiting') {
+      // Only the program itself can release a lock that one of its connections holds.
+      keepsRunning = result.kind === 'waiting' && driverCall?.waitsForSender === true;
+      if (result.kind === 'waiting' && !keepsRunning) {
         life.waiting = true;
         return 'waiting';
       }
-      signal.settle(result);
+      signal.settle(keepsRunning ? { kind: 'value', value: null } : result);
     }
   }
 
@@ -182,6 +212,7 @@ export class Process extends Participant<ProcessLife> {
     const { name, world, spec } = this;
     return {
       ...portsOf({ name, world, topic: spec.topic }, life, send),
+      ownHandler: life.host?.handler(send),
       conclude: (record, outcome, error) => this.#conclude(record, outcome, error),
     };
   }

@@ -1,3 +1,4 @@
+import { ownVariant } from '../../programs/own-variant.js';
 import { programOf } from '../../programs/registry.js';
 import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
@@ -16,6 +17,7 @@ export function variantOf(spec: ProcessSpec, override: string | undefined): Reso
 
 function findVariant(spec: ProcessSpec, override: string | undefined): ResolvedVariant {
   const program = programOf(spec);
+  if (spec.ownProgram) return { ...resolveVariant(program, null, spec.knobs), variant: ownVariant };
   const other = override === undefined ? null : switchVariant(program, override, spec.knobs);
   return other ?? resolveVariant(program, spec.variant, spec.knobs);
 }

@@ -97,7 +97,9 @@ export function schemaOf(
     .flatMap((spec) => Object.values(programOf(spec).startSql?.(variantOf(spec, variant).knobs) ?? {}));
   const sql = (base: string) => [base, ...additions.map((addition) => addition.sql), ...startSql].join('\n');
   if (schema.kind === 'custom') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
-  const variantSchema = variants.flatMap((each) => each.schema ?? [])[0];
+  // An own program is written for the correct schema, even if a wrong variant shares its database.
+  const hasOwnProgram = processes.some(({ database, ownProgram }) => database === name && ownProgram);
+  const variantSchema = hasOwnProgram ? undefined : variants.flatMap((each) => each.schema ?? [])[0];
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
   const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
   return { sql: sql(definition.sql), bindings: bindings ?? base };

@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
 import { Cluster } from '../../kafka/broker/cluster.js';
-import type { Database, DatabaseServer } from '../../postgres/ports.js';
+import type { Database, DatabaseServer, Session } from '../../postgres/ports.js';
 import { programOf } from '../../programs/registry.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { GroupSpec } from '../../scenario/setup.js';
@@ -12,6 +12,7 @@ import { Connection } from '../clients/connection.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { queryInvariant } from '../expectations/custom-invariants.js';
 import { checkInvariantColumns } from '../expectations/data-invariants.js';
+import { DriverSessions } from '../own-program/driver-sessions.js';
 import { Actor } from '../participants/actor.js';
 import { Process } from '../participants/process.js';
 import type { ProcessWorld } from '../participants/process-ports.js';
@@ -22,6 +23,7 @@ import { takeClusterEvents } from './cluster-events.js';
 import { compareTables } from './compare-tables.js';
 import { createDatabase } from './databases.js';
 import { InFlight } from './in-flight.js';
+import { commitInitialOffsets } from './initial-offsets.js';
 import { appendInitialRecords } from './initial-records.js';
 import { LockWaits } from './lock-waits.js';
 import { Replication } from './replication.js';
@@ -43,6 +45,7 @@ export class World implements ProcessWorld {
   readonly broker = new Broker();
   readonly inFlight = new InFlight();
   readonly lockWaits = new LockWaits();
+  readonly driverSessions: DriverSessions = new DriverSessions(this);
   readonly replication: Replication;
   readonly slots: Slots;
   readonly processes = new Map<string, Process>();
@@ -64,6 +67,13 @@ export class World implements ProcessWorld {
     const world = new World(options);
     await world.#build();
     return world;
+  }
+
+  /** Kills the own programs. Call it however the run ends. */
+  async close(): Promise<void> {
+    const errors: unknown[] = [];
+    for (const process of this.processes.values()) await process.host?.kill().catch((error) => errors.push(error));
+    if (errors.length > 0) throw errors[0];
   }
 
   get recorder(): Recorder {
@@ -105,12 +115,12 @@ export class World implements ProcessWorld {
 
   async #fireTimeouts(): Promise<void> {
     for (const connection of [...this.#connections]) {
-      const { timeout, owner, session } = connection;
+      const { timeout, owner } = connection;
       if (!timeout || timeout.instant > this.#clock) continue;
       await connection.timeOut(timeout);
       this.lockWaits.recordResults();
       if (timeout.ends === 'statement') continue;
-      const name = session.name === owner ? '' : session.name.slice(owner.length + 1);
+      const name = connection.name.slice(owner.length + 1);
       this.recorder.emit({ kind: 'session-ended', actor: owner, session: name, timeout: timeout.setting });
     }
   }
@@ -129,8 +139,8 @@ export class World implements ProcessWorld {
     return present(this.processes.get(name) ?? this.#actors.get(name), `process or actor ${name}`);
   }
 
-  connect(database: Database, owner: string, session = owner): Connection {
-    const connection = new Connection(database, owner, session, this.lockWaits);
+  connect(database: Database, owner: string, name = owner, session?: Session): Connection {
+    const connection = new Connection(database, owner, name, this.lockWaits, session);
     this.#connections.add(connection);
     return connection;
   }
@@ -139,8 +149,8 @@ export class World implements ProcessWorld {
   async uncommitted(): Promise<StepEnded['uncommitted']> {
     const open: StepEnded['uncommitted'][number][] = [];
     for (const connection of this.#connectionsInTransaction()) {
-      const { database, session } = connection;
-      open.push({ database: database.name, session: session.name, changes: await connection.uncommitted() });
+      const { database, name } = connection;
+      open.push({ database: database.name, session: name, changes: await connection.uncommitted() });
     }
     return open;
   }
@@ -155,7 +165,7 @@ export class World implements ProcessWorld {
 
   /** The sessions that wait for a lock. */
   blockedSessions(): string[] {
-    return [...this.#connections].filter(({ blocked }) => blocked).map(({ session }) => session.name);
+    return [...this.#connections].filter(({ blocked }) => blocked).map(({ name }) => name);
   }
 
   /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
@@ -163,7 +173,7 @@ export class World implements ProcessWorld {
     const { customInvariants } = this.options.branch;
     const [open] = this.#connectionsInTransaction();
     if (open && customInvariants.length > 0) {
-      this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: open.session.name });
+      this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: open.name });
       return false;
     }
     for (const invariant of customInvariants) {
@@ -256,7 +266,7 @@ export class World implements ProcessWorld {
     recorder.emit(worldBeganEvent(scenario, branch, variant, this.#clock, infos));
     appendInitialRecords(this, scenario.topics);
     for (const { rows } of created) if (rows.changes.length > 0) recorder.emit(rows);
-    this.#commitInitialOffsets(branch);
+    commitInitialOffsets(this, branch);
     const groupOf = (name: string | undefined): GroupSpec | null =>
       branch.groups.find((group) => group.name === name) ?? null;
     for (const spec of scenario.processes) {
@@ -274,22 +284,5 @@ export class World implements ProcessWorld {
     }
     for (const process of this.processes.values()) process.start();
     for (const actor of this.#actors.values()) actor.start();
-  }
-
-  #commitInitialOffsets({ groups }: BranchSpec): void {
-    for (const { name, topic, committed } of groups) {
-      for (const { partition, offset } of committed) {
-        this.cluster.commitOffset(name, topic, partition, offset, { now: this.#clock });
-        this.recorder.emit({
-          kind: 'offset-committed',
-          group: name,
-          topic,
-          partition,
-          previous: null,
-          offset,
-          process: null,
-        });
-      }
-    }
   }
 }

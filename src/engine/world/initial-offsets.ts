@@ -1,0 +1,19 @@
+import type { BranchSpec } from '../../scenario/scenario.js';
+import type { KafkaWorld } from './kafka-world.js';
+
+export function commitInitialOffsets(world: KafkaWorld, { groups }: BranchSpec): void {
+  for (const { name, topic, committed } of groups) {
+    for (const { partition, offset } of committed) {
+      world.cluster.commitOffset(name, topic, partition, offset, { now: world.now() });
+      world.recorder.emit({
+        kind: 'offset-committed',
+        group: name,
+        topic,
+        partition,
+        previous: null,
+        offset,
+        process: null,
+      });
+    }
+  }
+}
