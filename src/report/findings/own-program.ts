@@ -50,8 +50,6 @@ export function programFailureText(problem: ProgramProblem, { programReport: tex
       return texts.blocksItself(toOneLine(problem.statement));
     case 'endless':
       return texts.endless(problem.statements, toOneLine(problem.statement));
-    case 'unsupported':
-      return texts.unsupported(problem.words, texts.refusals[problem.code].why);
   }
 }
 
