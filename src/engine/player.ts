@@ -143,7 +143,7 @@ export class Player {
   async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
     const { recorder } = this.world;
     for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
-      const isOwn = step.action === 'run' && this.world.processes.get(step.actor)?.spec.ownProgram;
+      const isOwn = 'actor' in step && this.world.processes.get(step.actor)?.spec.ownProgram;
       const own = isOwn && ({ ofOwnProgram: true } as const);
       for (const { line, operation, fault, occurrence } of plan.unfired()) {
         recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence, ...own });
@@ -152,7 +152,8 @@ export class Player {
       // Query the invariants only now, so that they see the changes of a delayed request.
       const queried = !step.expect?.state.violates || (await this.world.queryInvariants());
       const operations = operationsOf(step, events, plan.operationIds);
-      checkStep(this.checker, queried ? step : withoutViolates(step), events, operations);
+      // An own program handles its errors itself, also when a `thaw` or a `kill-session` step resumes it.
+      if (!isOwn) checkStep(this.checker, queried ? step : withoutViolates(step), events, operations);
       recorder.notes.push(...errorNotes(step, number, operations, recorder.serverMessages));
     }
     this.#open = this.#open.filter((open) => !isFinished(open));

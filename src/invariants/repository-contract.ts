@@ -1,13 +1,15 @@
 import { isSqlOperation } from '../model/names.js';
+import { ownVariantName } from '../model/own-program.js';
 import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { allowsOutcome, nextOwnPhase, type OwnPhase } from './own-contract.js';
 
 const texts = {
   explanation: {
-    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked.',
-    ru: 'Обработчик вызывает begin, tryInbox, saveHistory, commit и rollback в правильном порядке. Если tryInbox не вернул строку, он делает один rollback и возвращает already-applied. При ошибке после begin он делает один rollback и возвращает unknown с той же ошибкой. После успешного commit он rollback не вызывает. Проверяется только у программ, которые заявляют этот контракт.',
+    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked. With --program, only the outcome is checked: already-applied for a duplicate, and no applied after a failed commit.',
+    ru: 'Обработчик вызывает begin, tryInbox, saveHistory, commit и rollback в правильном порядке. Если tryInbox не вернул строку, он делает один rollback и возвращает already-applied. При ошибке после begin он делает один rollback и возвращает unknown с той же ошибкой. После успешного commit он rollback не вызывает. Проверяется только у программ, которые заявляют этот контракт. С --program проверяется только результат: для дубля нужен already-applied, а после неудачного commit нельзя отвечать applied.',
   },
   lesson: 'duplicate-900',
   notExercised: { en: 'No program called its repository.', ru: 'Ни одна программа не обращалась к репозиторию.' },
@@ -56,6 +58,8 @@ type Phase =
 
 interface UnitProgress {
   phase: Phase;
+  /** Used instead of `phase` for an own program. */
+  ownPhase?: OwnPhase;
   /** The operation whose error decides the outcome. */
   failedOperation: number | null;
 }
@@ -85,8 +89,8 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
     if (entry && event.unit < entry.unit) return;
     const current = entry?.unit === event.unit ? entry.progress : { phase: 'new' as const, failedOperation: null };
     state.units[process] = { unit: event.unit, progress: current };
-    const violation =
-      event.kind === 'operation' ? judgeCall(state, current, event) : judgeOutcome(state, current, event);
+    const judge = world.processes.get(process)?.variant === ownVariantName ? judgeOwnProgram : judgeBuiltIn;
+    const violation = judge(state, current, event);
     if (violation === null) return;
     current.phase = 'violated';
     addEvidence(state.findings, {
@@ -105,6 +109,21 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
   fingerprint: ({ findings }) => findings,
   interest: ({ kind }) => (kind === 'operation' || kind === 'concluded' ? 'event' : 'nothing'),
 };
+
+type JudgedEvent = TraceEvent & { kind: 'operation' | 'concluded' };
+
+function judgeBuiltIn(state: State, unit: UnitProgress, event: JudgedEvent): Code | null {
+  return event.kind === 'operation' ? judgeCall(state, unit, event) : judgeOutcome(state, unit, event);
+}
+
+function judgeOwnProgram(state: State, unit: UnitProgress, event: JudgedEvent): Code | null {
+  if (event.kind === 'operation' && (!event.sql || event.client === 'waiting')) return null;
+  state.findings.exercised = true;
+  const phase = unit.ownPhase ?? 'new';
+  if (event.kind === 'concluded') return allowsOutcome(phase, event.outcome) ? null : 'contract-wrong-outcome';
+  unit.ownPhase = nextOwnPhase(phase, event);
+  return null;
+}
 
 /** Advances the unit's phase. Returns the evidence code if the call violates the contract, or null. */
 function judgeCall(state: State, unit: UnitProgress, event: TraceEvent & { kind: 'operation' }): Code | null {

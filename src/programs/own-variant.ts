@@ -16,7 +16,7 @@ export const ownVariant = asVariant<ConsumerMemory>({
   name: ownVariantName,
   correct: true,
   summary: { en: 'passes each record to your program', ru: 'передаёт каждую запись вашей программе' },
-  claims: [],
+  claims: ['repository-contract'],
   newMemory: newConsumerMemory,
   async unit(ports, memory, knobs) {
     const handler = present(ports.ownHandler, 'handler of the own program');

@@ -75,7 +75,6 @@ describe('a correct program with a busy pool behaves like the inbox variant', ()
       [pause, 'kill-session: p', 'run: p'],
       ['run: p', 'kill-session: p', send, 'run: p'],
       [...lockMarker, 'run: p', 'freeze: p', 'A: ROLLBACK', 'thaw: p'],
-      [...lockMarker, 'run: p', 'kill-session: p', 'A: ROLLBACK'],
       [...lockMarker, 'run: p', 'crash: p', 'A: ROLLBACK'],
     ].map((steps) => [steps.join('; '), world(...steps)]),
   )('%s', async (_, text) => {
@@ -212,4 +211,45 @@ test('only a consumer process can be replaced', () => {
     'r reads no records from Kafka',
     'A is an actor',
   ]);
+});
+
+test('a blocked program learns at once that its session was killed', async () => {
+  const run = await playOwn(world(...lockMarker, 'run: p', 'kill-session: p', 'A: ROLLBACK'));
+  expect([run.verdict, sqlLines(run)[2]]).toEqual(['as-announced', 'tryInbox error/refused 57P01 late']);
+});
+
+test.each([
+  ['a failed commit', ['run: p, fault: {commit: lost-reply}']],
+  ['a duplicate', ['run: p', send, 'run: p']],
+])('applied after %s violates the contract', async (_, steps) => {
+  const run = await playOwn(world(...steps), async (record, context) => {
+    await inboxHandler(record, context).catch(() => {});
+    return 'applied';
+  });
+  expect(violated(run)).toEqual(['repository-contract']);
+});
+
+test('a program that retries a failed commit and finds its marker may answer applied', async () => {
+  const run = await playOwn(world('run: p, fault: {commit: lost-reply}'), async (record, context) => {
+    await inboxHandler(record, context).catch(() => inboxHandler(record, context));
+    return 'applied';
+  });
+  expect(run.verdict).toBe('as-announced');
+});
+
+test.each([
+  ['inventory', 'mark', 'tryInbox'],
+  ['inventory', 'reserve', 'reserve'],
+  ['billing', 'sql', 'sql'],
+])('in place of %s, a fault on %s hits %s', async (program, written, hit) => {
+  const text = world(`run: p, fault: {${written}: lost-reply}`)
+    .replaceAll('history', program)
+    .replace(/invariants.*/, '');
+  const run = await playOwn(text, async (_, { query }) => {
+    await query('SELECT 1 FROM processed_events');
+    await query("INSERT INTO processed_events VALUES ('e1', now())");
+    await query('UPDATE inventory SET reserved = 1');
+    return 'applied';
+  });
+  expect(sqlLines(run).at(-1)).toBe(`${hit} no-reply/done 08006`);
 });

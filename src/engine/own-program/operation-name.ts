@@ -32,7 +32,7 @@ export function operationNameOf(
   const written = writtenTables(tokens);
   const roles = tables.filter(({ name }) => written.includes(name)).map(({ binding }) => binding?.role);
   if (roles.includes('marker')) return 'tryInbox';
-  if (roles.includes('effect')) return 'saveHistory';
+  if (roles.includes('effect') && Object.hasOwn(statements, 'saveHistory')) return 'saveHistory';
   return roles.length > 0 && Object.hasOwn(statements, 'reserve') ? 'reserve' : 'sql';
 }
 

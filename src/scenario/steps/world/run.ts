@@ -43,7 +43,7 @@ export const run = defineWorldWord({
   },
   modifiers: ['fault'],
   expects: RESULT_KEYS,
-  operations: ({ actor }, { processes }) => operationsOf(programOf(present(findByName(processes, actor), 'process'))),
+  operations: ({ actor }, { processes }) => targetsOf(programOf(present(findByName(processes, actor), 'process'))),
   script: ({ actor, until, request }) =>
     `run ${actor}${until ? ` until ${untilText(until)}` : ''}${request ? ` request ${requestText(request)}` : ''}`,
   subject: ({ until, request }) => ({
@@ -90,6 +90,12 @@ export function headingFetch(step: StepEvents): OperationDone | undefined {
   return ownOperations(step).find(({ name, client, error }) => name === 'fetch' && client === 'ok' && !error);
 }
 
+/** The operations that a fault or a pause can name. An own program may replace any consumer and send any SQL. */
+function targetsOf(program: Program): readonly Operation[] {
+  const sent = operationsOf(program);
+  return program.ports.includes('consumer') ? [...new Set([...sent, 'sql'])] : sent;
+}
+
 function findProcess(name: Located<string>, { symbols, reader }: LinkContext): ProcessSpec | undefined {
   const actor = symbols.actor(name.value);
   if (!actor) return symbols.process(name);
@@ -104,7 +110,7 @@ function linkUntil(
 ): Until | undefined {
   if (operation.value === 'idle')
     return occurrence ? reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
-  const sent = operationsOf(program);
+  const sent = targetsOf(program);
   if (!sent.includes(operation.value)) return reader.unknownName('end-of-run', operation, ['idle', ...sent]);
   return { operation: operation.value, occurrence: occurrence?.value ?? 1 };
 }
