@@ -55,10 +55,6 @@ export abstract class BaseSession {
   }
 
   #send(call: SessionCall): Promise<SessionResult> {
-    return this.driver ? this.#sendAdapted(this.driver, call) : this.call(call);
-  }
-
-  async #sendAdapted(driver: DriverSql, call: SessionCall): Promise<SessionResult> {
-    return this.call({ ...call, text: driver.adapt(this.name, call.text) });
+    return this.driver ? this.driver.run(this.name, call, (adapted) => this.call(adapted)) : this.call(call);
   }
 }

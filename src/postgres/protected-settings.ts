@@ -15,9 +15,19 @@ export function settingsIn(result: SqlResult | undefined): Row {
   return present(result?.rows[0], 'settings').slice(-protectedSettings.length);
 }
 
+/** Whether a statement with this command tag may have reset the protected settings, as a connection pool does. */
+export function resetsSettings(tag: string): boolean {
+  return tag === 'RESET' || tag === 'DISCARD ALL';
+}
+
 /** The name of the first protected setting that has changed; null if none has. */
-export function findChangedSetting(before: Row, current: Row, status: TransactionStatus): string | null {
-  // Inside a transaction, SET LOCAL may change the output formats.
-  const checked = status === 'I' ? protectedSettings : protectedSettings.slice(0, alwaysCheckedCount);
+export function findChangedSetting(
+  before: Row,
+  current: Row,
+  status: TransactionStatus,
+  isDriver: boolean,
+): string | null {
+  // Inside a transaction, SET LOCAL may change the output formats. A driver may change them for its session.
+  const checked = status === 'I' && !isDriver ? protectedSettings : protectedSettings.slice(0, alwaysCheckedCount);
   return checked.find((_, index) => (before[index] || null) !== (current[index] || null)) ?? null;
 }

@@ -5,6 +5,8 @@ import { describeClock } from './conformance/clock.js';
 import { describeColumnNames } from './conformance/column-names.js';
 import { describeDatabases } from './conformance/databases.js';
 import { describeDefinitions } from './conformance/definitions.js';
+import { describeDriverSql } from './conformance/driver-sql.js';
+import { describeDrivers } from './conformance/drivers.js';
 import { describeFacts } from './conformance/facts.js';
 import { describeOpenTransactions } from './conformance/open-transactions.js';
 import { describeOwnership } from './conformance/ownership.js';
@@ -58,6 +60,8 @@ const parts: readonly Part[] = [
     describeSettings,
     describeTableLocks,
     describeReplicas,
+    describeDrivers,
+    describeDriverSql,
   ],
 ];
 

@@ -24,7 +24,10 @@ export function describedResult(
   return { tag: columns ? 'SELECT 0' : '', columns: columns ?? [], types, rows: [], parameterTypes };
 }
 
-/** Copies the fields that are set. */
+/** Copies the fields that are set. To a driver, the schema of every table is `public`. */
 export function errorFieldsOf(error: ErrorFields, normalise = (text: string) => text): ErrorFields {
-  return Object.fromEntries(ERROR_FIELDS.flatMap((name) => (error[name] ? [[name, normalise(error[name])]] : [])));
+  const fields = Object.fromEntries(
+    ERROR_FIELDS.flatMap((name) => (error[name] ? [[name, normalise(error[name])]] : [])),
+  );
+  return error.schema ? { ...fields, schema: 'public' } : fields;
 }

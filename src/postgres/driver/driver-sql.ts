@@ -1,20 +1,82 @@
-import { SERVER_ONLY } from '../../model/refusal.js';
-import { EngineRefusal, type TableRows } from '../ports.js';
+import type { SqlResult } from '../../model/sql.js';
+import { EngineRefusal, type SessionResult, type TableRows } from '../ports.js';
+import type { SessionCall } from '../session-call.js';
 import { withoutPublic, withVirtualClock } from '../sql/adapted-sql.js';
-import { describeStatement } from '../sql/statement.js';
+import { tokensOf } from '../sql/lexer.js';
+import { literal } from '../sql/quote.js';
+import { driverRefusalOf } from './driver-refusal.js';
+import { skippedTagOf } from './skipped-statements.js';
 
-/** Checks and adapts the SQL of drivers, as loading a scenario does for the SQL of its steps. */
+/** The catalogue columns and the function that give a schema's name. */
+const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
+
+/** Stands in for a skipped statement: it fails in an aborted transaction and takes no snapshot. */
+const harmlessSql = 'SHOW server_encoding';
+
+/**
+ * Checks and adapts the SQL of drivers, as loading a scenario does for the SQL of its steps. To a driver, the schema of
+ * the database is called `public`.
+ */
 export class DriverSql {
   constructor(
-    readonly definition: string,
+    /** The schema's real name. */
+    readonly schema: string,
     readonly tables: readonly TableRows[],
   ) {}
 
-  adapt(session: string, text: string): string {
-    const { refusal } = describeStatement(text);
-    if (refusal && refusal.code !== 'session-setting' && !SERVER_ONLY.includes(refusal.code)) {
-      throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
+  /** @throws EngineRefusal without sending anything, if neither engine runs the statement. */
+  async run(
+    session: string,
+    call: SessionCall,
+    send: (call: SessionCall) => Promise<SessionResult>,
+  ): Promise<SessionResult> {
+    const text = withoutPublic(call.text);
+    const tag = skippedTagOf(text, this.tables);
+    if (tag !== null) {
+      const sent = await send({ ...call, text: harmlessSql });
+      return mapResult(sent, (result) => ({ ...result, tag, columns: [], rows: [], typedColumns: null }));
     }
-    return withVirtualClock(withoutPublic(text));
+    const refusal = driverRefusalOf(text, call.parameters);
+    if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
+    const sent = await send(this.#withRealSchema({ ...call, text: withVirtualClock(text) }));
+    return mapResult(sent, (result) => this.#withPublicSchema(withClockColumn(result, text), text));
   }
+
+  /** Lets a catalogue query for the schema `public` find the database's tables. */
+  #withRealSchema(call: SessionCall): SessionCall {
+    if (!readsSchemaNames(call.text)) return call;
+    const text = tokensOf(call.text)
+      .filter((token) => token.text === "'public'")
+      .reduceRight((sql, { start, end }) => sql.slice(0, start) + literal(this.schema) + sql.slice(end), call.text);
+    return { ...call, text, parameters: call.parameters.map((value) => (value === 'public' ? this.schema : value)) };
+  }
+
+  #withPublicSchema(result: SqlResult, text: string): SqlResult {
+    const { tag, columns, rows } = result;
+    if (tag === 'SHOW' && columns[0] === 'search_path') return { ...result, rows: [['"$user", public']] };
+    if (!readsSchemaNames(text)) return result;
+    const isSchema = columns.map((name) => /schem|nspname/i.test(name));
+    return {
+      ...result,
+      rows: rows.map((row) => row.map((value, at) => (isSchema[at] && value === this.schema ? 'public' : value))),
+    };
+  }
+}
+
+function readsSchemaNames(text: string): boolean {
+  return schemaColumn.test(text) && /\b(?:pg_|information_schema|current_schema)/i.test(text);
+}
+
+/** Gives the column of CURRENT_TIMESTAMP its name back, after `now()` has replaced the expression. */
+function withClockColumn(result: SqlResult, text: string): SqlResult {
+  if (!result.typedColumns || !/current_timestamp/i.test(text) || /\bnow\b|\*/i.test(text)) return result;
+  const typedColumns = result.typedColumns.map(({ name, type }) => ({
+    name: name === 'now' ? 'current_timestamp' : name,
+    type,
+  }));
+  return { ...result, typedColumns, columns: typedColumns.map(({ name }) => name) };
+}
+
+function mapResult(sent: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {
+  return sent.answer.kind === 'done' ? { ...sent, answer: { kind: 'done', result: map(sent.answer.result) } } : sent;
 }

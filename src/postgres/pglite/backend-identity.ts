@@ -14,6 +14,7 @@ export interface SessionIdentity {
   readonly role: string;
   /** Whether all its transactions are read-only, as on a standby. */
   readonly readOnly: boolean;
+  readonly isDriver?: boolean;
   /** The value of `now()`. */
   readonly clock: Instant;
 }
@@ -38,14 +39,14 @@ export class BackendIdentity {
   constructor(readonly backend: Backend) {}
 
   /** Discards the previous session's state and applies the given identity. Call it between transactions. */
-  switchTo({ owner, database, role, readOnly, clock: now }: SessionIdentity): void {
+  switchTo({ owner, database, role, readOnly, isDriver = false, clock: now }: SessionIdentity): void {
     const isSwitch = this.#current?.owner !== owner;
     // Even if DISCARD ALL is not needed, discard the previous session's sequence state (`currval`, cached values).
     const discardSequences = isSwitch && this.#current !== null && !this.#dirty ? 'DISCARD SEQUENCES; ' : '';
     if (isSwitch && this.#current !== null && this.#dirty) this.#discard();
     if (isSwitch) this.#applied = false;
     const wasReadOnly = this.#current?.readOnly ?? false;
-    this.#current = { owner, database, role, readOnly };
+    this.#current = { owner, database, role, readOnly, isDriver };
     this.#dirty = isSwitch ? owner === 'definition' : this.#dirty;
     const assignments = [
       ...(this.#clockSetting === now ? [] : [setClockSql(isoInstant(now))]),
@@ -67,7 +68,7 @@ export class BackendIdentity {
 
   /** Refuses a session that changed a protected setting. Dynamic SQL can hide that from the checks of the SQL text. */
   checkSettings(session: string, found: SqlResult | undefined, status: TransactionStatus): void {
-    const changed = findChangedSetting(this.#settings, settingsIn(found), status);
+    const changed = findChangedSetting(this.#settings, settingsIn(found), status, this.#current?.isDriver ?? false);
     if (changed !== null) throw new EngineRefusal('setting', [session, changed]);
   }
 
@@ -78,6 +79,13 @@ export class BackendIdentity {
     if (status === 'T') this.backend.runInternal(`SELECT ${this.#identitySql(database, role)}${mode}`);
     this.#applied = status === 'T';
     this.#clockSetting = null;
+  }
+
+  /** Restores the role, the search path and the clock at once, after a driver has reset its settings. */
+  restoreAfterReset(): void {
+    const [, clock] = this.#settings;
+    this.reapply('T');
+    if (clock) this.backend.runInternal(`SELECT ${setClockSql(clock)}`);
   }
 
   /** Wraps internal statements so that they run as the server, inside the session's transaction if one is open. */
@@ -95,7 +103,8 @@ export class BackendIdentity {
   /** SQL that switches back to the session's role. The caller must run it. */
   asSessionSql(): string {
     this.#applied = true;
-    return `SELECT ${authorizeSql(this.#current?.role ?? serverRole)}`;
+    // Unlike a SELECT, this lets an unparked transaction still choose its isolation level.
+    return `SET SESSION AUTHORIZATION ${this.#current?.role ?? serverRole}`;
   }
 
   /** Resets the backend to the state of a new connection. Call it between transactions. */

@@ -79,7 +79,7 @@ export class PgliteServer implements DatabaseServer {
   }
 
   async createDatabase(name: string, definition: string): Promise<Database> {
-    return this.#database(name, await this.#request('createDatabase', name, definition), false, definition);
+    return this.#database(name, await this.#request('createDatabase', name, definition), false);
   }
 
   async createReplica(name: string, primary: string): Promise<Replica> {
@@ -87,12 +87,12 @@ export class PgliteServer implements DatabaseServer {
     return { ...this.#database(name, initial, true), replay: (count) => this.#request('replay', name, count) };
   }
 
-  #database(name: string, initial: readonly TableRows[], standby: boolean, definition = ''): Database {
+  #database(name: string, initial: readonly TableRows[], standby: boolean): Database {
     return {
       name,
       initial,
       session: (session) => this.#openSession(name, session, standby, null),
-      driverSession: (session) => this.#openSession(name, session, standby, new DriverSql(definition, initial)),
+      driverSession: (session) => this.#openSession(name, session, standby, new DriverSql(name, initial)),
       tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),
     };
   }

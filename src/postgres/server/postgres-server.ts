@@ -131,7 +131,7 @@ export class PostgresServer implements DatabaseServer {
       name: state.name,
       initial,
       session: (session) => this.#newSession(session, state, null),
-      driverSession: (session) => this.#newSession(session, state, new DriverSql(state.definition, initial)),
+      driverSession: (session) => this.#newSession(session, state, new DriverSql(state.schema, initial)),
       tables: () => this.#request(() => this.#readTables(state)),
     };
   }

@@ -1,7 +1,7 @@
 import { type Instant, isoInstant } from '../../base/time.js';
 import type { Row } from '../../model/sql.js';
 import { EngineRefusal } from '../ports.js';
-import { findChangedSetting } from '../protected-settings.js';
+import { findChangedSetting, resetsSettings } from '../protected-settings.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, Settings } from './connection.js';
 import type { ServerFacts } from './server-facts.js';
@@ -89,12 +89,16 @@ export async function checkSettings(
     session.identityIsSet = false;
     if (status === 'T') await connection.runInternal(identitySql(session, shared));
   }
+  if (session.driver && resetsSettings(tag)) {
+    const clock = literal(session.settings[clockIndex] ?? '');
+    await connection.runInternal(`${identitySql(session, shared)}; SET inbox_sim.now = ${clock}`);
+  }
   const current = await readSettings(connection);
   if (current === null) return;
   const changedRole = roleSettings.find(
     (_, index) => current.at(index - roleSettings.length) !== session.settings.at(index - roleSettings.length),
   );
-  const changed = findChangedSetting(session.settings, current, status) ?? changedRole ?? null;
+  const changed = findChangedSetting(session.settings, current, status, session.driver !== null) ?? changedRole ?? null;
   if (changed === null) return;
   session.identityIsSet = false;
   throw new EngineRefusal('setting', [session.name, changed]);

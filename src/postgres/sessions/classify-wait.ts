@@ -72,7 +72,7 @@ export function classifyWait(
   };
   if (form.kind !== 'insert') return classifyRowWait(form, action, relation, outer, waitForRow, table.uniqueColumns);
   const isInForeignKey = outer.length === 1 && foreignKeyContext.test(outer[0] ?? '');
-  if (action === 'locking' && isInForeignKey) return waitForRow('KEY SHARE', true);
+  if (action === 'locking' && isInForeignKey && !form.isLeading) return waitForRow('KEY SHARE', true);
   if (outer.length > 0) return null;
   if (action === 'locking' && form.onConflict && relation === form.table) return waitForRow('NO KEY UPDATE');
   // Cancelling removes the new row's unique index entries, which on a server would block other sessions. So the wait

@@ -1,5 +1,6 @@
 import { type Conversion, convertedValueOf } from '../driver/binary-format.js';
 import type { Converted } from '../ports.js';
+import { identifier } from '../sql/quote.js';
 import type { SessionScheduler } from './session-scheduler.js';
 import type { SessionState } from './session-state.js';
 
@@ -7,7 +8,7 @@ const savepoint = '"inbox_sim convert"';
 
 /**
  * Runs a conversion under a savepoint of the active transaction, because not every transaction can be parked. It parks
- * an aborted one, which accepts no query, and one that the query would give its first snapshot.
+ * one that is aborted for good, and another session's new one, which may yet set its isolation level.
  */
 export function convertValue(
   scheduler: SessionScheduler,
@@ -15,10 +16,14 @@ export function convertValue(
   { text, type, value }: Conversion,
 ): Converted<string> {
   const { backend, now } = scheduler.services;
-  const isInside = scheduler.acceptsQueryOf(session);
+  const failedAt = scheduler.failedSavepoint;
+  // The error has already undone everything since that savepoint.
+  if (failedAt !== null) backend.runInternal(`ROLLBACK TO ${identifier(failedAt)}`);
+  const isInside = failedAt !== null || scheduler.acceptsQueryOf(session);
   if (!isInside) scheduler.takeIdentity(session, now());
   backend.runInternal(isInside ? `SAVEPOINT ${savepoint}` : 'BEGIN');
   const reply = backend.statement(text, [value], null, [type]);
   backend.runInternal(isInside ? `ROLLBACK TO ${savepoint}; RELEASE ${savepoint}` : 'ROLLBACK');
+  if (failedAt !== null) backend.script('SELECT 1 / 0');
   return convertedValueOf(reply);
 }

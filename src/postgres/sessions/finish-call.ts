@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import { driverResult } from '../driver/driver-reply.js';
 import type { PgliteReply } from '../pglite/backend.js';
 import { type Answer, EngineBroken, LimitExceeded, type SessionResult } from '../ports.js';
-import { readSettingsSql } from '../protected-settings.js';
+import { readSettingsSql, resetsSettings } from '../protected-settings.js';
 import { holdsTransactionIds } from '../server-ids.js';
 import type { SessionCall } from '../session-call.js';
 import { mayChangeSettings } from '../sql/setting-changes.js';
@@ -29,7 +29,9 @@ export function finishCall(
   const tag = result?.tag ?? '';
   if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(call.text)) {
     identity.markDirty();
-    identity.reapply(reply.status);
+    if (session.isDriver) session.settings.markChanged();
+    if (session.isDriver && resetsSettings(tag)) identity.restoreAfterReset();
+    else identity.reapply(reply.status);
   }
   // COMMIT AND CHAIN commits but leaves a transaction open. A failed DO block may have committed part of its work.
   const committed = reply.status === 'I' ? result?.tag !== 'ROLLBACK' : result?.tag === 'COMMIT';
@@ -41,7 +43,7 @@ export function finishCall(
     identity.checkSettings(session.name, backend.runInternal(`SELECT ${readSettingsSql}`), 'T');
   }
   if (reply.status === 'I') session.settings.save(backend);
-  if (result && holdsTransactionIds(result.types)) pinTransactionIds(services);
+  if (result && call.kind !== 'describe' && holdsTransactionIds(result.types)) pinTransactionIds(services);
   if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
   if (reply.overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
   return {

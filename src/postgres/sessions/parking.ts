@@ -100,8 +100,13 @@ export class Parking {
     const mustPrepare = writeHeldRows !== undefined || holdsLocks;
     transaction.image = image;
     writeHeldRows?.();
+    const changesSession = transaction.changesSettings && session.settings.mayBeChanged;
     if (mustPrepare) session.prepared = this.prepare(session, transaction.firstXid);
-    else backend.runInternal('ROLLBACK');
+    else backend.runInternal(changesSession ? 'COMMIT' : 'ROLLBACK');
+    if (!changesSession) return;
+    // Only the end of a transaction shows which values were local: PREPARE and COMMIT keep just the others.
+    transaction.image = { ...image, sessionSettings: session.settings.read(backend) };
+    this.identity.clear();
   }
 
   /** Whether the session's transaction, which must be active, already has a lock on the row. */
@@ -162,9 +167,12 @@ export class Parking {
     }
     const { backend } = this;
     backend.runInternal(this.identity.asServerSql());
+    // Read before BEGIN: after a query, the transaction could no longer set its isolation level.
+    const facts = this.facts(session.database);
     this.finishPrepared(session, 'ROLLBACK');
     transaction.firstXid = backend.waitDetector.nextXid();
-    backend.runInternal('BEGIN');
+    // The transaction may have overridden the session's default modes.
+    backend.runInternal(transaction.isUntouched ? 'BEGIN' : 'BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE');
     for (const [level, content] of image.levels.entries()) {
       const savepoint = transaction.savepoints[level - 1];
       if (savepoint) {
@@ -173,14 +181,14 @@ export class Parking {
         savepoint.xid = backend.waitDetector.nextXid();
         backend.runInternal(`SAVEPOINT ${identifier(savepoint.name)}`);
       }
-      this.#restoreRows(session, buildRestoreStatements(content, this.facts(session.database)));
+      this.#restoreRows(session, buildRestoreStatements(content, facts));
     }
     for (const { table, mode } of transaction.tableLocks) {
-      const { target } = present(this.facts(session.database).byName.get(table), `table ${table}`);
+      const { target } = present(facts.byName.get(table), `table ${table}`);
       if (mode >= firstStrongMode)
         backend.runInternal(`${this.identity.asServerSql()}; LOCK TABLE ONLY ${target} IN ${modeSql(mode)} MODE`);
     }
-    this.#restoreState(image);
+    this.#restoreState(session, image);
     transaction.image = null;
     if (image.aborted) backend.script("DO $$ BEGIN RAISE 'aborted'; END $$");
   }
@@ -201,13 +209,15 @@ export class Parking {
       throw new EngineRefusal('comes-back', [session.name]);
   }
 
-  #restoreState({ advisory, settings, readOnly }: TransactionImage): void {
+  #restoreState(session: SessionState, { advisory, settings, sessionSettings, readOnly }: TransactionImage): void {
     const calls = [
       ...advisory.map(
         ({ key, mode }) => `pg_catalog.pg_advisory_xact_lock${mode === shareMode ? '_shared' : ''}(${key})`,
       ),
+      ...(sessionSettings ? session.settings.changeSql(sessionSettings) : []),
       ...settings.map(([name, value]) => `pg_catalog.set_config(${literal(name)}, ${literal(value)}, true)`),
     ];
+    if (sessionSettings) this.identity.markDirty();
     if (calls.length > 0) this.backend.runInternal(`SELECT ${calls.join(', ')}`);
     this.backend.runInternal(this.identity.asSessionSql());
     if (readOnly) this.backend.runInternal('SET TRANSACTION READ ONLY');

@@ -8,8 +8,12 @@ const sessionViews =
 /** A quick filter for {@link SERVER_ONLY}, so that most statements need no parsing. */
 const mayNeedSession = /advisory|currval|lastval|prepare|execute|deallocate|\bhold\b/i;
 
+/** Pools send this when they take a connection back. It is harmless, because no session can hold such a lock. */
+const unlockAll = /^\s*select\s+(?:pg_catalog\.)?pg_advisory_unlock_all\(\)[\s;]*$/i;
+
 /** The words in `text` that need a dedicated backend, such as `currval`; null if there are none. */
-export function findServerOnlyWords(text: string): string | null {
+export function findServerOnlyWords(text: string, isDriver = false): string | null {
+  if (isDriver && unlockAll.test(text)) return null;
   const { refusal } = mayNeedSession.test(text) ? describeStatement(text) : { refusal: null };
   return refusal && SERVER_ONLY.includes(refusal.code) ? refusal.words : null;
 }

@@ -1,6 +1,7 @@
 import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
 import type { TransactionStatus } from '../backend-reply.js';
+import { describedResult, driverResult } from '../driver/driver-reply.js';
 import type { PgliteReply } from '../pglite/backend.js';
 import { EngineRefusal, type SessionResult } from '../ports.js';
 import { type SessionCall, sendCall } from '../session-call.js';
@@ -60,6 +61,11 @@ export class SessionScheduler {
     return this.#active !== null;
   }
 
+  /** The last savepoint of the active transaction if that is aborted; otherwise null. */
+  get failedSavepoint(): string | null {
+    return this.#status === 'E' ? (this.#active?.transaction?.savepoints.at(-1)?.name ?? null) : null;
+  }
+
   /** Frees the backend for the session `requester` or for an internal query. See {@link Parking.park}. */
   parkActive(requester?: string, writeHeldRows?: () => void): void {
     const session = this.#active;
@@ -77,16 +83,20 @@ export class SessionScheduler {
   /** Whether an internal query for `session` may run inside the active transaction without changing its behaviour. */
   acceptsQueryOf(session: SessionState): boolean {
     if (this.#status !== 'T') return false;
-    return this.#active === session || !this.#active?.transaction?.isUntouched;
+    return (
+      this.#active === session ||
+      this.services.backend.waitDetector.keepsSnapshot() ||
+      !this.#active?.transaction?.isUntouched
+    );
   }
 
   /** Leaves the backend idle, with the session's identity and settings. */
   takeIdentity(session: SessionState, clock: Instant): void {
     this.parkActive(session.name);
     const { identity } = this.services;
-    const { transaction, id: owner, database } = session;
+    const { transaction, id: owner, database, isDriver } = session;
     const { roles, readOnly } = this.services.stateOf(database);
-    identity.switchTo({ owner, database, role: roles.session, readOnly, clock: transaction?.clock ?? clock });
+    identity.switchTo({ owner, database, role: roles.session, readOnly, isDriver, clock: transaction?.clock ?? clock });
     session.settings.restore(identity);
   }
 
@@ -121,6 +131,9 @@ export class SessionScheduler {
   run(session: SessionState, call: SessionCall, clock: Instant): Turn {
     const command = this.#active === session ? null : transactionEndOf(call);
     if (command && session.transaction?.image) return this.#endParked(session, command);
+    const image = session.transaction?.image;
+    if (image && call.kind === 'describe' && transactionEndOf({ ...call, kind: 'execute' }))
+      return describeEnd(image.aborted);
     this.#checkSupported(session, call);
     this.switchTo(session, clock);
     const { backend } = this.services;
@@ -146,7 +159,7 @@ export class SessionScheduler {
 
   /** Refuses statements whose result would show that the sessions share a backend. */
   #checkSupported(session: SessionState, { kind, text }: SessionCall): void {
-    const words = kind === 'execute' ? findServerOnlyWords(text) : null;
+    const words = kind === 'execute' ? findServerOnlyWords(text, session.isDriver) : null;
     if (words !== null) throw new EngineRefusal('server-only', [session.name, words]);
     const other = kind === 'execute' ? this.#otherInTransaction(session) : null;
     if (!other) return;
@@ -167,7 +180,14 @@ export class SessionScheduler {
     const state = this.services.stateOf(database);
     const clock = transaction?.clock ?? this.services.now();
     const { roles, readOnly } = state;
-    identity.switchTo({ owner: session.id, database, role: roles.session, readOnly, clock });
+    identity.switchTo({
+      owner: session.id,
+      database,
+      role: roles.session,
+      readOnly,
+      isDriver: session.isDriver,
+      clock,
+    });
     const tag = transaction?.image?.aborted ? 'ROLLBACK' : command;
     let changes: readonly RowChange[] = [];
     if (session.prepared) {
@@ -175,6 +195,10 @@ export class SessionScheduler {
       parking.finishPrepared(session, tag);
       backend.runInternal(identity.asSessionSql());
       if (tag === 'COMMIT') changes = captureReader.take(session.name, database, state, 'I');
+    }
+    if (tag === 'COMMIT' && transaction?.image?.sessionSettings) {
+      session.settings.replace(transaction.image.sessionSettings);
+      identity.clear();
     }
     session.transaction = null;
     const result = { tag, columns: [], rows: [], ...(session.isDriver ? { typedColumns: null } : {}) };
@@ -201,7 +225,7 @@ export class SessionScheduler {
     const names = parking.facts(session.database).sequences;
     const hasDefaults = names.length > 0 || this.services.stateOf(session.database).generatesUuids;
     const mayUseSequences =
-      isDataStatement && ((hasDefaults && isWord(first, 'insert')) || /nextval|uuid/i.test(call.text));
+      isDataStatement && ((hasDefaults && isWord(first, 'insert', 'with')) || /nextval|uuid/i.test(call.text));
     const sequences = mayUseSequences ? readSequences(backend, identity, names) : [];
     const guarded = isDataStatement && this.#status === 'T';
     if (guarded) backend.runInternal(`SAVEPOINT ${guardSavepoint}`);
@@ -245,7 +269,7 @@ export class SessionScheduler {
     }
     const state = this.services.stateOf(session.database);
     if (state.locksRows) session.transaction.locksRows = true;
-    if (tag === 'SET' || state.changesSettings || mayChangeSettings(text)) {
+    if (tag === 'SET' || tag === 'RESET' || state.changesSettings || mayChangeSettings(text)) {
       session.transaction.changesSettings = true;
       this.services.identity.markDirty();
     }
@@ -256,6 +280,16 @@ export class SessionScheduler {
     this.#active = null;
     this.#status = 'I';
   }
+}
+
+/** Describes a COMMIT or ROLLBACK without unparking the transaction, which may be able only to end. */
+function describeEnd(aborted: boolean): Turn {
+  const answer = { kind: 'done', result: driverResult(describedResult([], null, [])) } as const;
+  return {
+    result: { answer, changes: [], transaction: aborted ? 'aborted' : 'open' },
+    wait: null,
+    releasesLocks: false,
+  };
 }
 
 function isRollback({ results }: PgliteReply): boolean {

@@ -9,7 +9,7 @@ import { maySetUserSetting } from '../sql/setting-changes.js';
 const managedSettings =
   /^(?:role|search_path|session_authorization|session_replication_role|inbox_sim\..*|transaction_.*)$/i;
 
-type Setting = readonly [name: string, value: string];
+export type Setting = readonly [name: string, value: string];
 
 /** Remembers a session's settings, which the backend discards when it switches to another session. */
 export class SessionSettings {
@@ -30,6 +30,15 @@ export class SessionSettings {
     for (const word of words) if (word.includes('.')) this.#customNames.add(word);
   }
 
+  get mayBeChanged(): boolean {
+    return this.#mayBeChanged;
+  }
+
+  /** Call after a SET or RESET that may outlive its transaction. */
+  markChanged(): void {
+    this.#mayBeChanged = true;
+  }
+
   /** A query for the settings that the session has changed. Pass its rows to {@link parseSettings}. */
   readSql(): string {
     const listed = "SELECT name, setting FROM pg_catalog.pg_show_all_settings() WHERE source = 'session'";
@@ -41,7 +50,25 @@ export class SessionSettings {
 
   /** Call between transactions, when no local value is in effect. */
   save(backend: Backend): void {
-    if (this.#mayBeChanged) this.#saved = parseSettings(backend.runInternal(this.readSql()).rows);
+    if (this.#mayBeChanged) this.#saved = this.read(backend);
+  }
+
+  read(backend: Backend): Setting[] {
+    return parseSettings(backend.runInternal(this.readSql()).rows);
+  }
+
+  /** Call when a parked transaction commits, with the session-wide settings of its image. */
+  replace(settings: readonly Setting[]): void {
+    this.#saved = settings;
+  }
+
+  /** Select-list items that change the saved settings into `settings`. The value NULL resets a setting. */
+  changeSql(settings: readonly Setting[]): string[] {
+    const reset = this.#saved.filter(([name]) => !settings.some(([other]) => other === name));
+    return [
+      ...reset.map(([name]) => `pg_catalog.set_config(${literal(name)}, NULL, false)`),
+      ...settings.map(([name, value]) => setConfig(name, value)),
+    ];
   }
 
   /** Call between transactions, after the backend has switched to the session. */

@@ -25,7 +25,8 @@ export function probeTableWait(
   inTransaction: boolean,
 ): TableWait | null {
   const { text } = call;
-  if (call.kind !== 'execute' || !mayWaitForTable(session, text, sessions.values())) return null;
+  const takesLocks = call.kind === 'execute' || (call.kind === 'describe' && probeMethodOf(text) === 'prepare');
+  if (!takesLocks || !mayWaitForTable(session, text, sessions.values())) return null;
   const facts = parking.facts(session.database);
   const usesPrepare = probeMethodOf(text) === 'prepare';
   // PostgreSQL refuses LOCK TABLE outside a transaction.
@@ -34,12 +35,11 @@ export function probeTableWait(
   backend.runInternal(inTransaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
   const held = [...(session.transaction?.tableLocks ?? []), ...readLocks()];
   const { reply, wait } = backend.waitDetector.cancelOnWait(() =>
-    usesPrepare ? backend.script(`PREPARE ${probeName} AS ${text}`) : sendCall(backend, call, limits),
+    usesPrepare ? backend.describe(text, call.types ?? []) : sendCall(backend, call, limits),
   );
   const awaited = wait?.kind === lockKinds.relation ? facts.byOid.get(String(wait.fields[1])) : undefined;
   const taken = reply.failure ? [] : readLocks();
   backend.runInternal(inTransaction ? `ROLLBACK TO ${probeName}; RELEASE ${probeName}` : 'ROLLBACK');
-  if (usesPrepare && !reply.failure) backend.runInternal(`DEALLOCATE ${probeName}`);
   const isHeld = (lock: TableLock) => held.some(({ table, mode }) => table === lock.table && mode === lock.mode);
   const wanted = awaited && wait ? [{ table: awaited.name, mode: wait.mode }] : taken.filter((lock) => !isHeld(lock));
   const positionOf = ({ table }: TableLock) => text.toLowerCase().indexOf(table.toLowerCase());

@@ -1,5 +1,6 @@
 import type { Row } from '../../model/sql.js';
 import type { LockStrength } from './row-locks.js';
+import type { Setting } from './session-settings.js';
 import type { TableFacts } from './table-facts.js';
 
 /** A row lock that rewriting the transaction's changes would not restore. */
@@ -49,7 +50,9 @@ export interface TransactionImage {
   readonly levels: readonly SavepointLevel[];
   readonly advisory: readonly AdvisoryLock[];
   /** Changed settings; they are restored as transaction-local. */
-  readonly settings: readonly (readonly [name: string, value: string])[];
+  readonly settings: readonly Setting[];
+  /** The session's settings if the transaction commits; missing if it has not changed them. */
+  readonly sessionSettings?: readonly Setting[];
   readonly readOnly: boolean;
   /** An error has aborted the transaction, or its part since the last savepoint. */
   readonly aborted: boolean;

@@ -6,6 +6,7 @@ import type { SessionCall } from '../session-call.js';
 import { type ClassifiedWait, classifyWait, ownerOf, rankOf } from './classify-wait.js';
 import { type HeldRows, holdRows, planRetry } from './held-rows.js';
 import { formIgnoringSubqueries, inlineSubqueries } from './inline-subqueries.js';
+import { parseLeadingInsert } from './leading-insert.js';
 import { queuesBehind } from './lock-request.js';
 import { retryStatement } from './retry.js';
 import { changedSequences, readSequences, type SequenceState } from './sequences.js';
@@ -118,8 +119,9 @@ export class WaitQueue {
   ): BlockResult {
     // A statement that waited for a table lock has not read any row yet, so treat it as new.
     const previousForm = previous?.form.kind === 'table' ? null : previous?.form;
-    const call = previousForm || wait.table ? original : this.#inlineSubqueries(session, original, wait);
-    const form = previousForm ?? (call.kind === 'execute' ? parseWaitingForm(call.text) : null);
+    const knownForm = previousForm ?? parseLeadingInsert(original.text);
+    const call = knownForm || wait.table ? original : this.#inlineSubqueries(session, original, wait);
+    const form = knownForm ?? (call.kind === 'execute' ? parseWaitingForm(call.text) : null);
     const classified = this.#classify(session, form, wait, call);
     const order = previous?.order ?? ++this.#lastOrder;
     const queueOrder = previous && previousForm ? previous.queueOrder : ++this.#lastOrder;

@@ -18,6 +18,8 @@ export interface InsertForm {
   readonly table: string;
   readonly onConflict: boolean;
   readonly rowCount: number;
+  /** The INSERT is in a WITH clause. It may wait only for a key of its own table. */
+  readonly isLeading?: true;
   /** The INSERT with only the VALUES rows at these zero-based indexes. */
   withRows(rows: readonly number[]): string;
 }
@@ -55,7 +57,7 @@ export function parseWaitingForm(text: string, tokens = splitStatements(text)[0]
 }
 
 /** The nesting depth of each token. A parenthesis or bracket has the depth of the tokens outside it. */
-function depthsOf(tokens: readonly Token[]): number[] {
+export function depthsOf(tokens: readonly Token[]): number[] {
   let depth = 0;
   return tokens.map((token) => {
     if (isOperator(token, ')') || isOperator(token, ']')) depth--;

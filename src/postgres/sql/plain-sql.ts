@@ -20,7 +20,7 @@ const nonCallWords = [
   ...['values', 'conflict', 'in', 'and', 'or', 'not', 'where', 'set', 'any', 'all', 'some', 'returning', 'as', 'row'],
   ...['array', 'case', 'when', 'then', 'else', 'is', 'like', 'between', 'cast', 'by', 'limit', 'from', 'select'],
   ...['varchar', 'char', 'numeric', 'decimal', 'timestamptz', 'timestamp', 'interval', 'time', 'bit', 'excluded'],
-  ...['exists', 'filter', 'over', 'using', 'on', 'join', 'lateral', 'having'],
+  ...['exists', 'filter', 'over', 'using', 'on', 'join', 'lateral', 'having', 'character', 'varying'],
 ];
 
 /** Keywords that make a statement depend on more than single rows of one table. */
@@ -46,6 +46,7 @@ export function isPlain(tokens: readonly Token[], start: number, isQuery = false
   return tokens.every((token, index) => {
     if (index < start) return true;
     if (isQuery && isWord(token, 'for') && isWord(tokens[index + 1], 'update', 'share', 'no', 'key')) return false;
+    if (isWord(token, 'with') && isWord(tokens[index + 1], 'time') && isWord(tokens[index + 2], 'zone')) return true;
     if (!isQuery && isWord(token, ...multiRowKeywords)) return false;
     if (!isOperator(token, '(') || index === start) return true;
     const name = tokens[index - 1];

@@ -75,7 +75,7 @@ export function refusalOf(statement: StatementTokens, place: Place): Refusal | n
 }
 
 /** Finds the first call of a refused function, or the words SESSION AUTHORIZATION, which may be inside a DO block. */
-export function refusedCallIn(tokens: readonly Token[]): Refusal | null {
+export function refusedCallIn(tokens: readonly Token[], allowed: readonly RefusalCode[] = []): Refusal | null {
   for (const [index, token] of tokens.entries()) {
     const next = tokens[index + 1];
     if (isWord(token, 'session') && isWord(next, 'authorization'))
@@ -83,7 +83,7 @@ export function refusedCallIn(tokens: readonly Token[]): Refusal | null {
     const isName = token.kind === 'word' || token.kind === 'identifier';
     if (!isName || !isOperator(next, '(')) continue;
     const code = checkCall(token.value, tokens, index);
-    if (code) return { code, words: token.value, start: token.start, end: token.end };
+    if (code && !allowed.includes(code)) return { code, words: token.value, start: token.start, end: token.end };
   }
   return null;
 }

@@ -27,6 +27,26 @@ export function describeSettings(server: ServerOf): void {
       for (let turn = 0; turn < 2; turn++) expect([await read(b, name), await read(a, name)]).toEqual([initial, value]);
     });
 
+    it('outlives a parked transaction only if it is session-wide and the transaction commits', async () => {
+      const database = await server().createDatabase('d', 'CREATE TABLE t(a int)');
+      const b = database.session('B');
+      for (const work of ['SELECT 1', 'INSERT INTO t VALUES (1)']) {
+        for (const ending of [['COMMIT'], ['SELECT 1', 'COMMIT'], ['ROLLBACK'], ['SELECT 1', 'ROLLBACK']]) {
+          const a = database.session('A');
+          for (const text of ['BEGIN', "SELECT set_config('work_mem', '1MB', 'f')", "SET LOCAL work_mem = '2MB'", work])
+            await a.execute(text);
+          expect(await read(b, 'work_mem')).toBe('4MB');
+          for (const text of ending) await a.execute(text);
+          const kept = ending.includes('COMMIT') ? '1MB' : '4MB';
+          expect([await read(a, 'work_mem'), await read(b, 'work_mem'), await read(a, 'work_mem')]).toEqual([
+            kept,
+            '4MB',
+            kept,
+          ]);
+        }
+      }
+    });
+
     it('can make one session read-only', async () => {
       const [a, b] = await two();
       await a.execute("SELECT set_config('default_transaction_read_only', lower('ON'), false)");

@@ -50,6 +50,13 @@ const markers = [
     (id: string) => `INSERT INTO inbox SELECT '${id}' WHERE NOT EXISTS (SELECT FROM inbox WHERE event_id = '${id}')`,
     event,
   ),
+  form(
+    2,
+    (id: string, rest: string) =>
+      `WITH fresh AS (INSERT INTO inbox VALUES ('${id}') ON CONFLICT DO NOTHING RETURNING event_id) ${rest} FROM fresh`,
+    event,
+    fc.constantFrom('SELECT count(*)', "INSERT INTO history_events SELECT event_id, 't', 'open', 'done', now()"),
+  ),
   form(2, (id: string) => `DELETE FROM inbox WHERE event_id = '${id}'`, event),
   form(
     3,

@@ -1,0 +1,54 @@
+import { type RefusalCode, SERVER_ONLY } from '../../model/refusal.js';
+import type { SqlValue } from '../../model/sql.js';
+import type { Token } from '../sql/lexer.js';
+import { type Refusal, refusalOf, refusedCallIn } from '../sql/refusal.js';
+import { isOperator, splitStatements } from '../sql/split.js';
+import { blockTokens } from '../sql/statement.js';
+import { type Assignment, parseSet } from './set-command.js';
+
+/** Settings are checked by name below. The embedded engine itself refuses what needs a server. */
+const allowedCodes: readonly RefusalCode[] = ['session-setting', ...SERVER_ONLY];
+
+/** The simulator reads SQL and values in these formats only. */
+const supportedValues = new Map([
+  ['client_encoding', /^(?:utf-?8|unicode|default)$/],
+  ['standard_conforming_strings', /^(?:on|true|yes|1|default)$/],
+  ['datestyle', /^(?!.*(?:sql|postgres|german))/],
+]);
+
+type DriverRefusal = Pick<Refusal, 'code' | 'words'>;
+
+/** A driver may send what a scenario's step may, and may also change most settings of its session. */
+export function driverRefusalOf(text: string, parameters: readonly SqlValue[]): DriverRefusal | null {
+  for (const statement of splitStatements(text)) {
+    const command = refusalOf(statement, 'step');
+    if (command && !allowedCodes.includes(command.code)) return command;
+    const tokens = [...statement.tokens, ...blockTokens(statement)];
+    const assignments = [parseSet(statement.tokens) ?? [], setConfigCalls(tokens, parameters)].flat();
+    const refusal = refusedCallIn(tokens, allowedCodes) ?? assignments.map(checkAssignment).find(Boolean);
+    if (refusal) return refusal;
+  }
+  return null;
+}
+
+function setConfigCalls(tokens: readonly Token[], parameters: readonly SqlValue[]): Assignment[] {
+  // A statement that is only described has no values yet.
+  const argumentOf = (token: Token | undefined) =>
+    (token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value)?.toLowerCase() ??
+    'default';
+  return tokens.flatMap((token, at) =>
+    token.value === 'set_config' && isOperator(tokens[at + 1], '(')
+      ? [{ name: argumentOf(tokens[at + 2]), value: argumentOf(tokens[at + 4]) }]
+      : [],
+  );
+}
+
+function checkAssignment({ name, value }: Assignment): DriverRefusal | null {
+  const words = `SET ${name}`;
+  if (name === 'role' || name === 'session_authorization') return { code: 'role', words };
+  if (name === 'search_path') return { code: 'search-path', words };
+  if (/^inbox_sim\b/.test(name)) return { code: 'session-setting', words };
+  return supportedValues.get(name)?.test(value) === false
+    ? { code: 'session-setting', words: `${words} = ${value}` }
+    : null;
+}
