@@ -77,7 +77,6 @@ export class SessionSettings {
       this.current.set(name, rows[0]?.[0] ?? '');
     }
     if (this.host.transaction === 'none') this.stale.clear();
-    this.checkEncoding(this.current.get('client_encoding'));
     const changes = [...this.current].filter(([name, value]) => this.reported.get(name) !== value);
     for (const [name, value] of changes) this.reported.set(name, value);
     return changes;
