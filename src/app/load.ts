@@ -28,12 +28,18 @@ export function parseFile(
  * @param layout the width and wrapping of the diagnostics.
  * @throws UsageError with all diagnostics, if the scenario has errors.
  */
-export function loadFile(file: ScenarioFile, lang: Language, layout?: DiagnosticLayout): LoadedScenario {
+export function loadFile(
+  file: ScenarioFile,
+  lang: Language,
+  layout?: DiagnosticLayout,
+  ignoredWarning?: Diagnostic['code'],
+): LoadedScenario {
   const parsed = parseFile(file);
   const render = (diagnostics: readonly Diagnostic[]) =>
     renderDiagnostics(file.name, normalizeSource(file.text), diagnostics, lang, layout);
   if (parsed.kind === 'scenario') {
-    const warnings = parsed.warnings.length > 0 ? `${render(parsed.warnings)}\n` : '';
+    const shown = parsed.warnings.filter(({ code }) => code !== ignoredWarning);
+    const warnings = shown.length > 0 ? `${render(shown)}\n` : '';
     return { scenario: parsed.scenario, file, lang, warnings };
   }
   const { invalidScenario, errors } = diagnosticWordings[lang];

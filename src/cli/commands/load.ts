@@ -2,13 +2,20 @@ import { type LoadedScenario, loadFile } from '../../app/load.js';
 import type { ScenarioFile } from '../../app/scenario-files.js';
 import type { Language } from '../../model/text.js';
 import { withoutSignalHandlers } from '../interrupt.js';
+import type { ProgramFlags } from '../own-program/program-options.js';
 import { writeStderr } from '../stderr.js';
 import { diagnosticLayoutOf } from '../terminal/terminal.js';
 
 /** Loads a scenario and prints its warnings to stderr. @throws UsageError if it has errors. */
-export function loadAndWarn(file: ScenarioFile, lang: Language): Promise<LoadedScenario> {
+export function loadAndWarn(
+  file: ScenarioFile,
+  lang: Language,
+  { program }: ProgramFlags = {},
+): Promise<LoadedScenario> {
   return withoutSignalHandlers(() => {
-    const loaded = loadFile(file, lang, diagnosticLayoutOf(process.stderr, process.env));
+    // That warning knows only what the built-in programs send.
+    const ignored = program ? 'fault-never-fires' : undefined;
+    const loaded = loadFile(file, lang, diagnosticLayoutOf(process.stderr, process.env), ignored);
     writeStderr(loaded.warnings);
     return loaded;
   });

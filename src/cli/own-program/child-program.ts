@@ -27,7 +27,7 @@ export interface ChildOptions {
 
 /** An own program that runs as a shell command. */
 export function childProgram(command: string, options: ChildOptions = {}): OwnProgram {
-  return { command, start: (host) => new RunningChild(command, host, options) };
+  return { command, language: currentLanguage(), start: (host) => new RunningChild(command, host, options) };
 }
 
 type Reply = ProgramAnswer | ProgramFailure;

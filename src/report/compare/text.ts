@@ -1,7 +1,7 @@
 import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
-import { isOptionalOperation, logLines, mistakeTexts, programFailureText } from '../findings/own-program.js';
+import { isOptionalOperation, programDetails, programFailureText } from '../findings/own-program.js';
 import { scenarioHeading } from '../story/heading.js';
 import { excerpt } from '../text/excerpt.js';
 import { differenceLine, padEnd, paragraph, widthOf, wrap } from '../text/layout.js';
@@ -192,9 +192,12 @@ function endLines({ runs, end, invariants }: ComparedBranch, context: Context): 
 
 function verdictLines(run: Run, name: string, { wording, paint, columns }: Context): string[] {
   const failed = run.trace.find((event) => event.kind === 'program-failed');
-  const log = logLines(run, wording).flatMap((line) => differenceLine(line, 3, columns));
+  const details = programDetails(run, wording).flatMap((line) => differenceLine(line, 3, columns));
   if (failed)
-    return [...paragraph(`${name}: ${programFailureText(failed.problem, wording)}`, 0, columns).map(paint.bad), ...log];
+    return [
+      ...paragraph(`${name}: ${programFailureText(failed.problem, wording)}`, 0, columns).map(paint.bad),
+      ...details,
+    ];
   const violated = run.invariants.filter(({ verdict }) => verdict === 'violated');
   const sentences = violated.flatMap(({ evidence, furtherEvidence }) => [
     ...evidence.map(
@@ -213,8 +216,7 @@ function verdictLines(run: Run, name: string, { wording, paint, columns }: Conte
     ...(run.invariants.length === 0 ? [] : conclusion),
     ...[...new Set(sentences)].flatMap((sentence) => paragraph(sentence, 3, columns)),
     ...(isInconclusive(run) ? paragraph(inconclusive(name), 3, columns).map(paint.warning) : []),
-    ...log,
-    ...mistakeTexts(run, wording).flatMap((text) => paragraph(text, 3, columns).map(paint.warning)),
+    ...details,
   ];
 }
 

@@ -61,8 +61,12 @@ export function mistakeTexts(run: Run, { programReport: texts }: Words): string[
   });
 }
 
+function hasFailedProgram({ verdict, world }: Run): boolean {
+  return verdict !== 'as-announced' && ownProcesses(world).length > 0;
+}
+
 function ownMistakes(run: Run): ReturnType<typeof mistakesOf> {
-  if (run.verdict === 'as-announced' || ownProcesses(run.world).length === 0) return [];
+  if (!hasFailedProgram(run)) return [];
   return mistakesOf(run).filter(({ process }) => runsOwnProgram(process, run.world));
 }
 
@@ -88,9 +92,9 @@ function logsOf({ trace, verdict }: Run): ReadonlyMap<string, readonly string[]>
   return logs;
 }
 
-/** What a reporter, which shows no steps, adds to the first finding of a run. Empty without an own program. */
+/** The mistakes, one step and the log, for a report that tells no story. Empty unless an own program did not pass. */
 export function programDetails(run: Run, wording: Words): string[] {
-  if (ownProcesses(run.world).length === 0) return [];
+  if (!hasFailedProgram(run)) return [];
   return [...mistakeTexts(run, wording), ...tellingStepLines(run, wording), ...logLines(run, wording)];
 }
 

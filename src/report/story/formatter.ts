@@ -22,6 +22,8 @@ export interface TextOptions {
   readonly payloads?: boolean | undefined;
   /** The 1-based branch to show in full. Defaults to the first, or to all with `tables: 'all'`. */
   readonly branch?: number | 'all' | undefined;
+  /** The steps come from `--replay`, so a command without its token would play other steps. */
+  readonly isReplay?: boolean;
   /** Turns the arguments of a suggestion into a shell command. */
   readonly toCommand?: (args: string) => string;
 }

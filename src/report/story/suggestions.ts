@@ -31,6 +31,7 @@ export function suggestionsFor(
   const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
   const replaced = scenario.processes.find(({ ownProgram }) => ownProgram);
   if (replaced) {
+    if (format.options.isReplay) return [];
     // Any other command would meet the same failure.
     if (shown.some(({ trace }) => trace.some(({ kind }) => kind === 'program-failed'))) return [];
     const { defaultVariant } = programOf(replaced);

@@ -46,8 +46,8 @@ interface RunContext {
 /** Plays the scenario and writes its report. Returns the exit code. */
 export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
   const { file, flags, lang } = command;
-  const original = await loadAndWarn(file, lang);
-  const written = flags.replay === undefined ? original : await loadReplay(original, flags.replay);
+  const original = await loadAndWarn(file, lang, flags);
+  const written = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
   const loaded = applyProgramFlags(written, flags);
   const { scenario } = loaded;
   checkVariant(scenario, flags.variant);
@@ -84,6 +84,7 @@ function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): Tex
     sql,
     payloads,
     branch,
+    isReplay: flags.replay !== undefined,
     // `new` takes no server and no limits.
     toCommand: (args) => advisedCommand(args, args.startsWith('new ') ? { lang: flags.lang } : flags),
   };
@@ -101,13 +102,13 @@ function resolveBranch({ branches }: Scenario, requested: string, lang: Language
 }
 
 /** Applies a replay token from `explore` to the scenario. @throws UsageError if the token does not fit. */
-async function loadReplay(original: LoadedScenario, token: string): Promise<LoadedScenario> {
+async function loadReplay(original: LoadedScenario, token: string, flags: RunFlags): Promise<LoadedScenario> {
   const { file, scenario, lang } = original;
   const { applyReplayToken } = await import('../../../explore/replay.js');
   const applied = applyReplayToken(file.text, scenario, token);
   if ('problem' in applied) throw new UsageError(words().replay[applied.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
-  return { ...(await loadAndWarn(replay, lang)), file };
+  return { ...(await loadAndWarn(replay, lang, flags)), file };
 }
 
 /** Runs `--step`. The exit code reflects the run's verdict only if the user reaches the end without changes. */

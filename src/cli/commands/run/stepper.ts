@@ -22,6 +22,7 @@ import { visible } from '../../../report/text/visible.js';
 import { type BaseScenario, guestName } from '../../../scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
 import { whyImpossible } from '../../../scenario/grammar/fault.js';
+import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import type { BranchSpec, Scenario, Step } from '../../../scenario/scenario.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { writeStderr } from '../../stderr.js';
@@ -286,6 +287,7 @@ export class Stepper {
     const name = await this.prompter.input(fileName, `${this.base.scenario.id}-by-hand.yaml`);
     const scenario = await scenarioToSave(this.base, this.#steps, this.server);
     writeStderr(`${await this.#saver.save(name, scenario)}\n`);
+    if (scenario && ownProgramsOf(this.base.scenario).size > 0) writeStderr(`${words().programFlag.notInFile}\n`);
   }
 
   #withCancel<T>(choices: readonly Choice<T>[]): Choice<T | null>[] {

@@ -15,6 +15,7 @@ export const programFlag = {
     `${consumers} run different programs; say which one to replace: --program 'process=command'`,
   variantReplaced: (process: string) =>
     `--variant and --program both choose the program of ${process}; keep one, or use "inbox-sim compare"`,
+  notInFile: 'A scenario file holds no command: pass the same --program when you run it.',
   oneVariant: 'with --program, name one variant: your program is the other side',
   leftOut: (count: number) => `Scenarios left out, with no consumer for your program to replace: ${count}`,
   waiting: (hasStarted: boolean, waited: string, limit: string) =>

@@ -1,6 +1,5 @@
 import type { RunVerdict } from '../../../engine/run.js';
 import { mistakes } from './mistakes.js';
-import { refusals } from './refusals.js';
 
 const answers = 'Answer each record with one line: applied, already-applied or unknown: TEXT.';
 
@@ -18,7 +17,6 @@ export const programReport = {
     `Step ${step}: your program did not reach the ${operation} that ${fault} was to hit.`,
   mistake: (step: number, name: string) => `Mistake in step ${step}: ${name}.`,
   mistakes,
-  refusals,
   log: (process: string) => `The last lines that ${process} printed:`,
   statements: (step: number) => `Your program in step ${step}:`,
   compare: (variant: string) => `your program beside the correct variant ${variant}`,
@@ -44,5 +42,4 @@ export const programReport = {
     `The program waits for a lock that another of its own connections holds. Send the whole transaction over one connection, and end it before you answer. The waiting statement: ${statement}`,
   endless: (count: number, statement: string) =>
     `The program sent ${count} statements for one record without answering. Limit its retries, then answer "unknown: TEXT". The last statement: ${statement}`,
-  unsupported: (words: string, why: string) => `The program sent ${words}, which the simulator does not allow: ${why}.`,
 };

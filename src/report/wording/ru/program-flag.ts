@@ -16,6 +16,7 @@ export const programFlag = {
     `у ${consumers} разные программы; укажите, какой процесс заменить: --program 'процесс=команда'`,
   variantReplaced: (process) =>
     `и --variant, и --program задают программу для ${process}; оставьте один флаг или запустите "inbox-sim compare"`,
+  notInFile: 'Команда в сценарии не сохраняется: запускайте его с тем же --program.',
   oneVariant: 'с --program нужен один вариант: он сравнивается с вашей программой',
   leftOut: (count) => `Пропущено сценариев без консьюмера для вашей программы: ${count}`,
   waiting: (hasStarted, waited, limit) =>

@@ -1,6 +1,5 @@
 import type { programReport as en } from '../en/program-report.js';
 import { mistakes } from './mistakes.js';
-import { refusals } from './refusals.js';
 
 const answers = 'На каждую запись нужна одна строка: applied, already-applied или unknown: TEXT.';
 
@@ -18,7 +17,6 @@ export const programReport = {
     `Шаг ${step}: ваша программа не дошла до ${operation}, где был запланирован ${fault}.`,
   mistake: (step, name) => `Ошибка на шаге ${step}: ${name}.`,
   mistakes,
-  refusals,
   log: (process) => `Последние строки вывода ${process}:`,
   statements: (step) => `Ваша программа на шаге ${step}:`,
   compare: (variant) => `сравнить вашу программу с правильным вариантом ${variant}`,
@@ -43,5 +41,4 @@ export const programReport = {
     `Программа ждёт блокировку, которую держит её же другое соединение. Выполняйте всю транзакцию в одном соединении и завершайте её до ответа. Ждёт запрос: ${statement}`,
   endless: (count, statement) =>
     `Программа шлёт запросы и не отвечает на запись (запросов: ${count}). Ограничьте число retry, а потом отвечайте "unknown: TEXT". Последний запрос: ${statement}`,
-  unsupported: (words, why) => `Программа отправила ${words}, а симулятор этого не допускает: ${why}.`,
 } satisfies typeof en;
