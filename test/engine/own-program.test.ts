@@ -71,6 +71,7 @@ describe('a correct program with a busy pool behaves like the inbox variant', ()
     [
       ...faults.map((fault) => [`run: p, fault: {commit: ${fault}}`]),
       ['run: p, fault: {saveHistory: {kind: lost-reply, noticed: 5s}}', send, 'run: p', 'advance: 5s'],
+      ['run: p, fault: {saveHistory: {kind: lost-reply, noticed: later}}', 'kill-session: p', send, 'run: p'],
       [pause, 'crash: p', 'restart: p'],
       [pause, 'kill-session: p', 'run: p'],
       ['run: p', 'kill-session: p', send, 'run: p'],

@@ -42,8 +42,10 @@ export class DriverCall extends SqlCall {
     readonly host: DriverHost,
     readonly driver: DriverConnection,
     readonly sent: DriverRequest,
-    name: SqlOperation,
+    /** Null for a driver's housekeeping. */
+    readonly operation: SqlOperation | null,
   ) {
+    const name = operation ?? 'sql';
     const { statement, parameters } = sent;
     super(host.world, driver.connection, { name, statement, parameters, tracedParameters: [], source: null });
   }
@@ -75,6 +77,7 @@ export class DriverCall extends SqlCall {
     const { session, connection } = this.driver;
     const { statement, parameters, parameterTypes, isDescribe } = this.sent;
     if (isDescribe) return session.describe(statement, parameterTypes);
+    if (this.operation) this.world.recorder.onStatement({ session: connection.name, text: statement, parameters });
     return connection.execute(
       statement,
       () => session.execute(statement, parameters, parameterTypes),

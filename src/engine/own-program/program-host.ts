@@ -74,7 +74,7 @@ export class ProgramHost implements SessionHost {
   /** Ends the sessions in use, or else the one used last. The number of idle ones depends on the pool. */
   async killSessions(): Promise<void> {
     const busy = this.#busyConnections().sort((one, other) => Number(other.blocked) - Number(one.blocked));
-    const idle = this.#connections().filter((connection) => connection === this.#latest);
+    const idle = this.#latest ? [this.#latest] : [];
     for (const connection of busy.length > 0 ? busy : idle) if (!connection.sessionEnded) await connection.kill();
   }
 
@@ -111,7 +111,7 @@ export class ProgramHost implements SessionHost {
     this.#nameSession(driver.connection);
     const name = this.#operationOf(request, driver);
     if (name === null) {
-      return session.withLiveSession((live) => this.#runHousekeeping(new DriverCall(this, live, request, 'sql'), turn));
+      return session.withLiveSession((live) => this.#runHousekeeping(new DriverCall(this, live, request, null), turn));
     }
     driver.hasOperations = true;
     this.#latest = driver.connection;
