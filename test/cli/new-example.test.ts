@@ -2,7 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EXAMPLES } from '../../src/cli/commands/new/templates/template.js';
-import { readText } from '../docs/pages.js';
+import { builtInSchemas } from '../../src/programs/schemas.js';
+import { codeBlocks, readText } from '../docs/pages.js';
 import { cli, inFolder } from '../support/cli.js';
 
 const commandsIn = (out: string) => out.match(/(?<=^ {2}).+/gm);
@@ -18,6 +19,10 @@ test.each(EXAMPLES)('new --template %s copies the example and prints the command
     }
     expect(readText('docs/own-code.md')).toContain(`\`${/check '(.+)'/.exec(out)?.[1]}\``);
   });
+});
+
+test.each(['docs/own-code.md', 'docs/ru/own-code.md'])('%s shows the tables of the lessons', (page) => {
+  expect(codeBlocks(readText(page), 'sql')).toEqual([`${builtInSchemas.history!.sql}\n`]);
 });
 
 test('the Go example joins the module around it, under the given name', async () => {

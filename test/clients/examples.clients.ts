@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { ExampleName } from '../../src/cli/commands/new/templates/template.js';
 import { gradedLessons } from '../../src/grade/lessons.js';
 import { mistakes } from '../../src/report/wording/en/mistakes.js';
+import { codeBlocks, readText } from '../docs/pages.js';
 import { sharedServer } from '../support/embedded-server.js';
 import { edits } from './edits.js';
 import { buildProject, inboxSim, type Project } from './project.js';
@@ -24,7 +25,7 @@ function projectOf(language: ExampleName): Promise<Project> {
 
 /** Leaves out a part instead of skipping it, because `.ci/run` counts a skipped test as failed. */
 function part(name: string, define: (language: ExampleName) => void): void {
-  if (parts.includes(name)) describe.concurrent(name, () => languages.forEach(define));
+  if (parts.includes(name)) describe(name, () => languages.forEach(define));
 }
 
 async function expectToPass(language: ExampleName, lessons: readonly string[], ...flags: string[]): Promise<void> {
@@ -35,41 +36,44 @@ async function expectToPass(language: ExampleName, lessons: readonly string[], .
   expect(mistakesIn(out), out).toEqual([]);
 }
 
-async function outcomesOf(language: ExampleName, scenario: string): Promise<string[] | null> {
+async function outcomesOf(language: ExampleName, scenario: string): Promise<string[]> {
   const { cwd, start } = await projectOf(language);
-  const { code, out, err } = await inboxSim(cwd, 'run', scenario, '--program', start);
+  const { code, out, err } = await inboxSim(cwd, 'run', scenario, '--program', start, '--format', 'json');
   expect({ code, err }, out).toEqual({ code: 0, err: '' });
-  return out.match(/(?<= {2})(?:applied|already-applied|unknown)$/gm);
+  const { steps } = JSON.parse(out) as { steps: { outcome: string | null }[] };
+  return steps.flatMap(({ outcome }) => outcome ?? []);
 }
 
 function mistakesIn(report: string): string[] {
-  return Object.entries(mistakes).flatMap(([kind, { name }]) => (report.includes(name) ? [kind] : []));
+  // A lesson's title can contain the name of a mistake.
+  const findings = report.replaceAll(/^\S [a-z\d-]+ · .*/gm, '');
+  return Object.entries(mistakes).flatMap(([kind, { name }]) => (findings.includes(name) ? [kind] : []));
 }
 
 part('build', (language) => {
-  test(`${language}: the commands that new prints succeed`, () => projectOf(language));
+  test.concurrent(`${language}: the commands that new prints succeed`, () => projectOf(language));
 });
 
 part('lesson', (language) => {
-  test(`${language} recovers from a lost reply to COMMIT`, async () => {
+  test.concurrent(`${language} recovers from a lost reply to COMMIT`, async () => {
     expect(await outcomesOf(language, 'commit-lost-in-network')).toEqual(['unknown', 'already-applied']);
   });
 });
 
 part('poison', (language) => {
-  test(`${language} survives poison records and reconnects`, async () => {
+  test.concurrent(`${language} survives poison records and reconnects`, async () => {
     const outcomes = await outcomesOf(language, fileURLToPath(new URL('poison.yaml', import.meta.url)));
     expect(outcomes).toEqual(['unknown', 'unknown', 'unknown', 'unknown', 'applied', 'already-applied']);
   });
 });
 
 part('check', (language) => {
-  test(`${language} passes the course`, () => expectToPass(language, gradedLessons));
+  test.concurrent(`${language} passes the course`, () => expectToPass(language, gradedLessons));
 });
 
 part('mistakes', (language) => {
   for (const edit of edits.filter((each) => each.language === language)) {
-    test(`${language}: ${edit.mistake} is caught and named`, async () => {
+    test.concurrent(`${language}: ${edit.mistake} is caught and named`, async () => {
       const { cwd, start } = await buildProject(join(folder, `example-${edit.mistake}`), language, edit);
       const { code, out, err } = await inboxSim(cwd, 'check', start, '--bail');
       expect({ code, err, named: mistakesIn(out) }, out).toEqual({ code: 1, err: '', named: [edit.mistake] });
@@ -77,14 +81,27 @@ part('mistakes', (language) => {
   }
 });
 
+if (languages.includes('go'))
+  part('manual', (language) => {
+    const lines = codeBlocks(readText('docs/own-code.md'), '').join('').split('\n');
+    const commands = language === 'go' ? lines.filter((line) => line.includes("'go run ./history'")) : [];
+    for (const command of commands) {
+      test.concurrent(command, async () => {
+        const [, ...args] = command.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
+        const { code, out, err } = await inboxSim((await projectOf(language)).cwd, ...args);
+        expect(code, out + err).toBe(0);
+      });
+    }
+  });
+
 part('postgres', (language) => {
-  test(`${language} passes the course on a server`, async () => {
+  test.concurrent(`${language} passes the course on a server`, async () => {
     await expectToPass(language, gradedLessons, '--postgres', (await sharedServer()).url);
   });
 });
 
 part('every-fault', (language) => {
   for (const lesson of gradedLessons) {
-    test(`${language} passes ${lesson}`, () => expectToPass(language, [lesson], '--every-fault'));
+    test.concurrent(`${language} passes ${lesson}`, () => expectToPass(language, [lesson], '--every-fault'));
   }
 });

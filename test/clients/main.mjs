@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { EXAMPLES } from '../../dist/cli/commands/new/templates/template.js';
 
-const parts = ['build', 'lesson', 'poison', 'check', 'mistakes', 'postgres', 'every-fault'];
+const parts = ['build', 'lesson', 'poison', 'check', 'mistakes', 'manual', 'postgres', 'every-fault'];
 const usage = `Usage: npm run clients -- [language...] [part...] [--dir FOLDER] [--json FILE]
   languages  ${EXAMPLES.join(', ')} (default: all)
   parts      ${parts.join(', ')} (default: all)
