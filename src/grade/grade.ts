@@ -10,7 +10,7 @@ import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import { eventsOf } from '../trace/steps.js';
 import { type MistakeKind, mistakesOf } from './mistakes.js';
 import { type Parting, partingOf } from './parting.js';
-import { applyTrial, extraTrials, singleFaultTrials, type Trial } from './trials.js';
+import { applyTrial, extraTrials, isAsWritten, runsProcess, singleFaultTrials, type Trial } from './trials.js';
 
 export interface LessonGrade {
   /** The first schedule that the program did not pass; null if it passed the lesson. */
@@ -72,7 +72,7 @@ export async function gradeLesson(
       return { failure: { ...failure, parting }, mistakes, schedules };
     }
     for (const kind of mistakes) seen.add(kind);
-    if (trial.added || trial.lastStep) continue;
+    if (!isAsWritten(trial)) continue;
     // A correct program relies on the unique key. Only one that relies on its SELECT has to do without the key.
     if (seen.has('select-then-insert')) queue.unshift(...keyless.splice(0));
     queue.push(...extraTrials(trial.branch, run), ...(faultsOf ? singleFaultTrials(trial.branch, run, faultsOf) : []));
@@ -81,9 +81,9 @@ export async function gradeLesson(
 }
 
 function play(scenario: Scenario, trial: Trial, server: DatabaseServer, variant?: string): Promise<Run> {
-  return runBranch(scenario, applyTrial(present(scenario.branches[trial.branch], 'branch'), trial), server, {
-    variant,
-  });
+  const processes = scenario.processes.filter(({ name }) => !trial.withDrain?.without.includes(name));
+  const branch = applyTrial(present(scenario.branches[trial.branch], 'branch'), trial);
+  return runBranch({ ...scenario, processes }, branch, server, { variant });
 }
 
 async function judge(lesson: Scenario, trial: Trial, run: Run, server: DatabaseServer): Promise<Failure | null> {
@@ -124,10 +124,10 @@ function failsAtOnce({ trace }: Run): boolean {
 }
 
 /** The only custom schema in the graded lessons is the one without keys. */
-function usesKeylessTables({ processes, databases }: Scenario, { steps }: BranchSpec): boolean {
+function usesKeylessTables({ processes, databases }: Scenario, branch: BranchSpec): boolean {
   return processes.some(
     (process) =>
       databases.some(({ name, schema }) => name === process.database && schema.kind === 'custom') &&
-      steps.some((step) => step.action === 'run' && step.actor === process.name),
+      runsProcess(branch, process.name),
   );
 }

@@ -16,6 +16,12 @@ export interface Trial {
   readonly added?: ScheduledFault & { readonly step: number };
   /** Leaves out the later steps, so that the drain does their work. */
   readonly lastStep?: number;
+  /** Adds the invariant `drained`, and leaves out the processes that only other branches run. */
+  readonly withDrain?: { readonly without: readonly string[] };
+}
+
+export function isAsWritten({ added, lastStep, withDrain }: Trial): boolean {
+  return !added && !lastStep && !withDrain;
 }
 
 /** A statement of the program that a fault of `step` can hit. */
@@ -27,14 +33,18 @@ interface Site extends OperationOccurrence {
 /** Out of memory, which can hit any statement. */
 const serverError: Fault = { kind: 'error', code: '53200' };
 
-export function applyTrial(branch: BranchSpec, { added, lastStep }: Trial): BranchSpec {
+export function runsProcess({ steps }: BranchSpec, name: string): boolean {
+  return steps.some((step) => step.action === 'run' && step.actor === name);
+}
+
+export function applyTrial(branch: BranchSpec, { added, lastStep, withDrain }: Trial): BranchSpec {
   const steps = branch.steps.slice(0, lastStep).map((step, index): Step => {
     if (added?.step !== index + 1) return step;
     const { operation, occurrence, fault } = added;
     const others = step.faults.filter((each) => each.operation !== operation || each.occurrence !== occurrence);
     return { ...step, faults: [...others, { line: step.line, operation, occurrence, fault }] };
   });
-  return { ...branch, steps };
+  return { ...branch, steps, invariants: withDrain ? [...branch.invariants, 'drained'] : branch.invariants };
 }
 
 /** The trial as a schedule over the steps as written, for a replay token. */
@@ -42,7 +52,7 @@ export function scheduleOf(branch: BranchSpec, trial: Trial): Schedule {
   const steps = applyTrial(branch, trial).steps.map(({ faults }, step) =>
     trial.added?.step === step + 1 ? { step, faults: faults.map(({ line: _, ...fault }) => fault) } : { step },
   );
-  return { steps, without: {} };
+  return { steps, without: trial.withDrain ? { processes: trial.withDrain.without } : {} };
 }
 
 /** The trials that find what the branch as written cannot. `run` is the program's run of that branch. */
@@ -64,7 +74,12 @@ export function extraTrials(branch: number, run: Run): Trial[] {
   // The restart in the drain would close an open transaction, so the record has to come after that restart.
   const leftOpen = mistakesOf(run).find(({ kind }) => kind === 'transaction-left-open');
   const crash = run.branch.steps.slice(0, leftOpen?.step ?? 0).findLastIndex(({ action }) => action === 'restart');
+  // Only `drained` objects to a program that keeps answering unknown.
+  const without = [...run.world.processes.keys()].filter((name) => !runsProcess(run.branch, name));
+  const needsDrain =
+    !run.branch.invariants.includes('drained') && eventsOf(run.trace, 'concluded').at(-1)?.outcome === 'unknown';
   return [
+    ...(needsDrain ? [{ branch, withDrain: { without } }] : []),
     ...[...moved, ...refused].map((added) => ({ branch, added })),
     ...(crash > 0 ? [{ branch, lastStep: crash }] : []),
   ];

@@ -74,10 +74,11 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
     actors.set(guestName, document.createNode({ database: base.guest, group: base.guestGroup }));
     root.set('actors', actors);
   }
+  const expectsDrain = [script.end.violates].flat().includes('drained');
   for (const key of setupKeys) {
     const node =
       key === 'invariants'
-        ? mergeInvariants(root, branch, script.without[key] ?? [], document, base.asWritten)
+        ? mergeInvariants(root, branch, script.without[key] ?? [], document, base.asWritten && !expectsDrain)
         : root.get(key, true);
     if (isMap(node)) for (const name of script.without[key] ?? []) node.delete(name);
     if (key === 'databases') inlineFiles(mapOf(node), base.scenario);

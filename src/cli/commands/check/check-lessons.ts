@@ -6,7 +6,7 @@ import { present } from '../../../base/assert.js';
 import { faultOf } from '../../../explore/free-run/move.js';
 import { encodeReplayToken } from '../../../explore/replay.js';
 import { type Failure, type GradeOptions, gradeLesson } from '../../../grade/grade.js';
-import { scheduleOf } from '../../../grade/trials.js';
+import { isAsWritten, scheduleOf } from '../../../grade/trials.js';
 import { FAULT_KINDS } from '../../../model/fault.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
@@ -109,10 +109,10 @@ function commandToShow(
 ): string {
   const branch = present(scenario.branches[trial.branch], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1, asWritten: true };
-  const which =
-    trial.added || trial.lastStep
-      ? { replay: encodeReplayToken(base, { schedule: scheduleOf(branch, trial), violated: [] }) }
-      : { branch: branch.name ?? undefined };
+  const changed = { schedule: scheduleOf(branch, trial), violated: trial.withDrain ? ['drained'] : [] };
+  const which = isAsWritten(trial)
+    ? { branch: branch.name ?? undefined }
+    : { replay: encodeReplayToken(base, changed) };
   // `--program` would read `debug=1 ./history` as the command of a process named debug.
   const program = /^[a-z]\w*=/.test(command) ? `env ${command}` : command;
   return advisedCommand(['run', scenario.id, ...flagWords(which)].join(' '), { ...flags, program: [program] });

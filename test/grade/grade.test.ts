@@ -1,0 +1,82 @@
+import { afterAll, expect, it } from 'vitest';
+import { present } from '../../src/base/assert.js';
+import { type GradeOptions, gradeLesson } from '../../src/grade/grade.js';
+import { gradedLessons } from '../../src/grade/lessons.js';
+import { course } from '../../src/report/course/lesson-order.js';
+import { toLessonResult } from '../../src/report/grade/lesson-result.js';
+import { bundledScenarios } from '../support/bundled.js';
+import { type FakeHandler, fakeProgram } from '../support/fake-program.js';
+import { openServer } from '../support/server.js';
+import { correct, wrong } from './handlers.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+const lessonOf = (id: string) =>
+  present(
+    bundledScenarios().find((lesson) => lesson.id === id),
+    id,
+  );
+const grade = (handler: FakeHandler, id: string, options?: GradeOptions) =>
+  gradeLesson(lessonOf(id), fakeProgram(handler), server, options);
+
+it('grades every lesson whose only program is history', () => {
+  const programsOf = (id: string) => [...new Set(lessonOf(id).processes.map(({ program }) => program))].join();
+  expect(gradedLessons).toEqual(
+    course.flatMap(({ scenarios }) => scenarios).filter((id) => programsOf(id) === 'history'),
+  );
+});
+
+it.each([
+  ['inbox', 'crash-before-first-commit', 2],
+  ['oneStatement', 'commit-lost-in-network', 2],
+  ['catchesConflict', 'select-then-insert-race', 1],
+  ['selectsAndCatches', 'select-then-insert-race', 1],
+  ['commitsDuplicate', 'duplicate-900', 1],
+  ['retries', 'commit-lost-in-network', 1],
+] as const)('%s passes %s', async (handler, lesson, schedules) => {
+  expect(await grade(correct[handler], lesson)).toEqual({ failure: null, mistakes: [], schedules });
+});
+
+it.each([
+  ['doesNothing', 'duplicate-900', ['nothing-stored']],
+  ['alwaysUnknown', 'select-then-insert-race', []],
+  ['autocommits', 'split-transaction-bug', ['two-transactions']],
+  ['selects', 'select-then-insert-race', ['select-then-insert']],
+  ['offsetKey', 'duplicate-900', ['offset-as-key']],
+  ['ticketKey', 'two-events-901', ['ticket-as-key']],
+  ['swallows', 'storage-unavailable', ['swallowed-error']],
+  ['trustsOneStatement', 'commit-never-arrived', ['swallowed-error']],
+  ['needsRow', 'duplicate-900', ['no-rows-is-error']],
+  ['failsOnConflict', 'duplicate-900', ['duplicate-is-error']],
+  ['ignoresLostCommit', 'commit-never-arrived', ['applied-after-failed-commit']],
+  ['ignoresRefusedCommit', 'storage-unavailable', ['applied-after-failed-commit']],
+  ['noInbox', 'duplicate-900', ['no-inbox']],
+  ['noRollback', 'crash-before-offset-commit', ['transaction-left-open']],
+] as const)('%s fails %s', async (handler, lesson, expected) => {
+  const { failure, mistakes } = await grade(wrong[handler], lesson);
+  expect([failure?.kind, mistakes]).toEqual(['violation', expected]);
+});
+
+it('tries each given fault at each statement', async () => {
+  const fault = { kind: 'lost-reply' } as const;
+  const options = { faultsOf: () => [fault] };
+  expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, mistakes: [], schedules: 8 });
+  const { failure } = await grade(wrong.swallowsLostMarker, 'duplicate-900', options);
+  expect(failure?.trial).toEqual({ branch: 0, added: { step: 5, operation: 'tryInbox', occurrence: 1, fault } });
+});
+
+it('says where two runs parted', async () => {
+  let records = 0;
+  const graded = await grade(
+    (...args) => (records++ === 0 ? wrong.doesNothing() : correct.inbox(...args)),
+    'duplicate-900',
+  );
+  const [finding] = toLessonResult({ name: '', file: '' }, graded, () => 'again', 'en').findings;
+  expect(finding?.text.split('\n').slice(1)).toEqual([
+    'A second run ended differently. The runs parted in step 5 (- first, + second):',
+    '- applied',
+    '+ BEGIN',
+    '$ again',
+  ]);
+});
