@@ -110,7 +110,7 @@ describe('compare', () => {
     const { code, out } = await cli(['compare', '--help']);
     expect([code, out.split('\n')[0], out.split('\n').slice(-7).join('\n')]).toEqual([
       0,
-      'Usage: inbox-sim compare [options] <scenario> <variant> <other>',
+      'Usage: inbox-sim compare [options] <scenario> <variant> [other]',
       `Exit codes:
   0    the variants were compared, even if they violate invariants
   2    wrong usage or an invalid scenario

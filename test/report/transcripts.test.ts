@@ -1,14 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { OwnProgram } from '../../src/model/own-program.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
+import { withOwnPrograms } from '../../src/scenario/own-programs.js';
 import { playScenario } from '../../src/suite/play.js';
 import { traceSchema } from '../../src/trace/document-schema.js';
 import { bundledText } from '../support/bundled.js';
 import { compactJson } from '../support/compact-json.js';
+import { fakeProgram } from '../support/fake-program.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
@@ -20,8 +23,8 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-async function reported(text: string, lang: (typeof LANGUAGES)[number]) {
-  const scenario = scenarioOf(text);
+async function reported(text: string, lang: (typeof LANGUAGES)[number], programs = new Map<string, OwnProgram>()) {
+  const scenario = withOwnPrograms(scenarioOf(text), programs);
   const runs = await playScenario(scenario, server);
   return { scenario, runs, options: { target: scenario.id, variant: null, lang } };
 }
@@ -66,8 +69,9 @@ function shownIn(value: unknown): string[] {
 
 test('the schema knows all that they show, and they show all that it knows', async () => {
   const shown = new Set<string>();
-  for (const { text } of own) {
-    const document = traceDocument(await reported(text, 'en'));
+  const reports = [await reported(bundledText('commit-lost-in-network'), 'en', new Map([['history', fakeProgram()]]))];
+  for (const { text } of own) reports.push(await reported(text, 'en'));
+  for (const document of reports.map(traceDocument)) {
     validate(document);
     expect(validate.errors).toBeNull();
     for (const name of shownIn(document)) shown.add(name);
