@@ -40,6 +40,8 @@ export const limits = {
     queriesPerBatch: 32,
     /** Schedules tried as a counterexample, shortest first. */
     counterexampleCandidates: 200,
+    /** Candidates played to shorten a counterexample without the caches. */
+    shorteningRuns: 80,
   },
   ownProgram: {
     /** Until the program first connects or answers. A first compile takes long. */

@@ -5,7 +5,6 @@ import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
 import {
-  defaultBudget,
   defaultFaults,
   type ExploreFlags,
   exploreBounds,
@@ -231,6 +230,8 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .argument('<scenario>', help.shared.scenario)
     .option('--variant <name>', help.explore.variant)
     .option('--against <name>', help.explore.against)
+    .addOption(programOption())
+    .addOption(programTimeoutOption())
     .option('--branch <name>', help.explore.branch)
     .addOption(
       new Option('--faults <kinds>', help.explore.faults)
@@ -240,11 +241,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .option('--max-faults <n>', help.explore.maxFaults, upTo(exploreBounds.faults))
     .option('--crashes <n>', help.explore.crashes, upTo(exploreBounds.faults))
     .option('--processes <n>', help.explore.processes, parseProcesses, 1)
-    .addOption(
-      new Option('--budget <n|duration>', help.explore.budget)
-        .argParser(parseBudget)
-        .default(defaultBudget, String(defaultBudget.schedules)),
-    )
+    .option('--budget <n|duration>', help.explore.budget, parseBudget)
     .addOption(
       new Option('--sample <n>', help.explore.sample).argParser(upTo(exploreBounds.samples)).conflicts('budget'),
     )
@@ -256,6 +253,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .addOption(languageOption())
     .option('--no-pager', help.shared.noPager)
     .option('--out <file>', help.shared.out)
+    .option('--postgres <url>', help.shared.postgres)
     .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
     .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
     .addHelpText('after', exitCodesHelp('explore'))

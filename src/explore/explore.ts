@@ -35,12 +35,15 @@ import {
   type State,
   violatedWithoutFaults,
 } from './search/state-graph.js';
+import type { Divergence } from './stateless/divergence.js';
 
 export interface Progress {
   /** The number of schedules actually played. */
   readonly played: number;
   readonly states: number;
   readonly foundViolation: boolean;
+  /** The schedules that a stateless search still plans to play; null if it samples. */
+  readonly queued?: number | null;
 }
 
 export interface ExploreOptions {
@@ -89,6 +92,20 @@ export interface Exploration {
   /** Invariants that the running variants do not guarantee, even if they are correct. */
   readonly notGuaranteed: readonly InvariantName[];
   readonly counterexample: Counterexample | null;
+  /** Present if every schedule was played from the start, without the caches. */
+  readonly stateless?: StatelessFacts;
+}
+
+export interface StatelessFacts {
+  /** The schedules that were planned and not played. Each may lead to more. Null if the search made no plan. */
+  readonly queued: { readonly withoutFaults: number; readonly withFaults: number } | null;
+  /** Whether the correct built-in variants share each kind of violation under its shortest schedule. */
+  readonly builtInBreaksToo: boolean;
+  /** The number of schedules abandoned because a program did not repeat itself, and the first such case. */
+  readonly diverged: number;
+  readonly divergence: Divergence | null;
+  /** Statements whose values differ between runs of the same moves. */
+  readonly varyingStatements: readonly string[];
 }
 
 /** Explores every schedule within the bound, until the caller or the limit on states stops the search. */
@@ -111,6 +128,28 @@ export async function explore(
   const counterexample = foundViolation
     ? await findCounterexample(setup, root, states, ends, cachingServer, server, signal)
     : null;
+  return {
+    ...summarizeGraph(setup, bound, root, states, ends, counterexample),
+    complete: root.done && space.refused.size === 0 && space.endless === 0,
+    hitStateLimit: !root.done && space.size >= limits.explore.states,
+    states: space.size,
+    played: played.schedules,
+    queries: cachingServer.queries,
+    refused: space.refused,
+    endless: space.endless,
+  };
+}
+
+/** The part of the result that does not depend on how the graph was searched. */
+export function summarizeGraph(
+  setup: RunSetup,
+  bound: Bound,
+  root: State,
+  states: State[],
+  ends: readonly End[],
+  counterexample: Counterexample | null,
+): Omit<Exploration, 'complete' | 'hitStateLimit' | 'states' | 'played' | 'queries' | 'refused' | 'endless'> {
+  const { base } = setup;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
   const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];
   const { byOperation: cells, byCallSite: callSites } = cellsOf(
@@ -129,15 +168,8 @@ export async function explore(
     cells,
     callSites,
     counterexample,
-    complete: root.done && space.refused.size === 0 && space.endless === 0,
-    hitStateLimit: !root.done && space.size >= limits.explore.states,
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),
-    states: space.size,
-    played: played.schedules,
-    queries: cachingServer.queries,
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
-    refused: space.refused,
-    endless: space.endless,
     actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,
     expected: setup.scenario.processes.length === 0 ? null : runsWrongVariant(setup) ? 'breaks' : 'holds',

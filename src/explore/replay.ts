@@ -11,33 +11,37 @@ const hashChars = 12;
 
 interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'asWritten'> {
   readonly violates: readonly string[];
+  /** The schedule was found with an own program. A token never holds its command. */
+  readonly needsProgram?: true;
 }
 
 /** Encodes a schedule for `run --replay`. The token includes the scenario's hash and works only with that text. */
 export function encodeReplayToken(
   { scenario, branch, variant, processes, asWritten }: BaseScenario,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
+  needsProgram = false,
 ): string {
   const payload: TokenPayload = {
     ...schedule,
     branch,
     variant,
     processes,
-    violates: violated,
+    ...(needsProgram ? { violates: [], needsProgram } : { violates: violated }),
     ...(asWritten && { asWritten }),
   };
   const packed = platform.deflate(JSON.stringify(payload));
   return [version, scenario.hash.slice(0, hashChars), packed].join('.');
 }
 
-/** The token is malformed, has another format version, or was made for another scenario text. */
-export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario';
+/** The token is malformed, has another format version, or was made for another scenario text or an own program. */
+export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario' | 'needs-program';
 
 /** Rewrites the scenario's source so that its steps play the token's schedule. */
 export function applyReplayToken(
   source: string,
   scenario: Scenario,
   token: string,
+  hasProgram = false,
 ): { readonly text: string } | { readonly problem: TokenProblem } {
   const [tokenVersion, hash, packed] = token.split('.');
   if (!tokenVersion || !hash || !packed) return { problem: 'no-token' };
@@ -45,6 +49,7 @@ export function applyReplayToken(
   if (hash !== scenario.hash.slice(0, hashChars)) return { problem: 'other-scenario' };
   const payload = unpack(packed);
   if (!payload || !scenario.branches.some(({ name }) => name === payload.branch)) return { problem: 'no-token' };
+  if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
   const { branch, variant, processes, violates, steps, without } = payload;
   try {
     const base = { source, scenario, branch, variant, processes, asWritten: payload.asWritten === true };

@@ -81,6 +81,8 @@ report('twice as many steps, time to validate', median(loading), 2.3);
 
 report('a key with run --step : the start of the program, time', await answerToKey(pairs), 0.1);
 
+process.stdout.write((await measure([path('own-programs.mjs'), isShort ? '--short' : String(few)])).printed);
+
 const consumers = isShort ? 2 : 3;
 const { toNaive, perState } = await exploration(few, consumers, isShort ? 0.5 : 4);
 report(`a schedule of ${consumers} consumers, 1 crash, explored : played on PGlite, time`, toNaive, 1 / 200);

@@ -16,3 +16,21 @@ export function explored(server: DatabaseServer, source: string, wanted: Wanted)
   const world = { source, scenario, branch, variant: null, processes: 1, ...rest };
   return explore(world, server, { bound, chooser, shouldStop: ({ played }) => played >= schedules });
 }
+
+/** A history consumer and one event for each of the listed partitions. */
+export function historyWorld(partitions: readonly number[]): string {
+  const value = (id: number) =>
+    `{event_id: e${id}, ticket_id: k, from_status: a, to_status: b, changed_at: "2026-10-03T08:00:00Z"}`;
+  return `id: small
+databases: {history: {schema: history}}
+topics: {t: {partitions: 2}}
+events:
+${partitions.map((partition, id) => `  e${id}: {topic: t, partition: ${partition}, value: ${value(id)}}`).join('\n')}
+groups: {g: {topic: t, reset: earliest}}
+processes: {p: {program: history, group: g, database: history}}
+invariants: [one-row-per-event, marker-with-row, no-lost-event, contiguous-checkpoint, honest-outcome, repository-contract]
+steps:
+${partitions.map((_, id) => `  - publisher: {produce: e${id}}`).join('\n')}
+  - run: p
+`;
+}

@@ -229,7 +229,7 @@ function errorsOf({ trace, branch }: Run, number: number): readonly string[] | n
 }
 
 /** An actor's step has one injected fault. A second one only stops the step; see `StepFault`. */
-function countFaults(step: ScheduledStep): number {
+export function countFaults(step: ScheduledStep): number {
   const count = 'faults' in step ? (step.faults?.length ?? 0) : 0;
   return step.interrupted ? Math.min(count, 1) : count;
 }

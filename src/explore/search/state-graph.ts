@@ -76,6 +76,8 @@ export interface Cell {
   readonly fault: FaultKind;
   /** `masked`: the same invariants are also violated without a fault. `unknown`: not fully explored. */
   readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
+  /** For `unknown` in a stateless search: some schedules with this fault were played, and they held. */
+  readonly heldSoFar?: true;
   readonly violated: readonly string[];
 }
 

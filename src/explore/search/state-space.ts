@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
 import type { EngineRefusal } from '../../postgres/ports.js';
-import type { Move, MoveAction, StepSite } from '../free-run/move.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
-import { type Bound, countFault, type FaultsUsed, withFaults } from './bound.js';
+import { type Bound, countFault, type FaultsUsed } from './bound.js';
+import { EnabledMoves } from './enabled-moves.js';
 import type { GlobalState } from './global-state.js';
 import type { Edge, State } from './state-graph.js';
 import type { MoveFailure, PlayedMove, TransitionCache } from './transition-cache.js';
@@ -27,7 +27,7 @@ export type EndVerdict = readonly string[] | EngineRefusal['reason'];
 export class StateSpace {
   readonly #states = new Map<string, SearchState>();
   readonly #endVerdicts = new Map<string, EndVerdict>();
-  readonly #moveLists = new Map<string, readonly Move[]>();
+  readonly #enabled: EnabledMoves;
   #searches = 0;
   /** Queries whose replies are needed to resolve edges, keyed by their JSON. */
   readonly pendingQueries = new Map<string, PendingQuery>();
@@ -39,8 +39,10 @@ export class StateSpace {
 
   constructor(
     readonly transitions: TransitionCache,
-    readonly bound: Bound,
-  ) {}
+    bound: Bound,
+  ) {
+    this.#enabled = new EnabledMoves(bound);
+  }
 
   get size(): number {
     return this.#states.size;
@@ -96,11 +98,14 @@ export class StateSpace {
   }
 
   edgesOf(state: SearchState): SearchEdge[] {
-    state.edges ??= this.#movesFrom(state.globalState, state.faultsUsed).map((move) => ({
-      move,
-      to: null,
-      pruned: false,
-    }));
+    const { locals, shared } = state.globalState;
+    state.edges ??= this.#enabled
+      .of(this.transitions.participants, locals, shared.state, state.faultsUsed)
+      .map((move) => ({
+        move,
+        to: null,
+        pruned: false,
+      }));
     return state.edges;
   }
 
@@ -166,50 +171,6 @@ export class StateSpace {
 
   #countRefusal(reason: EngineRefusal['reason']): void {
     this.refused.set(reason, (this.refused.get(reason) ?? 0) + 1);
-  }
-
-  /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */
-  #movesFrom({ locals, shared }: GlobalState, faultsUsed: FaultsUsed): Move[] {
-    const { endOffsets, senders } = shared.state;
-    const moves = locals.flatMap(({ state }, index) => {
-      const { next, occurrence, sends, fetchPositions, fetchesAnyPartition } = state;
-      const ready = fetchPositions?.filter(({ log, offset }) => offset !== endOffsets[log]);
-      if (next === null || ready?.length === 0) return [];
-      const options = this.#movesWithFaults(
-        this.transitions.participants[index]?.name ?? '',
-        next,
-        faultsUsed,
-        occurrence,
-        sends,
-      );
-      if (!fetchesAnyPartition || !ready || ready.length === 1) return options;
-      // After a fault the consumer sees no record, so the order of partitions does not matter.
-      return options.flatMap((move) =>
-        move.fault ? move : ready.map(({ partition }) => ({ ...move, firstPartition: partition })),
-      );
-    });
-    return [...moves, ...[...new Set(senders)].flatMap((actor) => this.#movesWithFaults(actor, 'arrival', faultsUsed))];
-  }
-
-  /** Memoizes {@link withFaults}, so that the many states share their move objects. */
-  #movesWithFaults(
-    actor: string,
-    action: MoveAction,
-    faultsUsed: FaultsUsed,
-    occurrence = 1,
-    site?: StepSite,
-  ): readonly Move[] {
-    const key = `${actor} ${action} ${occurrence} ${site?.step} ${site?.count} ${faultsUsed.faults} ${faultsUsed.crashes}`;
-    const known =
-      this.#moveLists.get(key) ??
-      withFaults(
-        { actor, action, fault: null, ...(occurrence > 1 ? { occurrence } : {}) },
-        faultsUsed,
-        this.bound,
-        site,
-      );
-    this.#moveLists.set(key, known);
-    return known;
   }
 }
 

@@ -4,9 +4,12 @@ import { faultTexts } from '../../model/fault.js';
 import type { Language } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
+import { programFailureText } from '../findings/own-program.js';
 import { stepHeading } from '../story/heading.js';
+import { visible } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
 import { numberedOperation } from './matrix.js';
+import { describeMistake, ownMistakesOf } from './mistakes.js';
 
 /** One step of a counterexample. */
 export interface StepSummary {
@@ -51,7 +54,7 @@ export function summarizeSteps(
     });
 }
 
-/** One sentence of evidence per violated invariant, and a note if no fault was needed. */
+/** One sentence of evidence per violated invariant, a note if no fault was needed, and an own program's mistakes. */
 export function violationTexts({ run, schedule, faults }: Counterexample, wording: Wording): string[] {
   const { exploration } = wording;
   const at = (step: number) => (step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step));
@@ -63,5 +66,10 @@ export function violationTexts({ run, schedule, faults }: Counterexample, wordin
       const omitted = others.length + furtherEvidence;
       return `✗ ${sentence}${at(first.step)}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
     });
-  return [...new Set(findings), ...(faults === 0 ? [exploration.noFault] : [])];
+  const failures = eventsOf(run.trace, 'program-failed').map(({ process, problem }) =>
+    visible(`✗ ${process}: ${programFailureText(problem, wording)}`),
+  );
+  const mistakes = ownMistakesOf(run).map(({ kind }) => describeMistake(kind, 'mistake', wording));
+  const notes = [...(faults === 0 ? [exploration.noFault] : []), ...mistakes];
+  return [...new Set(findings), ...failures, ...notes];
 }

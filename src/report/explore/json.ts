@@ -1,9 +1,13 @@
-import type { Exploration } from '../../explore/explore.js';
+import type { Exploration, StatelessFacts } from '../../explore/explore.js';
 import type { CallSite } from '../../explore/search/state-graph.js';
+import type { Mistake, MistakeKind } from '../../grade/mistakes.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
+import type { ProgramFailed } from '../../trace/program-event.js';
+import { eventsOf } from '../../trace/steps.js';
 import { stepText } from '../show/step-text.js';
 import { escapedJson } from '../text/escaped-json.js';
+import { ownMistakesOf } from './mistakes.js';
 import type { NamedExploration } from './text.js';
 
 interface CellDocument {
@@ -11,6 +15,7 @@ interface CellDocument {
   readonly fault: FaultKind;
   readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
   readonly violated: readonly string[];
+  readonly heldSoFar?: true;
 }
 
 /** The exploration result of one variant. Counts are integers and may exceed the exact range of a double. */
@@ -40,7 +45,12 @@ interface VariantDocument {
     readonly token: string;
     /** A YAML scenario that reproduces the violation. */
     readonly scenario: string;
+    /** These two are present with `--program`. */
+    readonly mistakes?: readonly Mistake[];
+    readonly programFailure?: ProgramFailed | null;
   } | null;
+  /** Present with `--program` or `--postgres`. */
+  readonly stateless?: StatelessFacts & { readonly warnings: readonly MistakeKind[] };
 }
 
 /** The JSON output of `explore`. As in a trace, `version` increases if an existing key changes or is removed. */
@@ -76,7 +86,7 @@ export function renderExplorationJson([first, second]: readonly [ExplorationWith
   return `${stringifyWithBigints(document)}\n`;
 }
 
-function variantDocument({ exploration, token }: ExplorationWithToken): VariantDocument {
+function variantDocument({ exploration, token, warnings = [] }: ExplorationWithToken): VariantDocument {
   const { base, complete, schedules, states, played, queries, ends, cells, counterexample } = exploration;
   return {
     variant: base.variant,
@@ -94,7 +104,17 @@ function variantDocument({ exploration, token }: ExplorationWithToken): VariantD
       steps: stepTexts(counterexample),
       token: token ?? '',
       scenario: counterexample.text,
+      ...ownProgramKeys(counterexample),
     },
+    ...(exploration.stateless && { stateless: { ...exploration.stateless, warnings } }),
+  };
+}
+
+function ownProgramKeys({ scenario, run }: NonNullable<Exploration['counterexample']>) {
+  if (!scenario.processes.some(({ ownProgram }) => ownProgram)) return {};
+  return {
+    mistakes: ownMistakesOf(run),
+    programFailure: eventsOf(run.trace, 'program-failed')[0] ?? null,
   };
 }
 

@@ -1,9 +1,11 @@
 import type { Language } from '../../model/text.js';
+import { logLines } from '../findings/own-program.js';
 import { visible } from '../text/visible.js';
 import { wordings } from '../wording/wordings.js';
 import { summarizeSteps, violationTexts } from './counterexample.js';
 import { matrixOf } from './matrix.js';
-import { coverageTexts, formatCount, headingOf, verdictText } from './summary.js';
+import { describeMistake } from './mistakes.js';
+import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
 
 /** The exploration report as Markdown, for a page or a pull request comment. */
@@ -12,13 +14,17 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
   const texts = wording.exploration;
   const { heading, rows, invariants, notes } = matrixOf(explorations, wording);
   const parts = [
-    ...explorations.flatMap(({ name, exploration }) => [
+    ...explorations.flatMap(({ name, exploration, warnings = [] }) => [
       `## ${escapeMarkdown(headingOf(exploration, name, lang))}`,
       escapeMarkdown(verdictText(exploration, wording)),
+      ...warnings.map((kind) => escapeMarkdown(describeMistake(kind, 'warning', wording))),
     ]),
-    ...explorations.flatMap(({ name, exploration: { counterexample, callSites, ends }, replay }) => {
+    ...explorations.flatMap(({ name, exploration, replay }) => {
+      const { counterexample, callSites, ends } = exploration;
       if (!counterexample)
-        return ends.some(({ violated }) => violated.length > 0) ? [escapeMarkdown(`${name}: ${texts.notFound}`)] : [];
+        return ends.some(({ violated }) => violated.length > 0)
+          ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)]
+          : [];
       const { faults, schedule } = counterexample;
       const steps = summarizeSteps(counterexample, callSites, wording, lang).map((step, index) => {
         const details = [step.operations, ...step.faults].filter((each) => each !== '').join(' — ');
@@ -28,6 +34,9 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
         `### ${escapeMarkdown(`${name}: ${texts.shortest(faults, schedule.steps.length)}`)}`,
         steps.join('\n'),
         ...[texts.drained, ...violationTexts(counterexample, wording)].map(escapeMarkdown),
+        logLines(counterexample.run, wording)
+          .map((line) => `    ${visible(line)}`)
+          .join('\n'),
         ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
       ];
     }),

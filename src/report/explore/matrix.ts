@@ -26,6 +26,7 @@ export function matrixOf(
   const invariants = [...new Set(all.flatMap(({ violated }) => violated))];
   const text = (cell: Cell | undefined) => {
     if (!cell) return '-';
+    if (cell.heldSoFar) return wording.stateless.heldSoFar;
     const numbers = cell.violated.map((name) => invariants.indexOf(name) + 1).toSorted((one, other) => one - other);
     return cell.verdict === 'violated' ? `✗ ${numbers.join(',')}` : wording.cell[cell.verdict];
   };
@@ -61,8 +62,9 @@ export function matrixOf(
     notes: [
       ...(repeated ? [wording.repeated(repeated.operation)] : []),
       ...new Set(lines),
+      ...(all.some(({ heldSoFar }) => heldSoFar) ? [wording.stateless.heldSoFarNote] : []),
       ...(['masked', 'unknown'] as const).flatMap((word) =>
-        all.some(({ verdict }) => verdict === word) ? [wording.cellNotes[word]] : [],
+        all.some(({ verdict, heldSoFar }) => verdict === word && !heldSoFar) ? [wording.cellNotes[word]] : [],
       ),
     ],
   };

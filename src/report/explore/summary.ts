@@ -1,7 +1,10 @@
 import { limits } from '../../base/limits.js';
+import { variantOf } from '../../engine/participants/variant.js';
 import type { Exploration } from '../../explore/explore.js';
+import { programFailed } from '../../explore/stateless/stateless-search.js';
 import type { Language } from '../../model/text.js';
 import { stepText } from '../show/step-text.js';
+import { visible } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
 
 /** Whether the result is as expected: correct variants keep the invariants, and wrong ones violate some. */
@@ -11,6 +14,7 @@ export function verdictOf(exploration: Exploration): ExplorationVerdict {
   const { ends, expected } = exploration;
   if (ends.length === 0) return 'inconclusive';
   const breaks = violatedInvariants(exploration).length > 0;
+  if (!breaks && exploration.stateless?.divergence) return 'inconclusive';
   return expected === null || breaks === (expected === 'breaks') ? 'as-expected' : 'not-as-expected';
 }
 
@@ -26,6 +30,8 @@ export function verdictText(exploration: Exploration, { exploration: wording }: 
   if (ends.length === 0) return wording.nothingExplored;
   const violated = violatedInvariants(exploration).join(', ');
   const { outcome } = wording;
+  const aboutProgram = ownProgramTexts(exploration, wording);
+  if (aboutProgram.length > 0) return aboutProgram.join(' ');
   if (violated !== '') {
     const result =
       expected === null ? outcome.actorsBreak : expected === 'holds' ? outcome.breaks : outcome.breaksAsExpected;
@@ -40,6 +46,30 @@ export function verdictText(exploration: Exploration, { exploration: wording }: 
   if (!complete) return `${expected === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar} ${outcome.incomplete}`;
   if (expected === 'breaks') return outcome.holdsThoughWrong;
   return expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds;
+}
+
+/** The result if an own program breaks or does not repeat itself; otherwise empty. */
+function ownProgramTexts(exploration: Exploration, { stateless: texts, outcome }: Wording['exploration']): string[] {
+  const { processes } = exploration.scenario;
+  const divergence = exploration.stateless?.divergence;
+  if (!divergence && !processes.some(({ ownProgram }) => ownProgram)) return [];
+  const all = violatedInvariants(exploration);
+  const violated = all.filter((name) => name !== programFailed).join(', ');
+  const wrong = processes.filter((spec) => !spec.ownProgram && !variantOf(spec, undefined).variant.correct);
+  const breaks = wrong.length > 0 ? texts.breaksBesideBug(wrong.map(({ name }) => name).join(', ')) : texts.breaks;
+  const result =
+    violated === ''
+      ? []
+      : [exploration.stateless?.builtInBreaksToo ? texts.builtInBreaksToo : breaks, outcome.violated(violated)];
+  if (all.includes(programFailed)) result.push(texts.programFailed);
+  if (!divergence) return result;
+  const { process, after, first, second } = divergence;
+  return [...result, texts.notDeterministic, visible(texts.parted(process, after.join(', '), first, second))];
+}
+
+/** Why a violation has no counterexample. */
+export function notFoundText({ stateless }: Exploration, { exploration: wording }: Wording): string {
+  return stateless ? wording.stateless.notRepeated : wording.notFound;
 }
 
 /** Adds thousands separators, regardless of the machine's locale. */
@@ -62,6 +92,25 @@ function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: W
   });
 }
 
+/** What a stateless search played and left out. Null for the cached search. */
+function statelessTexts(exploration: Exploration, wording: Wording, language: Language): string[] | null {
+  const { stateless, complete, schedules, scenario } = exploration;
+  if (!stateless) return null;
+  const { queued, diverged, varyingStatements } = stateless;
+  const texts = wording.exploration.stateless;
+  const format = (count: bigint | number) => formatCount(count, language);
+  const { withoutFaults = 0, withFaults = 0 } = queued ?? {};
+  const consumers = scenario.processes.filter(({ consumer }) => consumer);
+  return [
+    texts[complete ? 'complete' : 'incomplete'](format(schedules)),
+    ...(queued && scenario.processes.length + scenario.actors.length > 1 ? [texts.reduced] : []),
+    ...(withoutFaults + withFaults > 0 ? [texts.leftOut(format(withoutFaults), format(withFaults))] : []),
+    ...(diverged > 0 ? [texts.abandoned(format(diverged))] : []),
+    ...varyingStatements.map((statement) => texts.varying(visible(statement))),
+    ...(complete && consumers.length === 1 && consumers[0]?.ownProgram ? [texts.oneProcess] : []),
+  ];
+}
+
 /** Describes the bound of the search and how much of it was covered. */
 export function coverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
   const { bound, complete, hitStateLimit, schedules, states, played, queries, refused, omittedSteps, fired, scenario } =
@@ -76,7 +125,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   return [
     hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults,
     ...(bound.maxFaults > 0 ? recoveryTexts(exploration, wording) : []),
-    complete ? texts.complete(...counts) : texts.incomplete(...counts),
+    ...(statelessTexts(exploration, wording, language) ?? [texts[complete ? 'complete' : 'incomplete'](...counts)]),
     ...(hitStateLimit ? [texts.stateLimitReached(formatCount(limits.explore.states, language))] : []),
     ...(complete && hasFaults && unfired.length > 0 ? [texts.inapplicableFaults(unfired.join(', '))] : []),
     ...(refused.size > 0

@@ -1,14 +1,18 @@
 import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
 import type { Exploration } from '../../explore/explore.js';
+import type { MistakeKind } from '../../grade/mistakes.js';
 import type { Language } from '../../model/text.js';
+import { logLines } from '../findings/own-program.js';
 import { hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
 import { fits, type GridRow, grid } from '../text/table.js';
+import { visible } from '../text/visible.js';
 import { type Wording, wordings } from '../wording/wordings.js';
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { fitMatrix, type Matrix, matrixOf } from './matrix.js';
-import { coverageTexts, formatCount, headingOf, verdictOf, verdictText } from './summary.js';
+import { describeMistake } from './mistakes.js';
+import { coverageTexts, formatCount, headingOf, notFoundText, verdictOf, verdictText } from './summary.js';
 
 /** An exploration, named after its variant or else its scenario. */
 export interface NamedExploration {
@@ -16,6 +20,8 @@ export interface NamedExploration {
   readonly exploration: Exploration;
   /** The command that replays the counterexample, if there is one. */
   readonly replay: string | null;
+  /** The mistakes of an own program that has violated nothing. */
+  readonly warnings?: readonly MistakeKind[];
 }
 
 export interface ExplorationTextOptions {
@@ -48,11 +54,15 @@ export function renderExploration(
   return `${lines.join('\n')}\n`;
 }
 
-function resultLines({ name, exploration }: NamedExploration, { wording, paint, columns, lang }: Context): string[] {
+function resultLines(
+  { name, exploration, warnings = [] }: NamedExploration,
+  { wording, paint, columns, lang }: Context,
+): string[] {
   const colour = { 'as-expected': paint.good, 'not-as-expected': paint.bad, inconclusive: paint.warning };
   return [
     ...paragraph(headingOf(exploration, name, lang), 0, columns).map(paint.heading),
     ...paragraph(verdictText(exploration, wording), 0, columns).map(colour[verdictOf(exploration)]),
+    ...warnings.flatMap((kind) => paragraph(describeMistake(kind, 'warning', wording), 0, columns).map(paint.warning)),
   ];
 }
 
@@ -127,7 +137,7 @@ function counterexampleLines(
   const { counterexample, ends } = exploration;
   if (!counterexample) {
     const hasViolation = ends.some(({ violated }) => violated.length > 0);
-    return hasViolation ? ['', ...paragraph(wording.exploration.notFound, 0, columns).map(paint.warning)] : [];
+    return hasViolation ? ['', ...paragraph(notFoundText(exploration, wording), 0, columns).map(paint.warning)] : [];
   }
   const steps = stepLines(summarizeSteps(counterexample, exploration.callSites, wording, context.lang), context);
   const { shortest } = wording.exploration;
@@ -138,6 +148,7 @@ function counterexampleLines(
     ...steps,
     ...paragraph(wording.exploration.drained, 3, columns),
     ...violationTexts(counterexample, wording).flatMap((text) => hanging(text, 3, columns).map(paint.bad)),
+    ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${visible(line)}`)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];
 }

@@ -4,8 +4,10 @@ import { words } from '../../../app/words.js';
 import { parseDuration } from '../../../base/time.js';
 import { FAULT_KINDS, type FaultKind } from '../../../model/fault.js';
 import { parseInteger } from '../../flag-parsers.js';
+import type { ProgramFlags } from '../../own-program/program-options.js';
 
-export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'> {
+export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, ProgramFlags {
+  readonly postgres?: string;
   readonly variant?: string;
   readonly against?: string;
   readonly branch?: string;
@@ -13,7 +15,7 @@ export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'> {
   readonly maxFaults?: number;
   readonly crashes?: number;
   readonly processes: number;
-  readonly budget: Budget;
+  readonly budget?: Budget;
   readonly sample?: number;
   readonly seed: number;
   readonly save?: string;
@@ -37,6 +39,9 @@ export const defaultFaults: readonly FaultKind[] = [
 ];
 
 export const defaultBudget = { schedules: 10_000 } as const;
+
+/** With `--program` or `--postgres`, a schedule may take milliseconds or seconds. */
+export const defaultStatelessBudget = { milliseconds: 60_000 } as const;
 
 /** The maximum or the range of each numeric flag. */
 export const exploreBounds = {

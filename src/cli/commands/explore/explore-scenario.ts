@@ -1,26 +1,32 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { baseToExplore } from '../../../app/explore.js';
-import type { ScenarioFile } from '../../../app/scenario-files.js';
 import { words } from '../../../app/words.js';
 import { yieldIfDue } from '../../../base/event-loop.js';
 import { createSeededChooser } from '../../../choices/seeded.js';
+import type { Counterexample } from '../../../explore/counterexample/counterexample.js';
 import { type Exploration, explore, type Progress } from '../../../explore/explore.js';
+import type { FreeRun } from '../../../explore/free-run/free-run.js';
 import { encodeReplayToken } from '../../../explore/replay.js';
-import type { Language } from '../../../model/text.js';
+import { exploreStateless } from '../../../explore/stateless/explore-stateless.js';
+import type { OwnPrograms } from '../../../explore/stateless/program-setup.js';
+import type { MistakeKind } from '../../../grade/mistakes.js';
 import { nodeHost } from '../../../platform/node/host.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../report/explore/markdown.js';
-import { type ExplorationVerdict, formatCount, verdictOf } from '../../../report/explore/summary.js';
+import { ownMistakesOf } from '../../../report/explore/mistakes.js';
+import { type ExplorationVerdict, verdictOf } from '../../../report/explore/summary.js';
 import { renderExploration } from '../../../report/explore/text.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
-import { advisedCommand } from '../../advised-command.js';
+import { ownProgramsOf } from '../../../scenario/own-programs.js';
+import { advisedCommand, pathWord } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
+import { applyProgramFlags } from '../../own-program/program-flag.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
@@ -28,7 +34,8 @@ import { displayOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
-import type { ExploreFlags } from './explore-flags.js';
+import { defaultBudget, defaultStatelessBudget, type ExploreFlags } from './explore-flags.js';
+import { createProgressLine } from './progress-line.js';
 
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
@@ -40,27 +47,29 @@ export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): P
   if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
     throw new UsageError(words().sameFile('--out', '--save'));
   }
+  const programs = ownProgramsOf(applyProgramFlags(loaded, flags).scenario);
   const inputs = inputPathsOf(loaded);
-  return withReportOutput(command, inputs, (output) => exploreAndReport(command, base, inputs, output));
+  return withReportOutput(command, inputs, (output) => exploreAndReport(command, base, programs, inputs, output));
 }
 
 async function exploreAndReport(
   command: ScenarioCommand<ExploreFlags>,
   base: BaseScenario,
+  programs: OwnPrograms,
   inputs: readonly string[],
   output: Output,
 ): Promise<number> {
-  const { file, flags, lang } = command;
+  const { flags, lang } = command;
   const saveOutput = flags.save === undefined ? null : fileOutput(flags.save, inputs);
   const signal = interruptSignal();
   try {
     const engine = await unlessAborted(command.engine, signal);
     if (!engine) return signal.reason as number;
     const { server } = engine;
-    const first = await exploreVariant(base, server, flags, file, lang, signal);
+    const first = await exploreVariant(command, base, programs, server);
     const variant = flags.against;
     const second =
-      variant === undefined ? null : await exploreVariant({ ...base, variant }, server, flags, file, lang, signal);
+      variant === undefined ? null : await exploreVariant(command, { ...base, variant }, new Map(), server);
     const all = [first, ...(second ? [second] : [])];
     const display = displayOf(process.stdout, process.env, flags.out !== undefined);
     if (flags.format === 'json') output.write(renderExplorationJson(second ? [first, second] : [first]));
@@ -73,7 +82,7 @@ async function exploreAndReport(
       );
     await output.finish();
     const failing = all.find(({ exploration }) => exploration.counterexample) ?? first;
-    if (saveOutput) await saveCounterexample(failing.exploration, saveOutput, flags.save ?? '', lang);
+    if (saveOutput) await saveCounterexample(failing.exploration, saveOutput, command);
     return signal.aborted
       ? (signal.reason as number)
       : exitCodeOf(all.map(({ exploration }) => verdictOf(exploration)));
@@ -83,25 +92,28 @@ async function exploreAndReport(
 }
 
 async function exploreVariant(
+  { file, flags, lang }: ScenarioCommand<ExploreFlags>,
   base: BaseScenario,
+  programs: OwnPrograms,
   server: DatabaseServer,
-  flags: ExploreFlags,
-  file: ScenarioFile,
-  lang: Language,
-  signal: AbortSignal,
 ): Promise<ExplorationWithToken> {
-  const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0), budget, sample, seed } = flags;
-  const maxSchedules = sample ?? ('schedules' in budget ? budget.schedules : null);
-  const progress = createProgressLine(lang, maxSchedules);
+  const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0), sample, seed } = flags;
+  const signal = interruptSignal();
+  const isStateless = programs.size > 0 || flags.postgres !== undefined;
+  const budget =
+    sample === undefined
+      ? (flags.budget ?? (isStateless ? defaultStatelessBudget : defaultBudget))
+      : { schedules: sample };
+  const progress = createProgressLine(lang, budget);
   onInterrupt(() => progress.end());
   const startedAt = nodeHost.milliseconds();
   const shouldStop = async (current: Progress) => {
     progress.show(current, nodeHost.milliseconds() - startedAt);
     await yieldIfDue();
     if (signal.aborted) return true;
-    return maxSchedules === null
-      ? 'milliseconds' in budget && nodeHost.milliseconds() - startedAt >= budget.milliseconds
-      : current.played >= maxSchedules;
+    return 'schedules' in budget
+      ? current.played >= budget.schedules
+      : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
   };
   const bound = {
     faults,
@@ -109,46 +121,37 @@ async function exploreVariant(
     crashes: Math.min(crashes ?? maxFaults, maxFaults),
   };
   const chooser = sample === undefined ? undefined : createSeededChooser(seed);
-  const exploration = await explore(base, server, { bound, shouldStop, chooser, signal }).finally(() => progress.end());
+  const mistakes = new Set<MistakeKind>();
+  const onEnd = ({ world: { recorder } }: FreeRun) => {
+    for (const { kind } of ownMistakesOf({ trace: recorder.events, world: recorder.monitor.world })) mistakes.add(kind);
+  };
+  const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten: progress.showShortening };
+  const search = isStateless ? exploreStateless : explore;
+  const exploration = await search(base, server, options).finally(() => progress.end());
   const { counterexample } = exploration;
-  const token = counterexample && encodeReplayToken(base, counterexample);
-  const replay = token && advisedCommand(`run ${shellWord(file.target)} --replay ${token}`, {});
+  const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
+  const replay = token && runCommand(`${shellWord(file.target)} --replay ${token}`, counterexample, flags);
+  const commands = [...new Set([...programs.values()].map(({ command }) => visible(command)))].join(', ');
   const declaredVariants = [...new Set(base.scenario.processes.map(({ variant }) => variant))].join(', ');
-  return { name: base.variant ?? (declaredVariants || base.scenario.id), exploration, token, replay };
+  const name = commands || (base.variant ?? (declaredVariants || base.scenario.id));
+  const holds = exploration.ends.every(({ violated }) => violated.length === 0);
+  return { name, exploration, token, replay, warnings: holds ? [...mistakes] : [] };
 }
 
-/** The minimum interval between updates of the progress line. */
-const progressMilliseconds = 200;
-
-/** `maxSchedules` is null if the budget is a duration. */
-function createProgressLine(lang: Language, maxSchedules: number | null) {
-  const { stderr } = process;
-  let shownAt = Number.NEGATIVE_INFINITY;
-  return {
-    show: ({ played, states, foundViolation }: Progress, milliseconds: number) => {
-      if (!stderr.isTTY || milliseconds - shownAt < progressMilliseconds) return;
-      shownAt = milliseconds;
-      const rate = Math.round((states / Math.max(1, milliseconds)) * 1000);
-      const playedText = formatCount(played, lang);
-      const text = wordings[lang].exploration.progress(
-        maxSchedules === null ? playedText : `${playedText}/${formatCount(maxSchedules, lang)}`,
-        formatCount(states, lang),
-        formatCount(rate, lang),
-        foundViolation,
-      );
-      stderr.write(`\r${text.slice(0, (stderr.columns || 80) - 1)}\u001b[K`);
-    },
-    end: () => {
-      if (shownAt >= 0) stderr.write('\r\u001b[K');
-    },
-  };
+/** A counterexample may have more or fewer processes than the user named, so named programs are listed anew. */
+function runCommand(args: string, { scenario }: Counterexample, flags: ExploreFlags): string {
+  const { postgres, programTimeout, program = [] } = flags;
+  const programs = [...ownProgramsOf(scenario)];
+  if (programs.length === 0) return advisedCommand(`run ${args}`, { postgres });
+  const isUnnamed = program.length === 1 && programs.every(([, { command }]) => command === program[0]);
+  const named = programs.map(([name, { command }]) => `${name}=${command}`);
+  return advisedCommand(`run ${args}`, { postgres, programTimeout, program: isUnnamed ? program : named });
 }
 
 async function saveCounterexample(
   { counterexample }: Exploration,
   output: Output,
-  name: string,
-  lang: Language,
+  { flags, lang }: ScenarioCommand<ExploreFlags>,
 ): Promise<void> {
   if (!counterexample) {
     writeStderr(`inbox-sim: ${words().nothingToSave}\n`);
@@ -156,7 +159,13 @@ async function saveCounterexample(
   }
   output.write(counterexample.text);
   await output.finish();
-  writeStderr(`${wordings[lang].exploration.saved(visible(name))}\n`);
+  const { saved, stateless } = wordings[lang].exploration;
+  const name = flags.save ?? '';
+  const text =
+    ownProgramsOf(counterexample.scenario).size > 0
+      ? stateless.saved(visible(name), runCommand(pathWord(name), counterexample, flags))
+      : saved(visible(name));
+  writeStderr(`${text}\n`);
 }
 
 function exitCodeOf(verdicts: readonly ExplorationVerdict[]): number {

@@ -105,7 +105,7 @@ function resolveBranch({ branches }: Scenario, requested: string, lang: Language
 async function loadReplay(original: LoadedScenario, token: string, flags: RunFlags): Promise<LoadedScenario> {
   const { file, scenario, lang } = original;
   const { applyReplayToken } = await import('../../../explore/replay.js');
-  const applied = applyReplayToken(file.text, scenario, token);
+  const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
   if ('problem' in applied) throw new UsageError(words().replay[applied.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
   return { ...(await loadAndWarn(replay, lang, flags)), file };

@@ -11,8 +11,11 @@ import { usage } from './usage.js';
 /** The file system error codes that have a translation. */
 type FileErrorCode = 'ENOENT' | 'EACCES' | 'EPERM' | 'EROFS' | 'ENOSPC' | 'EISDIR' | 'ENOTDIR' | 'ENAMETOOLONG';
 
-const replay: Readonly<Record<'no-token' | 'other-version' | 'other-scenario', (scenario: string) => string>> = {
+const replay: Readonly<
+  Record<'no-token' | 'other-version' | 'other-scenario' | 'needs-program', (scenario: string) => string>
+> = {
   'no-token': () => 'invalid replay token; copy the whole token from "inbox-sim explore", including the leading number',
+  'needs-program': () => 'this schedule was found with your own program; add --program with its command',
   'other-version': () =>
     'this token was made by another version of inbox-sim; run "inbox-sim explore" again to get a new one',
   'other-scenario': (scenario) =>

@@ -1,5 +1,6 @@
 import type { EngineRefusal } from '../../../postgres/ports.js';
 import { pluralize } from './pluralize.js';
+import { statelessSearch } from './stateless-search.js';
 
 /** Texts of `explore`. Callers format the numbers that they pass as strings. */
 export const exploration = {
@@ -33,6 +34,7 @@ export const exploration = {
     ignoredConflict: (line: number) =>
       `The step after line ${line} runs for a duplicate too; to skip it, use RETURNING with "as" and "each".`,
   },
+  stateless: statelessSearch,
   nothingExplored: 'Nothing was explored.',
 
   statistics: 'Statistics',

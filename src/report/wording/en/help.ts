@@ -72,7 +72,7 @@ export const help = {
     maxFaults: 'maximum number of faults in one schedule (default: 1)',
     crashes: 'maximum number of crashes among these faults',
     processes: 'minimum number of processes that do the same work',
-    budget: 'stop after this many schedules or this much time',
+    budget: 'stop after this many schedules or this much time (default: 10000; 1m with --program or --postgres)',
     sample: 'try this many random schedules instead of all',
     seed: 'seed for the random schedules',
     save: 'save the shortest failing schedule as a scenario',
@@ -128,9 +128,9 @@ export const help = {
     },
     explore: {
       ...commonExitCodes,
-      0: 'a correct variant survived, or a wrong variant broke',
-      1: 'a correct variant broke, or a wrong variant survived',
-      3: 'nothing was explored',
+      0: 'your program or a correct variant survived, or a wrong variant broke',
+      1: 'your program or a correct variant broke, or a wrong variant survived',
+      3: 'nothing was explored, or your program is not deterministic',
     },
     check: {
       ...commonExitCodes,

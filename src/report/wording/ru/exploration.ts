@@ -1,5 +1,6 @@
 import type * as en from '../en/exploration.js';
 import { pluralize } from './pluralize.js';
+import { statelessSearch } from './stateless-search.js';
 
 const formatFaults = (count: number) => pluralize(count, 'сбой', 'сбоя', 'сбоев');
 
@@ -30,6 +31,7 @@ export const exploration = {
     ignoredConflict: (line) =>
       `Шаг после строки ${line} выполняется и для дубля; чтобы его пропустить, нужен RETURNING с "as" и "each".`,
   },
+  stateless: statelessSearch,
   nothingExplored: 'Ничего не проверено.',
 
   statistics: 'Статистика',

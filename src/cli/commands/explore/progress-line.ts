@@ -1,0 +1,38 @@
+import type { Progress } from '../../../explore/explore.js';
+import type { Language } from '../../../model/text.js';
+import { formatCount } from '../../../report/explore/summary.js';
+import { wordings } from '../../../report/wording/wordings.js';
+import type { Budget } from './explore-flags.js';
+
+/** The minimum interval between updates of the progress line. */
+const progressMilliseconds = 200;
+
+export function createProgressLine(lang: Language, budget: Budget) {
+  const { stderr } = process;
+  let shownAt = Number.NEGATIVE_INFINITY;
+  const replace = (text: string) => {
+    if (shownAt >= 0) stderr.write(`\r${text.slice(0, (stderr.columns || 80) - 1)}\u001b[K`);
+  };
+  return {
+    show: (progress: Progress, milliseconds: number) => {
+      if (!stderr.isTTY || milliseconds - shownAt < progressMilliseconds) return;
+      shownAt = milliseconds;
+      replace(progressText(progress, milliseconds, budget, lang));
+    },
+    showShortening: () => replace(wordings[lang].exploration.stateless.shortening),
+    end: () => replace(''),
+  };
+}
+
+function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
+  const { states, foundViolation, queued } = progress;
+  const texts = wordings[lang].exploration;
+  const format = (count: number) => formatCount(Math.round(count), lang);
+  const played = format(progress.played) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');
+  if (queued === undefined) {
+    return texts.progress(played, format(states), format((states / Math.max(1, milliseconds)) * 1000), foundViolation);
+  }
+  const text = texts.stateless.progress(played, queued === null ? null : format(queued), foundViolation);
+  if ('schedules' in budget) return text;
+  return `${texts.stateless.seconds(Math.floor(milliseconds / 1000), Math.ceil(budget.milliseconds / 1000))}, ${text}`;
+}

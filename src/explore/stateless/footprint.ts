@@ -1,0 +1,123 @@
+// What a move reads and writes. Two moves are independent if neither writes what the other uses: both orders then give
+// the same state and the same verdicts. A move that this file does not understand depends on every other move.
+
+import { isSqlOperation } from '../../model/names.js';
+import type { TraceEvent } from '../../trace/event.js';
+import type { FreeRun } from '../free-run/free-run.js';
+import type { Move } from '../free-run/move.js';
+import type { LocalState } from '../free-run/run-state.js';
+
+interface Resources {
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  /** If another participant writes one of these, that write is what makes the move possible. */
+  readonly needs?: readonly string[];
+}
+
+export type Footprint = Resources | 'everything';
+
+export function areDependent(one: Footprint, other: Footprint): boolean {
+  if (one === 'everything' || other === 'everything') return true;
+  return overwrites(one, other) || overwrites(other, one);
+}
+
+/** Whether `later` cannot go first, because `earlier` ends its lock wait or appends the only record that it can fetch. */
+export function enables(earlier: Footprint, later: Footprint): boolean {
+  if (earlier === 'everything' || later === 'everything') return false;
+  return earlier.writes.some((name) => later.needs?.includes(name));
+}
+
+function overwrites({ writes }: Resources, other: Resources): boolean {
+  return writes.some((name) => other.writes.includes(name) || other.reads.includes(name));
+}
+
+const reading = (...reads: string[]): Resources => ({ reads, writes: [] });
+const writing = (...writes: string[]): Resources => ({ reads: [], writes });
+
+/** Calls `take`, which must play `move`, and returns the move's footprint. */
+export async function measureFootprint(run: FreeRun, move: Move, take: () => Promise<void>): Promise<Footprint> {
+  const { world } = run;
+  const { idCount, recorder } = world;
+  const from = recorder.events.length;
+  const before = run.participants.map(({ name }) => [name, run.localStateOf(name)] as const);
+  const planned = footprintBefore(run, move);
+  const needs = needsOf(run, move);
+  await take();
+  const footprint = union([planned, ...recorder.events.slice(from).map((event) => footprintOf(event, run))]);
+  if (footprint === 'everything' || world.idCount !== idCount || world.inFlight.size > 0) return 'everything';
+  const isUnexplained = ([name, old]: readonly [string, LocalState]) => {
+    const { next, changedBy } = run.localStateOf(name);
+    // Almost any move wakes an idle participant, so the moment at which it becomes idle matters.
+    if (footprint.writes.includes(`participant ${name}`)) return changedBy === 'wake-up';
+    return changedBy === 'anything' || next !== old.next;
+  };
+  return before.some(isUnexplained) ? 'everything' : { ...footprint, needs };
+}
+
+function needsOf(run: FreeRun, { actor }: Move): string[] {
+  const { fetchPositions } = run.localStateOf(actor);
+  const [only, other] = fetchPositions?.filter(({ log, offset }) => offset !== run.shared.endOffsets[log]) ?? [];
+  return [`participant ${actor}`, ...(only && !other ? [`record ${only.log} ${only.offset}`] : [])];
+}
+
+function union(parts: readonly Footprint[]): Footprint {
+  if (!parts.every((part) => part !== 'everything')) return 'everything';
+  return { reads: parts.flatMap(({ reads }) => reads), writes: parts.flatMap(({ writes }) => writes) };
+}
+
+/** The part of a footprint that the trace does not show. */
+function footprintBefore(run: FreeRun, { actor, action }: Move): Footprint {
+  const { world } = run;
+  if (world.inFlight.size > 0) return 'everything';
+  const { databases, group, consumer } = world.participant(actor);
+  const itself = writing(`participant ${actor}`);
+  if (!world.processes.has(actor)) return group || databases.size > 0 ? 'everything' : union([itself, writing('log')]);
+  const positions = run.localStateOf(actor).fetchPositions ?? [];
+  if (positions.some(({ offset }) => offset === null)) return 'everything';
+  const starts =
+    action === 'restart' || positions.some(({ partition }) => consumer?.client.position(partition) === null);
+  const start = group?.reset === 'earliest' ? reading('offsets') : reading('offsets', 'log');
+  // A fetch looks only at the next record of each partition.
+  const records = positions.map(({ log, offset }) => reading(`record ${log} ${offset}`));
+  return union([itself, ...records, ...(starts ? [start] : [])]);
+}
+
+function footprintOf(event: TraceEvent, { world }: FreeRun): Footprint {
+  // A database is one resource: triggers, foreign keys and functions hide which rows and locks a statement uses.
+  const databasesOf = (name: string) =>
+    [...world.participant(name).databases.values()].map((database) => `database ${database.name}`);
+  const { invariants, dataInvariants } = world.options.branch;
+  // These invariants compare the order of commits and outcomes with the order of records.
+  const ordered = invariants.includes('key-order') || dataInvariants.length > 0 ? ['log'] : [];
+  switch (event.kind) {
+    case 'operation': {
+      const { name, actor, client } = event;
+      const sender = `participant ${actor}`;
+      // BEGIN takes neither a snapshot nor a lock.
+      if (name === 'fetch' || name === 'commit-offset' || (name === 'begin' && client === 'ok')) return writing(sender);
+      if (name === 'produce') return writing(sender, 'log');
+      return isSqlOperation(name) ? writing(sender, ...databasesOf(actor)) : 'everything';
+    }
+    case 'rows-committed':
+      return writing(`database ${event.database}`, ...ordered);
+    case 'concluded':
+      return { reads: databasesOf(event.process), writes: ['outcomes', ...ordered] };
+    case 'offset-committed': {
+      // A wrong variant may commit past a record that only another process has resolved.
+      const isCorrect = world.processes.get(event.process ?? '')?.program.variant.correct;
+      return { reads: isCorrect ? [] : ['outcomes'], writes: ['offsets'] };
+    }
+    case 'record-appended':
+      return writing('log', `record ${event.record.topic}-${event.record.partition} ${event.record.offset}`);
+    case 'record-queued':
+      return writing('log');
+    case 'process':
+      return writing(`participant ${event.name}`, ...(event.state === 'started' ? [] : databasesOf(event.name)));
+    case 'position-moved':
+      return writing(`participant ${event.process}`);
+    case 'program-log':
+      return reading();
+    default:
+      return 'everything';
+  }
+}

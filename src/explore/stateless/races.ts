@@ -1,0 +1,40 @@
+import type { Move } from '../free-run/move.js';
+import { areDependent, enables, type Footprint } from './footprint.js';
+
+export interface MeasuredMove {
+  readonly move: Move;
+  readonly footprint: Footprint;
+}
+
+/** Two dependent moves of different participants, whose order no move between them enforces. */
+export interface Race {
+  /** The index of the earlier move. */
+  readonly at: number;
+  /** The moves to play instead of the earlier one, so that the later one overtakes it. */
+  readonly reversal: readonly Move[];
+  /** The moves of `reversal` that depend on no earlier move in it. Any of them can go first. */
+  readonly starts: readonly Move[];
+}
+
+/** The races of a schedule whose later move has at least the index `from`. */
+export function racesOf(schedule: readonly MeasuredMove[], from: number): Race[] {
+  const races: Race[] = [];
+  const seen: (MeasuredMove & { readonly index: number; readonly causes: ReadonlySet<number> })[] = [];
+  for (const [index, { move, footprint }] of schedule.entries()) {
+    const causes = new Set<number>();
+    const rivals: number[] = [];
+    for (const earlier of seen.toReversed()) {
+      if (causes.has(earlier.index) || !areDependent(earlier.footprint, footprint)) continue;
+      if (earlier.move.actor !== move.actor && !enables(earlier.footprint, footprint)) rivals.push(earlier.index);
+      for (const cause of [earlier.index, ...earlier.causes]) causes.add(cause);
+    }
+    const later = { move, footprint, index, causes };
+    for (const at of index < from ? [] : rivals) {
+      const moved = [...seen.slice(at + 1).filter((each) => !each.causes.has(at)), later];
+      const starts = moved.filter((each) => !moved.some((other) => each.causes.has(other.index)));
+      races.push({ at, reversal: moved.map((each) => each.move), starts: starts.map((each) => each.move) });
+    }
+    seen.push(later);
+  }
+  return races;
+}

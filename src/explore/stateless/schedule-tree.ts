@@ -1,0 +1,163 @@
+// Chooses the schedules to play, by dynamic partial-order reduction with source sets and sleep sets. A race in a played
+// schedule queues the opposite order. A move "sleeps" while playing it would only repeat an order that is covered.
+
+import { type Move, moveText } from '../free-run/move.js';
+import type { Edge, State } from '../search/state-graph.js';
+import type { Observation } from './divergence.js';
+import { areDependent, type Footprint } from './footprint.js';
+import { type MeasuredMove, racesOf } from './races.js';
+
+/** The point after a sequence of moves. Unlike the states of the cached search, nodes are never merged. */
+export interface TreeNode extends State {
+  readonly parent: TreeEdge | null;
+  /** The moves that are played or queued. */
+  edges: TreeEdge[];
+  /** Every possible move. */
+  moves: readonly Move[];
+  /** Null until a schedule reaches the node. */
+  observed: readonly Observation[] | null;
+  asleep: readonly MeasuredMove[];
+}
+
+export interface TreeEdge extends Edge {
+  readonly from: TreeNode;
+  to: TreeNode;
+  /** Null until the move is played. */
+  footprint: Footprint | null;
+}
+
+/** A schedule to play: the path to `node`, then `guide` as far as possible, then any moves without faults. */
+export interface Plan {
+  readonly node: TreeNode;
+  readonly guide: readonly Move[];
+  /** How far the schedule is from the first one. Near schedules go first. */
+  readonly distance: number;
+}
+
+/** A fault multiplies the orders, so two changes of order count as much as one fault. */
+const faultDistance = 2;
+
+export class ScheduleTree {
+  readonly root = newNode(null);
+  size = 1;
+  readonly #queue = new Map<TreeNode, Plan>([[this.root, { node: this.root, guide: [], distance: 0 }]]);
+  /** The cells of the fault table for which a schedule was started. */
+  readonly #startedCells = new Set<string>();
+
+  constructor(readonly cellOf: (move: Move) => string) {}
+
+  get queued(): number {
+    return this.#queue.size;
+  }
+
+  queuedByKind(): { readonly withoutFaults: number; readonly withFaults: number } {
+    const withFaults = [...this.#queue.keys()].filter((node) => pathTo(node).some(({ move }) => move.fault)).length;
+    return { withoutFaults: this.queued - withFaults, withFaults };
+  }
+
+  /** Fills the fault table first, and then takes the nearest schedule. */
+  takePlan(): Plan | null {
+    let best: Plan | null = null;
+    for (const plan of this.#queue.values()) {
+      const move = plan.node.parent?.move;
+      const fillsCell = move?.fault && !this.#startedCells.has(this.cellOf(move));
+      if (fillsCell || !best || plan.distance < best.distance) best = plan;
+      if (!fillsCell) continue;
+      this.#startedCells.add(this.cellOf(move));
+      break;
+    }
+    if (best) this.#queue.delete(best.node);
+    return best;
+  }
+
+  edgeOf(from: TreeNode, move: Move): TreeEdge {
+    const known = from.edges.find((edge) => edge.move === move);
+    if (known) return known;
+    const edge: TreeEdge = { from, move, to: from, pruned: false, footprint: null };
+    edge.to = newNode(edge);
+    from.edges.push(edge);
+    this.size++;
+    return edge;
+  }
+
+  /**
+   * Chooses the move at a new node, and queues the same move with each fault. `turns` lists the participants by
+   * preference. Returns null if every move without a fault sleeps.
+   */
+  extend(node: TreeNode, turns: readonly string[], guided: Move | undefined, distance: number): TreeEdge | null {
+    const awake = awakeMoves(node);
+    const plain = turns.flatMap((name) => awake.filter(({ actor, fault }) => actor === name && fault === null));
+    const move = awake.find((each) => guided && isSameMove(each, guided)) ?? plain[0];
+    const edge = move ? this.edgeOf(node, move) : null;
+    // After a fault the bound may forbid the faults of others, so some move without a fault must be played here too.
+    const mover = (plain.find(({ actor }) => actor === move?.actor) ?? plain[0])?.actor;
+    this.#enqueue(node, ({ actor }) => !mover || actor === mover || actor === move?.actor, distance);
+    return edge;
+  }
+
+  /** Records a move that was played for the first time. Call it once the moves of the next node are known. */
+  recordMove(edge: TreeEdge, footprint: Footprint, distance: number): void {
+    const { from, to, move } = edge;
+    to.asleep = [...from.asleep, ...measured(from.edges)].filter((each) => !areDependent(each.footprint, footprint));
+    edge.footprint = footprint;
+    // A move that this one has made impossible will show up in no race.
+    const disabled = from.moves.filter(
+      (each) => each.actor !== move.actor && !each.fault && !to.moves.some((other) => isSameMove(each, other)),
+    );
+    this.#enqueue(from, ({ actor }) => disabled.some((each) => each.actor === actor), distance);
+  }
+
+  /** Queues the opposite order of each race on the way to `end`. */
+  reverseRaces(end: TreeNode, { node: start, distance }: Plan): void {
+    const path = pathTo(end);
+    for (const { at, reversal, starts } of racesOf(measured(path), pathTo(start).length - 1)) {
+      const node = path[at]?.from ?? this.root;
+      const covered = [...node.edges, ...node.asleep];
+      if (starts.some((start) => covered.some(({ move }) => isSameMove(move, start)))) continue;
+      this.#enqueue(node, ({ actor }) => actor === reversal[0]?.actor, distance, reversal);
+    }
+  }
+
+  /** Queues the alternatives to a move that cannot be played. An impossible move may leave its node as an end. */
+  abandon(failed: TreeEdge, isImpossible: boolean, distance: number): void {
+    const { from, move } = failed;
+    // The move may succeed at an earlier point, so it races with all moves before it.
+    failed.footprint = 'everything';
+    if (isImpossible) {
+      from.moves = from.moves.filter((each) => each !== move);
+      from.edges = from.edges.filter((edge) => edge.move !== move);
+    }
+    if (from.moves.length === 0) this.#queue.set(from, { node: from, guide: [], distance });
+    this.#enqueue(from, () => true, distance);
+  }
+
+  #enqueue(from: TreeNode, isWanted: (move: Move) => boolean, distance: number, reversal: readonly Move[] = []): void {
+    for (const move of awakeMoves(from).filter(isWanted)) {
+      if (from.edges.some((edge) => edge.move === move)) continue;
+      const node = this.edgeOf(from, move).to;
+      this.#queue.set(node, { node, guide: reversal.slice(1), distance: distance + (move.fault ? faultDistance : 1) });
+    }
+  }
+}
+
+export function pathTo(node: TreeNode): TreeEdge[] {
+  const path: TreeEdge[] = [];
+  for (let edge = node.parent; edge; edge = edge.from.parent) path.push(edge);
+  return path.reverse();
+}
+
+function newNode(parent: TreeEdge | null): TreeNode {
+  return { parent, edges: [], moves: [], observed: null, asleep: [], violated: null, done: false };
+}
+
+function measured(edges: readonly TreeEdge[]): MeasuredMove[] {
+  return edges.flatMap(({ move, footprint }) => (footprint ? { move, footprint } : []));
+}
+
+function awakeMoves({ moves, asleep }: TreeNode): Move[] {
+  return moves.filter((move) => !asleep.some((each) => isSameMove(each.move, move)));
+}
+
+function isSameMove(one: Move, other: Move): boolean {
+  return moveText(one) === moveText(other);
+}

@@ -1,0 +1,32 @@
+/** Texts of `explore` with `--program` or `--postgres`. */
+export const statelessSearch = {
+  breaks: 'Your program breaks.',
+  breaksBesideBug: (processes: string) =>
+    `It breaks, but your program may not be the cause: a built-in variant with a deliberate bug runs too (${processes}).`,
+  builtInBreaksToo: 'It breaks, but so does the correct built-in variant: look for the cause in the scenario.',
+  mistake: (name: string) => `Mistake: ${name}.`,
+  warning: (name: string) => `A mistake that violates no invariant of this scenario: ${name}.`,
+  programFailed: 'In at least one schedule your program fails before it answers.',
+  complete: (played: string) =>
+    `Complete. Schedules played: ${played}, each with a fresh database and fresh processes.`,
+  incomplete: (played: string) =>
+    `Not complete. Schedules played: ${played}, each with a fresh database and fresh processes.`,
+  reduced: 'Orders that differ only in independent operations count as one.',
+  leftOut: (withoutFaults: string, withFaults: string) =>
+    `Planned schedules left out: ${withoutFaults} without faults and ${withFaults} with faults. Each may lead to more.`,
+  oneProcess: 'Your program ran alone. To look for races, add --processes 2.',
+  notDeterministic: 'The program is not deterministic, so the search is not complete.',
+  parted: (process: string, after: string, first: string, second: string) =>
+    `Two runs parted after these operations of ${process}: ${after}. One continued with "${first}", the other with "${second}".`,
+  abandoned: (count: string) => `Schedules abandoned because runs parted: ${count}.`,
+  varying: (statement: string) =>
+    `The values in "${statement}" differ between runs. The search ignores this difference.`,
+  notRepeated: 'The violation did not happen again when its schedule was replayed.',
+  heldSoFar: 'ok?',
+  heldSoFarNote: 'ok?: held in the schedules that were played, but the search is not complete',
+  saved: (file: string, command: string) => `Saved as ${file}. It fails until the program is fixed: ${command}`,
+  progress: (played: string, queued: string | null, found: boolean) =>
+    `${played} schedules played${queued === null ? '' : `, ${queued} planned`}${found ? ', violation found' : ''}`,
+  seconds: (used: number, budget: number) => `${used}/${budget} s`,
+  shortening: 'Shortening the failing schedule',
+};
