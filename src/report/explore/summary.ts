@@ -94,7 +94,7 @@ function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: W
 
 /** What a stateless search played and left out. Null for the cached search. */
 function statelessTexts(exploration: Exploration, wording: Wording, language: Language): string[] | null {
-  const { stateless, complete, schedules, scenario } = exploration;
+  const { stateless, complete, played, scenario } = exploration;
   if (!stateless) return null;
   const { queued, diverged, varyingStatements } = stateless;
   const texts = wording.exploration.stateless;
@@ -102,7 +102,7 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
   const { withoutFaults = 0, withFaults = 0 } = queued ?? {};
   const consumers = scenario.processes.filter(({ consumer }) => consumer);
   return [
-    texts[complete ? 'complete' : 'incomplete'](format(schedules)),
+    texts[complete ? 'complete' : 'incomplete'](format(played)),
     ...(queued && scenario.processes.length + scenario.actors.length > 1 ? [texts.reduced] : []),
     ...(withoutFaults + withFaults > 0 ? [texts.leftOut(format(withoutFaults), format(withFaults))] : []),
     ...(diverged > 0 ? [texts.abandoned(format(diverged))] : []),

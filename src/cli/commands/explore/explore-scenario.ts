@@ -26,7 +26,7 @@ import { advisedCommand, pathWord } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import { fileOutput, type Output } from '../../output.js';
-import { applyProgramFlags } from '../../own-program/program-flag.js';
+import { applyProgramFlags, checkVariantNotReplaced } from '../../own-program/program-flag.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
@@ -40,14 +40,16 @@ import { createProgressLine } from './progress-line.js';
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
   const { file, flags, lang } = command;
-  const loaded = await loadAndWarn(file, lang);
+  const loaded = await loadAndWarn(file, lang, flags);
   const base = baseToExplore(loaded, flags);
   const { crashes = 0, maxFaults } = flags;
   if (maxFaults !== undefined && crashes > maxFaults) throw new UsageError(words().tooManyCrashes(crashes, maxFaults));
   if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
     throw new UsageError(words().sameFile('--out', '--save'));
   }
-  const programs = ownProgramsOf(applyProgramFlags(loaded, flags).scenario);
+  const { scenario } = applyProgramFlags(loaded, flags);
+  checkVariantNotReplaced(scenario, flags.variant);
+  const programs = ownProgramsOf(scenario);
   const inputs = inputPathsOf(loaded);
   return withReportOutput(command, inputs, (output) => exploreAndReport(command, base, programs, inputs, output));
 }
