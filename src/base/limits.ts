@@ -55,7 +55,7 @@ export const limits = {
     statements: 1000,
     errors: 25,
     /** Real time to end a transaction after the answer. */
-    cleanUpMilliseconds: 250,
+    cleanUpMilliseconds: 1000,
     /** Real time to release a lock that another connection of the program waits for. */
     selfBlockMilliseconds: 1000,
   },

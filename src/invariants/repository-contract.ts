@@ -8,8 +8,8 @@ import { allowsOutcome, nextOwnPhase, type OwnPhase } from './own-contract.js';
 
 const texts = {
   explanation: {
-    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked. With --program, only the outcome is checked: already-applied for a duplicate, and no applied after a failed commit.',
-    ru: 'Обработчик вызывает begin, tryInbox, saveHistory, commit и rollback в правильном порядке. Если tryInbox не вернул строку, он делает один rollback и возвращает already-applied. При ошибке после begin он делает один rollback и возвращает unknown с той же ошибкой. После успешного commit он rollback не вызывает. Проверяется только у программ, которые заявляют этот контракт. С --program проверяется только результат: для дубля нужен already-applied, а после неудачного commit нельзя отвечать applied.',
+    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked. With --program, the order of calls is free: the program must end its transaction, answer already-applied for a duplicate, and not answer applied after a failed commit.',
+    ru: 'Обработчик вызывает begin, tryInbox, saveHistory, commit и rollback в правильном порядке. Если tryInbox не вернул строку, он делает один rollback и возвращает already-applied. При ошибке после begin он делает один rollback и возвращает unknown с той же ошибкой. После успешного commit он rollback не вызывает. Проверяется только у программ, которые заявляют этот контракт. С --program порядок вызовов любой, но программа должна завершать транзакцию, отвечать already-applied на дубль и не отвечать applied после неудачного commit.',
   },
   lesson: 'duplicate-900',
   notExercised: { en: 'No program called its repository.', ru: 'Ни одна программа не обращалась к репозиторию.' },
@@ -81,6 +81,10 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
   requiresClaim: true,
   initial: () => ({ findings: newFindings(), units: newDictionary() }),
   step: (state, event, world) => {
+    if (event.kind === 'transaction-left-open') {
+      const { process, record } = event;
+      addEvidence(state.findings, { code: 'contract-no-clean-up', step: world.step, args: { process, record } });
+    }
     if (event.kind !== 'operation' && event.kind !== 'concluded') return;
     const process = event.kind === 'operation' ? event.actor : event.process;
     if (!world.processes.get(process)?.claims.includes('repository-contract')) return;
@@ -107,7 +111,7 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
   verdict: ({ findings }) => verdictOf(findings),
   // A unit's phase follows from the replies that its process has received, which `explore` already compares.
   fingerprint: ({ findings }) => findings,
-  interest: ({ kind }) => (kind === 'operation' || kind === 'concluded' ? 'event' : 'nothing'),
+  interest: ({ kind }) => (['operation', 'concluded', 'transaction-left-open'].includes(kind) ? 'event' : 'nothing'),
 };
 
 type JudgedEvent = TraceEvent & { kind: 'operation' | 'concluded' };

@@ -14,7 +14,7 @@ import type {
   MembershipLost,
   PositionMoved,
 } from './group-event.js';
-import type { ProgramFailed, ProgramLog } from './program-event.js';
+import type { ProgramEvent } from './program-event.js';
 import type { StepSkipped } from './skip-event.js';
 import type {
   EffectDone,
@@ -37,8 +37,7 @@ export type TraceEvent =
   | StepEnded
   | OperationDone
   | ProcessChanged
-  | ProgramFailed
-  | ProgramLog
+  | ProgramEvent
   | RecordConcluded
   | RowsCommitted
   | RecordQueued

@@ -24,3 +24,13 @@ export interface ProgramLog {
   readonly process: string;
   readonly lines: readonly string[];
 }
+
+/** An own program has answered, and has neither ended its transaction nor closed the connection. */
+export interface TransactionLeftOpen {
+  readonly kind: 'transaction-left-open';
+  readonly process: string;
+  /** The name of the record that it answered. */
+  readonly record: string;
+}
+
+export type ProgramEvent = ProgramFailed | ProgramLog | TransactionLeftOpen;

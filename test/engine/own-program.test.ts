@@ -254,3 +254,17 @@ test.each([
   });
   expect(sqlLines(run).at(-1)).toBe(`${hit} no-reply/done 08006`);
 });
+
+test.each([
+  ['comes after the answer', true, []],
+  ['never comes', false, ['repository-contract']],
+])('the ROLLBACK of a duplicate %s', async (_, rollsBack, expected) => {
+  const run = await playOwn(world('run: p', send, 'run: p'), async (record, context) => {
+    if (record.offset === 0) return inboxHandler(record, context);
+    await context.query('BEGIN');
+    await tryInbox(context.query, record);
+    if (rollsBack) void context.query('ROLLBACK');
+    return 'already-applied';
+  });
+  expect(violated(run)).toEqual(expected);
+});

@@ -2,6 +2,7 @@ import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import type { SqlOperation } from '../../model/names.js';
 import type { OwnProgram, ProgramAnswer, RunningProgram } from '../../model/own-program.js';
+import { recordName } from '../../model/record.js';
 import { sessionName } from '../../model/session-name.js';
 import type { SqlResult } from '../../model/sql.js';
 import type { Database, EngineRefusal } from '../../postgres/ports.js';
@@ -40,6 +41,8 @@ export class ProgramHost implements SessionHost {
   /** The connection of the latest operation. */
   #latest: Connection | null = null;
   #hasFailed = false;
+  /** Once set, waiting for a clean-up would only slow down every record. */
+  #leavesTransactionsOpen = false;
 
   constructor(
     readonly world: SqlWorld,
@@ -135,8 +138,12 @@ export class ProgramHost implements SessionHost {
 
   /** A program may answer first and roll back afterwards, as with `defer` or `finally`. */
   async #cleanUp(): Promise<void> {
-    while (this.#busyConnections().length > 0) {
-      if (!(await this.#runNextTask(limits.ownProgram.cleanUpMilliseconds))) return;
+    while (!this.#leavesTransactionsOpen && this.#busyConnections().length > 0) {
+      if (await this.#runNextTask(limits.ownProgram.cleanUpMilliseconds)) continue;
+      this.#leavesTransactionsOpen = true;
+      const { recorder } = this.world;
+      const { process, record } = present(recorder.lastConcluded.get(this.spec.name), 'outcome');
+      recorder.emit({ kind: 'transaction-left-open', process, record: recordName(record) });
     }
   }
 
