@@ -4,7 +4,7 @@ import { isWord } from '../../postgres/sql/split.js';
 import { type Command, needsTransactionBlock } from './command.js';
 import type { BoundValues, HostCalls } from './host-calls.js';
 import type { SessionSettings } from './session-settings.js';
-import { sqlError } from './wire-error.js';
+import { sqlError, WireError } from './wire-error.js';
 import type { WireHints } from './wire-words.js';
 
 export interface PreparedStatement extends StatementShape {
@@ -84,7 +84,10 @@ export class WireSession {
       this.isImplicit = true;
       await this.host.executeImplicit('BEGIN');
     }
-    const result = await this.host.execute(command, values);
+    const opensTransaction = kind === 'begin' && this.host.transaction === 'none';
+    const result = await this.host.execute(command, values).catch((error: unknown) => {
+      throw opensTransaction ? beginError(error) : error;
+    });
     if (kind === 'begin' || kind === 'end') this.isImplicit = false;
     if (kind === 'end') this.portals.clear();
     await this.settings.follow(command);
@@ -134,6 +137,15 @@ export class WireSession {
   private deallocateAll(): void {
     for (const name of this.statements.keys()) if (name !== '') this.statements.delete(name);
   }
+}
+
+/**
+ * A valid BEGIN fails only by a fault, which must close the connection. JDBC sends its first statement without waiting
+ * for the reply to BEGIN, and that statement would otherwise commit on its own.
+ */
+function beginError(error: unknown): unknown {
+  if (!(error instanceof WireError) || ['42601', '0A000'].includes(error.failure.code)) return error;
+  return new WireError(error.failure, 'FATAL', error.hint);
 }
 
 function runsLocally({ kind }: Command): boolean {

@@ -151,6 +151,14 @@ describe('a connection', () => {
     expect(await (await login()).send(query(one), query(two)).replies()).toEqual(['E FATAL 57P01 why']);
   });
 
+  it('does not run a statement that was sent behind a failed BEGIN', async () => {
+    const failure = { code: '53300', message: 'injected', constraint: null, position: null };
+    replaced.BEGIN = async () => ({ kind: 'error', failure });
+    const client = await login();
+    expect(await client.send(query('BEGIN'), query(two), terminate).replies()).toEqual(['E FATAL 53300']);
+    expect(calls).not.toContain(two);
+  });
+
   it('cancels a waiting statement, only with the right key', async () => {
     const [holder, waiter] = [await login(), await login()];
     const insert = 'INSERT INTO t VALUES (1)';
