@@ -1,0 +1,157 @@
+// The `picture` key of a branch in the JSON trace: the run moment by moment, with its texts in both languages.
+
+import type { InvariantVerdict, Outcome } from '../model/names.js';
+import type { Row, RowChange, TableRole } from '../model/sql.js';
+import type { LocalText } from '../model/text.js';
+import type { ClientView, ServerView } from './event.js';
+
+export interface Picture {
+  readonly title: LocalText;
+  readonly branchTitle: LocalText | null;
+  /** What the variant that ran does; null without variants. */
+  readonly variantSummary: LocalText | null;
+  /** In the order of the data flow: producers before the broker, consumers after it. */
+  readonly cast: readonly CastMember[];
+  /** The changes that turn an empty world into the state before the first step. */
+  readonly initial: readonly Change[];
+  readonly steps: readonly { readonly index: number; readonly heading: LocalText }[];
+  /** Every step has at least one moment. */
+  readonly moments: readonly Moment[];
+  readonly end: PictureEnd;
+}
+
+/** A participant's id is its name. The other ids are `:kafka`, `:outside`, and `db:` with the database's name. */
+export type CastMember = { readonly id: string; readonly name: string } & (
+  | {
+      readonly kind: 'participant';
+      readonly role: 'producer' | 'relay' | 'consumer' | 'client';
+      readonly group: string | null;
+      readonly variant: string | null;
+    }
+  | { readonly kind: 'broker'; readonly groups: readonly { readonly name: string; readonly topic: string }[] }
+  | { readonly kind: 'database'; readonly replicaOf: string | null; readonly tables: readonly PictureTable[] }
+  | { readonly kind: 'outside' }
+);
+
+export interface PictureTable {
+  readonly name: string;
+  readonly columns: readonly string[];
+  readonly role: TableRole | null;
+}
+
+/** One operation, or one other thing that happens, such as a restart, an outcome or a rebalance. */
+export interface Moment {
+  readonly step: number;
+  /** The id of the cast member that acts; null if none does, as when time passes. */
+  readonly actor: string | null;
+  /** A word or two for the timeline, such as `commit` or `+45s`. */
+  readonly label: LocalText;
+  /** What happens, in one sentence. */
+  readonly text: LocalText;
+  /** What the report adds, such as the meaning of a fault or a failed expectation. */
+  readonly notes?: readonly LocalText[];
+  /** The author's remark. */
+  readonly say?: LocalText;
+  /** Asked before this moment, which answers it. */
+  readonly question?: PictureQuestion;
+  readonly message?: Message;
+  readonly outcome?: Outcome;
+  readonly changes: readonly Change[];
+}
+
+export interface PictureQuestion {
+  readonly text: LocalText;
+  /** `right` is an index into `answers`. Absent if the author gives no answers. */
+  readonly quiz?: {
+    readonly answers: readonly LocalText[];
+    readonly right: number;
+    readonly because: LocalText | null;
+  };
+}
+
+/** A request from the moment's actor to a server, and its reply. */
+export interface Message {
+  /** A delayed or blocked operation has several moments with the same id. All but the first are `late`. */
+  readonly id: number;
+  readonly late: boolean;
+  readonly operation: string;
+  /** The id of the server. */
+  readonly to: string;
+  /** The statement with its values, or a short description of another request. */
+  readonly request: string;
+  readonly fault: string | null;
+  readonly client: ClientView;
+  readonly server: ServerView;
+  /** A few words each. */
+  readonly clientKnows: LocalText;
+  readonly serverHas: LocalText;
+  /** Whether the client lacks or misjudges what happened at the server. */
+  readonly differs: boolean;
+  readonly blockedBy?: readonly string[];
+}
+
+interface AtPartition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+export type ParticipantState = 'running' | 'crashed' | 'stopped' | 'frozen';
+
+export type Change =
+  | ({ readonly kind: 'row'; readonly database: string } & PictureRowChange)
+  /** The whole open transaction of a session. `rows` is null once the transaction has ended. */
+  | {
+      readonly kind: 'transaction';
+      readonly database: string;
+      readonly session: string;
+      readonly rows: readonly PictureRowChange[] | null;
+    }
+  | { readonly kind: 'partitions'; readonly topic: string; readonly count: number }
+  | ({ readonly kind: 'record' } & AtPartition & PictureRecord)
+  /** The records below `offset` were deleted (`log-start`), or those from `offset` on were lost (`log-end`). */
+  | ({ readonly kind: 'log-start' | 'log-end'; readonly offset: number } & AtPartition)
+  | ({ readonly kind: 'committed'; readonly group: string; readonly offset: number | null } & AtPartition)
+  /** The offset that a consumer reads next; null once it has lost its position. */
+  | ({ readonly kind: 'position'; readonly consumer: string; readonly offset: number | null } & AtPartition)
+  /** The partitions that a consumer believes it has. */
+  | { readonly kind: 'assignment'; readonly consumer: string; readonly partitions: readonly number[] }
+  | { readonly kind: 'participant'; readonly name: string; readonly state: ParticipantState }
+  | { readonly kind: 'broker'; readonly isUp: boolean }
+  | { readonly kind: 'effect'; readonly effect: string; readonly event: string | null; readonly actor: string }
+  /** Milliseconds since the start of the run. */
+  | { readonly kind: 'clock'; readonly elapsed: number };
+
+export interface PictureRowChange {
+  readonly table: string;
+  readonly change: RowChange['kind'];
+  readonly before: Row | null;
+  readonly after: Row | null;
+}
+
+export interface PictureRecord {
+  readonly offset: number;
+  readonly key: string | null;
+  readonly event: string | null;
+}
+
+export interface PictureEnd {
+  /** Whether the run went as expected, as a sentence. */
+  readonly summary: LocalText;
+  readonly invariants: readonly {
+    readonly name: string;
+    readonly verdict: InvariantVerdict;
+    readonly expected: boolean;
+    /** The verdict as a sentence. */
+    readonly text: LocalText;
+    readonly evidence: readonly LocalText[];
+  }[];
+  readonly problems: readonly LocalText[];
+  readonly teaches: LocalText | null;
+  /** What to try next. `lesson` and `variant` name the run that the command plays, if it plays one. */
+  readonly next: readonly {
+    readonly text: LocalText;
+    readonly command: string;
+    readonly lesson?: string;
+    readonly variant?: string;
+  }[];
+}
