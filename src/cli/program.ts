@@ -17,7 +17,7 @@ import type { MenuFlags } from './commands/menu.js';
 import type { NewFlags } from './commands/new/new.js';
 import { TEMPLATES } from './commands/new/templates/template.js';
 import type { PlayFlags } from './commands/play/play.js';
-import type { RunFlags } from './commands/run/run-flags.js';
+import { RUN_FORMATS, type RunFlags } from './commands/run/run-flags.js';
 import type { ShowFlags } from './commands/show.js';
 import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
 import type { ValidateFlags } from './commands/validate.js';
@@ -87,15 +87,17 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
 
 function addRun(program: Command, setExitCode: (code: number) => void): void {
   const { help } = words();
+  const variants: string[] = [];
   addEngineOptions(
     program
       .command('run')
       .description(help.run.about)
       .argument('<scenario>', help.shared.scenario)
       .option('--variant <name>', help.run.variant)
+      .on('option:variant', (name: string) => variants.push(name))
       .addOption(programOption().conflicts(['predict', 'answers']))
       .addOption(programTimeoutOption())
-      .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
+      .addOption(new Option('--format <format>', help.shared.format).choices(RUN_FORMATS).default('text'))
       .addOption(new Option('--tables <which>', help.run.tables).choices(['all', 'changed', 'none']).default('changed'))
       .option('--branch <branch>', help.run.branch)
       .option('--sql', help.run.sql)
@@ -115,7 +117,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
   )
     .addHelpText('after', exitCodesHelp('run'))
     .action(async (scenario: string, flags: RunFlags) =>
-      setExitCode(await (await import('./commands/run/run.js')).run(scenario, flags)),
+      setExitCode(await (await import('./commands/run/run.js')).run(scenario, { ...flags, variants })),
     );
 }
 

@@ -2,9 +2,14 @@ import type { LimitOptions } from '../../../app/limits.js';
 import type { TableChoice } from '../../../report/story/formatter.js';
 import type { ProgramFlags } from '../../own-program/program-options.js';
 
+export const RUN_FORMATS = ['text', 'json', 'html'] as const;
+
 export interface RunFlags extends LimitOptions, ProgramFlags {
+  /** The last `--variant`. */
   readonly variant?: string;
-  readonly format: 'text' | 'json';
+  /** Every `--variant`, for `--format html`. */
+  readonly variants?: readonly string[];
+  readonly format: (typeof RUN_FORMATS)[number];
   readonly tables: TableChoice;
   /** A number, a name or `all`. */
   readonly branch?: string;

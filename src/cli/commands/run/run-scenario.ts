@@ -2,13 +2,13 @@ import { abortReasonOf } from '../../../app/error-texts.js';
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
 import { playLoaded, renderNotes } from '../../../app/play.js';
+import { playVariants } from '../../../app/play-variants.js';
 import { checkVariant } from '../../../app/variants.js';
 import { words } from '../../../app/words.js';
 import type { Run } from '../../../engine/run.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import type { ReportOptions } from '../../../report/report.js';
-import { renderJson } from '../../../report/stored/json-trace.js';
 import type { TextOptions } from '../../../report/story/formatter.js';
 import { Story } from '../../../report/story/story.js';
 import { visible } from '../../../report/text/visible.js';
@@ -50,8 +50,11 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   const written = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
   const loaded = applyProgramFlags(written, flags);
   const { scenario } = loaded;
-  checkVariant(scenario, flags.variant);
-  checkVariantNotReplaced(scenario, flags.variant);
+  const variants = flags.format === 'html' && flags.variants?.length ? flags.variants : [flags.variant ?? null];
+  for (const variant of variants.filter((name) => name !== null)) {
+    checkVariant(scenario, variant);
+    checkVariantNotReplaced(scenario, variant);
+  }
   const textOptions = textOptionsOf(scenario, flags, lang);
   return withReportOutput(command, inputPathsOf(loaded), async (output) => {
     const engine = await command.engine;
@@ -60,13 +63,16 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     const context = { loaded, server, flags, options, textOptions, output };
     if (flags.step) return stepThrough(context);
     if (flags.predict) return runQuiz(context);
+    const { format } = flags;
+    const reports = format === 'text' ? [] : await playVariants(loaded, engine, variants);
     const { runs, wasReadToEnd } =
-      flags.format === 'json'
-        ? { runs: await playLoaded(loaded, server, { variant: flags.variant }), wasReadToEnd: true }
-        : await streamReport(context);
-    if (flags.format === 'json') {
+      format === 'text'
+        ? await streamReport(context)
+        : { runs: reports.flatMap((each) => each.runs), wasReadToEnd: true };
+    if (format !== 'text') {
       await engine.close();
-      output.write(await withoutSignalHandlers(() => renderJson({ scenario, runs, options })));
+      const { renderFormat } = await import('./run-formats.js');
+      output.write(await withoutSignalHandlers(() => renderFormat(format, reports)));
     }
     await output.finish();
     writeStderr(renderNotes(loaded, runs));

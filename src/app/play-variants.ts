@@ -1,0 +1,26 @@
+import type { Report } from '../report/report.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { declaredCases } from '../suite/cases.js';
+import type { PostgresEngine } from './engine.js';
+import type { LoadedScenario } from './load.js';
+import { playLoaded } from './play.js';
+
+/** The scenario as written (null), and each other variant that its `violates` names. */
+export function declaredVariants(scenario: Scenario): (string | null)[] {
+  return declaredCases(scenario).map(({ variant }) => variant);
+}
+
+/** Plays each variant once; null is the scenario as written. @throws UsageError or NothingPlayed */
+export async function playVariants(
+  loaded: LoadedScenario,
+  { server, about }: PostgresEngine,
+  variants: readonly (string | null)[],
+): Promise<Report[]> {
+  const { scenario, file, lang } = loaded;
+  const reports: Report[] = [];
+  for (const variant of new Set(variants)) {
+    const runs = await playLoaded(loaded, server, { variant: variant ?? undefined });
+    reports.push({ scenario, runs, options: { target: file.target, variant, lang, server: about } });
+  }
+  return reports;
+}

@@ -1,0 +1,25 @@
+import { platform } from '#platform';
+import type { PageData } from '../../trace/page-data.js';
+import { escapedJson } from '../text/escaped-json.js';
+import { type HtmlParts, htmlDocument } from './markup.js';
+
+/** Reads a file that the build has bundled from `src/page`. */
+export function readBundle(name: string): string {
+  const { files } = platform;
+  return new TextDecoder().decode(files.read(files.packagePath(`dist/page/${name}`)));
+}
+
+/** One file that holds the runs and the player. */
+export function renderHtml(data: PageData): string {
+  return renderPage(data, { style: { text: readBundle('player.css') }, script: { text: readBundle('player.js') } });
+}
+
+export function renderPage(data: PageData, code: Pick<HtmlParts, 'style' | 'script'>): string {
+  const { lang, traces } = data;
+  // `<` could end the element. `##[` is a command in a CI log, and the escape that stdout gives it is not JSON.
+  const json = escapedJson(data).replaceAll('<', '\\u003c').replaceAll('##[', '##\\u005b');
+  const body = `<div id="app"></div>
+<noscript>This page needs JavaScript. <span lang="ru">Для этой страницы нужен JavaScript.</span></noscript>
+<script type="application/json" id="data">${json}</script>`;
+  return htmlDocument({ lang, title: traces[0]?.scenario.id ?? '', body, ...code });
+}
