@@ -1,0 +1,86 @@
+// A trace without a picture has the final state and the changes of each step. Undoing them gives the initial state.
+
+import type { Row } from '../model/sql.js';
+import type { BranchDocument, ChangesDocument, RecordRefDocument } from './document.js';
+import type { Change } from './picture.js';
+import { isSameRow } from './scene.js';
+
+export function oldInitial(branch: BranchDocument): Change[] {
+  return [...initialRows(branch), ...initialLog(branch), ...initialOffsets(branch)];
+}
+
+export function rowChange({ before, after, ...rest }: ChangesDocument['rows'][number]): Change & { kind: 'row' } {
+  return { ...rest, kind: 'row', before: before && Object.values(before), after: after && Object.values(after) };
+}
+
+/** The key of a record is known only if the record is still in the log at the end. */
+export function recordChange({ final }: BranchDocument, record: RecordRefDocument): Change {
+  const { topic, partition, offset, event } = record;
+  const log = final.log[topic]?.[partition] ?? [];
+  return { kind: 'record', topic, partition, offset, event, key: log[offset - (log[0]?.offset ?? 0)]?.key ?? null };
+}
+
+/** An initial row that only a TRUNCATE touched is not in the trace. */
+function initialRows({ steps, final }: BranchDocument): Change[] {
+  const newestFirst = steps.flatMap(({ changes }) => changes.rows.map(rowChange)).reverse();
+  return Object.entries(final.tables).flatMap(([database, tables]) =>
+    Object.entries(tables).flatMap(([table, finalRows]) => {
+      const rows: Row[] = finalRows.map((row) => Object.values(row));
+      for (const { before, after } of newestFirst.filter((row) => row.database === database && row.table === table)) {
+        const index = after ? rows.findLastIndex((row) => isSameRow(row, after)) : -1;
+        if (index >= 0) rows.splice(index, 1, ...(before ? [before] : []));
+        else if (before) rows.unshift(before);
+      }
+      return rows.map((after): Change => ({ kind: 'row', database, table, change: 'insert', before: null, after }));
+    }),
+  );
+}
+
+function fetchedRecords({ steps }: BranchDocument): RecordRefDocument[] {
+  return steps
+    .flatMap(({ operations }) => operations)
+    .flatMap(({ result }) => {
+      if (result && 'records' in result) return result.records;
+      return result && 'record' in result && result.record ? [result.record] : [];
+    });
+}
+
+function initialLog(branch: BranchDocument): Change[] {
+  const { steps, final } = branch;
+  const appended = steps.flatMap(({ changes }) => changes.records);
+  const deletions = steps.flatMap(({ changes }) => changes.log);
+  const fetched = fetchedRecords(branch);
+  return Object.entries(final.log).flatMap(([topic, partitions]): Change[] => [
+    { kind: 'partitions', topic, count: Object.keys(partitions).length },
+    ...Object.values(partitions).flatMap((kept, partition): Change[] => {
+      const isHere = (at: { topic: string; partition: number }) => at.topic === topic && at.partition === partition;
+      const end = appended.find(isHere)?.offset ?? Infinity;
+      const events = new Map(fetched.filter(isHere).map(({ offset, event }) => [offset, event]));
+      const offsets = [...new Set([...events.keys(), ...kept.map(({ offset }) => offset)])]
+        .filter((offset) => offset < end)
+        .sort((left, right) => left - right);
+      const ofGroup = Object.values(final.groups).find((topics) => topics[topic])?.[topic]?.[partition];
+      const start = offsets[0] ?? (end < Infinity ? end : (deletions.find(isHere) ?? ofGroup)?.logStart);
+      return [
+        { kind: 'log-start', topic, partition, offset: start ?? 0 },
+        ...offsets.map((offset) =>
+          recordChange(branch, { topic, partition, offset, event: events.get(offset) ?? null }),
+        ),
+      ];
+    }),
+  ]);
+}
+
+function initialOffsets({ steps, final }: BranchDocument): Change[] {
+  const moves = steps.flatMap(({ changes }) => changes.offsets);
+  return Object.entries(final.groups).flatMap(([group, topics]) =>
+    Object.entries(topics).flatMap(([topic, partitions]) =>
+      Object.values(partitions).map(({ committed }, partition): Change => {
+        const first = moves.find(
+          (move) => move.group === group && move.topic === topic && move.partition === partition,
+        );
+        return { kind: 'committed', group, topic, partition, offset: first ? first.from : committed };
+      }),
+    ),
+  );
+}
