@@ -2,6 +2,8 @@
 export const limits = {
   /** Checked before the file is read. */
   scenarioBytes: 2 * 1024 * 1024,
+  /** A stored trace that `open` shows. */
+  traceBytes: 64 * 1024 * 1024,
   /** Checked before the YAML tree is built: the parser is recursive, and deep nesting could crash the process. */
   scenarioDepthLevels: 100,
   /** Per scenario, counted separately for errors and warnings. So many errors usually have one cause. */

@@ -84,3 +84,22 @@ function initialOffsets({ steps, final }: BranchDocument): Change[] {
     ),
   );
 }
+
+/**
+ * The records that a failing broker lost, by step. The trace shows a loss only as an offset that is used again or
+ * missing at the end, so the loss goes to the first `broker` step after the record.
+ */
+export function lostRecords({ steps, final }: BranchDocument): { step: number; change: Change }[] {
+  const deletions = steps.flatMap(({ changes }) => changes.log);
+  const appended = steps.flatMap(({ index, changes }) => changes.records.map((record) => ({ ...record, index })));
+  const nextOffsets = new Map<string, number>();
+  return appended.reverse().flatMap(({ topic, partition, offset, index }) => {
+    const last = final.log[topic]?.[partition]?.at(-1);
+    const deletion = deletions.findLast((at) => at.topic === topic && at.partition === partition);
+    const next = nextOffsets.get(`${topic}/${partition}`) ?? (last ? last.offset + 1 : (deletion?.logStart ?? 0));
+    nextOffsets.set(`${topic}/${partition}`, offset);
+    if (next > offset) return [];
+    const step = steps.find((other) => other.index > index && other.action === 'broker')?.index ?? index;
+    return [{ step, change: { kind: 'log-end', topic, partition, offset: next } }];
+  });
+}

@@ -3,7 +3,7 @@
 import { isSqlOperation } from '../model/names.js';
 import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from './document.js';
 import { type OldCast, oldCast } from './old-picture-cast.js';
-import { oldInitial, recordChange, rowChange } from './old-picture-state.js';
+import { lostRecords, oldInitial, recordChange, rowChange } from './old-picture-state.js';
 import {
   clientWords,
   inBoth,
@@ -26,6 +26,11 @@ const stateAfter = new Map<string, ParticipantState>([
 export function oldPicture(document: TraceDocument, branch: BranchDocument): Picture {
   const { cast, serverOf } = oldCast(branch);
   const moments = withCrashes(branch.steps.flatMap((step) => stepMoments(branch, step, serverOf)));
+  for (const { step, change } of lostRecords(branch)) {
+    const index = moments.findLastIndex((moment) => moment.step === step);
+    const moment = moments[index];
+    if (moment) moments[index] = { ...moment, changes: [...moment.changes, change] };
+  }
   return {
     title: verbatim(document.scenario.id),
     branchTitle: branch.branch === null ? null : verbatim(branch.branch),
