@@ -1,0 +1,116 @@
+// The geometry of a timeline, for the page and for `--format svg`. Time runs to the right.
+
+import type { Language } from '../../model/text.js';
+import type { Message, Moment, Picture } from '../../trace/picture.js';
+import { Canvas, type Column, LANE_GAP, type Span } from './canvas.js';
+import { drawChanges, laneKey } from './lifelines.js';
+import { fitText, textWidth } from './measure.js';
+import { drawMessage, LEG_WIDTH, messageKey } from './messages.js';
+import { label, line, type Tone } from './shapes.js';
+import { laneTitle, type Sign, signWords } from './words.js';
+
+/** The height of the row with the steps. */
+export const HEADER = 26;
+const MIN_COLUMN = 52;
+const MAX_LABEL = 170;
+
+export interface Layout {
+  readonly width: number;
+  readonly height: number;
+  readonly lanes: readonly { readonly name: string; readonly detail: string; readonly y: number }[];
+  readonly columns: readonly Column[];
+  readonly spans: readonly Span[];
+  readonly brackets: readonly Bracket[];
+  /** The signs that occur, each with its first column. */
+  readonly legend: readonly { readonly sign: Sign; readonly at: number }[];
+}
+
+/** The columns of one step. */
+interface Bracket {
+  readonly step: number;
+  readonly heading: string;
+  readonly first: Column;
+  last: Column;
+}
+
+export function layOut(picture: Picture, lang: Language): Layout {
+  const lanes = picture.cast.map((member, index) => ({
+    id: member.id,
+    ...laneTitle(member, lang),
+    y: HEADER + 28 + index * LANE_GAP,
+  }));
+  const heights = new Map(lanes.map(({ id, y }) => [id, y]));
+  const height = (lanes.at(-1)?.y ?? HEADER) + 32;
+  const headings = new Map(picture.steps.map(({ index, heading }) => [index, heading[lang]]));
+  const abandoned = abandonedWaits(picture.moments);
+  const earlier = new Map<number, Message>();
+  const brackets: Bracket[] = [];
+  const canvas = new Canvas();
+  for (const { id, y } of lanes) canvas.open(laneKey(id), 'running', [0, y]);
+  drawChanges(canvas, picture.initial, heights, false);
+
+  for (const moment of picture.moments) {
+    const { step, actor, message } = moment;
+    const text = fitText(moment.label[lang], MAX_LABEL);
+    canvas.addColumn(Math.max(MIN_COLUMN, textWidth(text) + 10));
+    const { column } = canvas;
+    const actorY = heights.get(actor ?? '');
+    const serverY = heights.get(message?.to ?? '');
+    let labelY = (actorY ?? HEADER + 28) - 13;
+    if (message && actorY !== undefined && serverY !== undefined) {
+      drawMessage(canvas, message, earlier.get(message.id), [actorY, serverY]);
+      earlier.set(message.id, message);
+      if (serverY < actorY) labelY = actorY + 20;
+    }
+    for (const wait of abandoned.get(moment) ?? []) canvas.close(messageKey(wait), column.middle + LEG_WIDTH);
+    drawChanges(canvas, moment.changes, heights, message !== undefined);
+    if (!message) drawEvent(canvas, moment, actorY, height);
+    column.shapes.push(label(text, [column.middle, labelY], toneOf(moment), { 'text-anchor': 'middle' }));
+
+    const bracket = brackets.at(-1);
+    if (bracket?.step === step) bracket.last = column;
+    else brackets.push({ step, heading: headings.get(step) ?? '', first: column, last: column });
+  }
+
+  const legend = (Object.keys(signWords) as Sign[]).flatMap((sign) => {
+    const at = canvas.firstUse.get(sign);
+    return at === undefined ? [] : [{ sign, at }];
+  });
+  return { width: canvas.column.right, height, lanes, columns: canvas.columns, spans: canvas.spans, brackets, legend };
+}
+
+/** The blocked statements that never get a result, by the moment in which their client gives up or dies. */
+function abandonedWaits(moments: readonly Moment[]): Map<Moment, Message[]> {
+  const waits = new Map<Moment, Message[]>();
+  const seen = new Set<number>();
+  const nextEnd = new Map<string | null, Moment>();
+  for (const moment of moments.toReversed()) {
+    const { actor, message, changes } = moment;
+    if (message?.server === 'blocked' && !seen.has(message.id)) {
+      const end = message.client === 'waiting' ? nextEnd.get(actor) : moment;
+      if (end) waits.set(end, [...(waits.get(end) ?? []), message]);
+    }
+    if (message) seen.add(message.id);
+    for (const change of changes) {
+      if (change.kind === 'participant' && ['crashed', 'stopped'].includes(change.state))
+        nextEnd.set(change.name, moment);
+    }
+  }
+  return waits;
+}
+
+function drawEvent(canvas: Canvas, { outcome, changes }: Moment, y: number | undefined, height: number): void {
+  const { middle, shapes } = canvas.column;
+  if (y !== undefined) {
+    if (outcome) canvas.mark(outcome === 'unknown' ? 'unknown' : 'handled', [middle, y]);
+    else if (shapes.length === 0) canvas.mark('event', [middle, y]);
+  } else if (changes.some(({ kind }) => kind === 'clock')) {
+    canvas.add('clock', line('clock', [middle, HEADER + 20], [middle, height - 12]));
+  }
+}
+
+function toneOf({ message, outcome }: Moment): Tone {
+  if (message) return message.client === 'ok' ? 'ink' : message.client === 'waiting' ? 'unknown' : 'lost';
+  if (outcome) return outcome === 'unknown' ? 'unknown' : 'done';
+  return 'soft';
+}

@@ -1,0 +1,36 @@
+import type { Message } from '../../trace/picture.js';
+
+/** What the request and the reply of an operation do in one moment; null if one does not move. */
+export interface Legs {
+  readonly request: 'unsent' | 'arrives' | 'lost' | 'delayed' | null;
+  readonly reply: 'arrives' | 'error' | 'lost' | 'delayed' | null;
+}
+
+/** `earlier` is the same operation in its previous moment. */
+export function legsOf(message: Message, earlier: Message | undefined): Legs {
+  const { client, server, fault } = message;
+  const crashedFirst = client === 'crashed' && server === 'nothing' && fault !== 'crash-after';
+  if (!earlier && (client === 'not-sent' || crashedFirst)) return { request: 'unsent', reply: null };
+  const request = server === 'pending' ? 'delayed' : server === 'nothing' ? 'lost' : 'arrives';
+  return { request: earlier && earlier.server !== 'pending' ? null : request, reply: replyOf(message) };
+}
+
+export function hasAnswered({ server }: Message): boolean {
+  return server === 'done' || server === 'refused';
+}
+
+function replyOf(message: Message): Legs['reply'] {
+  if (!hasAnswered(message)) return null;
+  switch (message.client) {
+    case 'ok':
+      return message.server === 'done' ? 'arrives' : null;
+    case 'error':
+    case 'not-sent':
+      return 'error';
+    case 'waiting':
+      return 'delayed';
+    case 'no-reply':
+    case 'crashed':
+      return 'lost';
+  }
+}

@@ -1,0 +1,59 @@
+import type { Change } from '../../trace/picture.js';
+import type { Canvas } from './canvas.js';
+import { LEG_WIDTH } from './messages.js';
+
+export const laneKey = (id: string) => `lane ${id}`;
+
+/** Draws what the changes of one moment do to the lanes: crashes, restarts, freezes, outages and transactions. */
+export function drawChanges(
+  canvas: Canvas,
+  changes: readonly Change[],
+  heights: ReadonlyMap<string, number>,
+  hasMessage: boolean,
+): void {
+  const { middle } = canvas.column;
+  for (const change of changes) {
+    if (change.kind === 'participant') {
+      const y = heights.get(change.name);
+      const own = changes.filter((other) => other.kind === 'participant' && other.name === change.name);
+      // A line starts before the moment's message and ends after it.
+      const aside = hasMessage ? (change.state === 'running' ? -LEG_WIDTH : LEG_WIDTH) : 0;
+      const shift = own.length > 1 ? (own[0] === change ? -12 : 12) : aside;
+      if (y !== undefined) drawState(canvas, change, middle + shift, y);
+    } else if (change.kind === 'broker') {
+      const y = heights.get(':kafka');
+      if (y !== undefined) canvas.open(laneKey(':kafka'), change.isUp ? 'running' : 'outage', [middle, y]);
+    } else if (change.kind === 'transaction') {
+      const y = heights.get(`db:${change.database}`);
+      if (y !== undefined) drawTransaction(canvas, change, y);
+    }
+  }
+}
+
+function drawTransaction(canvas: Canvas, change: Extract<Change, { kind: 'transaction' }>, y: number): void {
+  const { middle } = canvas.column;
+  const key = JSON.stringify([change.database, change.session]);
+  if (change.rows === null) canvas.close(key, middle);
+  else if (!canvas.openSpans.has(key))
+    canvas.open(key, 'transaction', [middle, canvas.freeHeight('transaction', [y, y + 11, y + 22, y - 11])]);
+}
+
+function drawState(
+  canvas: Canvas,
+  { name, state }: Extract<Change, { kind: 'participant' }>,
+  x: number,
+  y: number,
+): void {
+  const key = laneKey(name);
+  if (state === 'crashed' || state === 'stopped') {
+    if (canvas.close(key, x)) canvas.mark(state, [x, y]);
+    return;
+  }
+  if (state === 'running' && canvas.openSpans.get(key)?.stroke !== 'frozen' && canvas.column.at > 0) {
+    // The restart of a running process ends its old line too.
+    const end = canvas.close(key, x - 18);
+    if (end) canvas.mark('stopped', end);
+    canvas.mark('restart', [x, y]);
+  }
+  canvas.open(key, state, [x, y]);
+}

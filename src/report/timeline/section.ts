@@ -1,0 +1,27 @@
+import { HEADER, type Layout } from './layout.js';
+import { fitText } from './measure.js';
+import { label, line, type Shape } from './shapes.js';
+
+/** The shapes between `left` and `right`, back to front. After column `reached` there are only lanes and step numbers. */
+export function sectionOf(layout: Layout, left: number, right: number, reached = layout.columns.length): Shape[] {
+  const drawnTo = Math.max(left, Math.min(right, layout.columns[reached]?.right ?? layout.width));
+  const future = drawnTo < right ? layout.lanes.map(({ y }) => line('guide', [drawnTo, y], [right, y])) : [];
+  const spans = layout.spans
+    .filter((span) => Math.max(left, span.left) < Math.min(drawnTo, span.right))
+    .sort((one, other) => Number(other.stroke === 'transaction') - Number(one.stroke === 'transaction'))
+    .map((span) => line(span.stroke, [Math.max(left, span.left), span.y], [Math.min(drawnTo, span.right), span.y]));
+  const brackets = layout.brackets
+    .filter(({ first, last }) => last.right > left && first.left < right)
+    .flatMap(({ step, heading, first, last }) => {
+      const [from, to] = [Math.max(left, first.left) + 3, Math.min(right, last.right) - 3];
+      // A few letters of a heading say less than the label below them.
+      const hasHeading = first.at <= reached && to - from > 100;
+      const text = hasHeading ? fitText(`${step} · ${heading}`, to - from) : String(step);
+      return [
+        line('guide', [from, HEADER - 2], [from, HEADER - 7], [to, HEADER - 7], [to, HEADER - 2]),
+        label(text, [from + 1, HEADER - 12], 'soft'),
+      ];
+    });
+  const columns = layout.columns.filter((column) => column.at <= reached && column.right > left && column.left < right);
+  return [...future, ...brackets, ...spans, ...columns.flatMap(({ shapes }) => shapes)];
+}

@@ -1,0 +1,119 @@
+// How each sign of the timeline looks. No sign differs from another by colour alone.
+
+import type { Sign } from './words.js';
+
+/** The names of the page's colour tokens. */
+export type Tone = 'ink' | 'soft' | 'line' | 'card' | 'done' | 'lost' | 'unknown' | 'changed';
+
+export type Point = readonly [x: number, y: number];
+
+/** An SVG element that is painted in `currentColor`. */
+export interface Shape {
+  readonly tag: 'path' | 'text';
+  readonly tone: Tone;
+  readonly attributes: Readonly<Record<string, string | number>>;
+  readonly text?: string;
+}
+
+const strokes = {
+  running: ['soft', 1.5],
+  guide: ['line', 1.5],
+  request: ['ink', 1.75],
+  reply: ['ink', 1.25, '4 2'],
+  error: ['lost', 1.75, '4 2'],
+  lost: ['lost', 2],
+  delayed: ['unknown', 2, '7 3'],
+  blocked: ['unknown', 4, '2 3'],
+  transaction: ['line', 9],
+  frozen: ['changed', 8, '1.5 3'],
+  outage: ['lost', 2, '2 6'],
+  clock: ['soft', 1, '2 4'],
+} satisfies Record<string, StrokeStyle>;
+
+type StrokeStyle = readonly [tone: Tone, width: number, dashes?: string];
+export type Stroke = keyof typeof strokes;
+
+function stroked(d: string, [tone, width, dashes]: StrokeStyle): Shape {
+  const pen = { stroke: 'currentColor', 'stroke-width': width, ...(dashes && { 'stroke-dasharray': dashes }) };
+  return { tag: 'path', tone, attributes: { d, fill: 'none', ...pen } };
+}
+
+function filled(d: string, tone: Tone): Shape {
+  return { tag: 'path', tone, attributes: { d, fill: 'currentColor' } };
+}
+
+function pathThrough(points: readonly Point[]): string {
+  return `M${points.map((point) => point.map((value) => Math.round(value * 10) / 10).join(' ')).join('L')}`;
+}
+
+export function line(stroke: Stroke, ...points: Point[]): Shape {
+  return stroked(pathThrough(points), strokes[stroke]);
+}
+
+/** The tip stops short of `to`, to leave room for a mark there. */
+export function arrow(stroke: Stroke, from: Point, to: Point): Shape[] {
+  const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
+  const length = Math.sqrt(dx * dx + dy * dy) || 1;
+  const near = (back: number, aside: number): Point => [
+    to[0] - (dx * back + dy * aside) / length,
+    to[1] - (dy * back - dx * aside) / length,
+  ];
+  const head = `${pathThrough([near(3, 0), near(11, 3.5), near(11, -3.5)])}z`;
+  return [line(stroke, from, near(10, 0)), filled(head, strokes[stroke][0])];
+}
+
+export function label(text: string, [x, y]: Point, tone: Tone, style: Shape['attributes'] = {}): Shape {
+  return { tag: 'text', tone, text, attributes: { x, y, fill: 'currentColor', ...style } };
+}
+
+const circle = (r: number) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
+
+/** Each takes a path that moves to the mark's centre. */
+const marks = {
+  done: (at) => [filled(at + circle(4), 'done')],
+  error: (at) => [filled(`${at}m-4-4h8v8h-8z`, 'lost')],
+  lost: (at) => [stroked(`${at}m-5-5l10 10m0-10l-10 10`, ['lost', 2.5])],
+  unsent: (at) => [stroked(`${at}${circle(5)}m1.5 3.5l7-7`, ['lost', 1.5])],
+  unknown: (at) => [
+    filled(at + circle(7.5), 'unknown'),
+    stroked(`${at}m-2.5-2a2.5 2.3 0 1 1 3.5 2q-1 .5-1 2m0 1.2v1.8`, ['card', 1.6]),
+  ],
+  handled: (at) => [filled(at + circle(7.5), 'done'), stroked(`${at}m-4 0l3 3l5-6`, ['card', 1.8])],
+  crashed: (at) => [filled(`${at}m4-11l-10 13h5l-3 9l10-13h-5z`, 'lost')],
+  stopped: (at) => [stroked(`${at}m0-7v14`, ['ink', 3])],
+  restart: (at) => [filled(at + circle(5), 'card'), stroked(at + circle(5), ['ink', 2])],
+  event: (at) => [filled(`${at}m0-4l4 4l-4 4l-4-4z`, 'soft')],
+} satisfies Record<string, (at: string) => Shape[]>;
+
+export type Mark = keyof typeof marks;
+
+export function mark(kind: Mark, at: Point): Shape[] {
+  return marks[kind](pathThrough([at]));
+}
+
+export const SAMPLE = { width: 28, height: 22 };
+
+/** A small example for the legend. */
+export function sampleOf(sign: Sign): Shape[] {
+  const at = (x: number): Point => [x, SAMPLE.height / 2];
+  switch (sign) {
+    case 'request':
+      return arrow(sign, at(0), at(30));
+    case 'reply':
+      return arrow(sign, at(28), at(-2));
+    case 'error':
+      return [...arrow(sign, at(24), at(-2)), ...mark(sign, at(24))];
+    case 'lost':
+      return [line(sign, at(0), at(21)), ...mark(sign, at(21))];
+    case 'clock':
+      return [line(sign, [20, 0], [20, SAMPLE.height])];
+    case 'delayed':
+    case 'blocked':
+    case 'transaction':
+    case 'frozen':
+    case 'outage':
+      return [line(sign, at(0), at(28))];
+    default:
+      return mark(sign, at(20));
+  }
+}
