@@ -1,4 +1,4 @@
-import { visibleLines } from '../text/visible.js';
+import { escapeXml } from '../text/xml.js';
 import type { Wording } from '../wording/wordings.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
 import type { CaseResult } from './result.js';
@@ -82,10 +82,4 @@ function attributesText(attributes: Readonly<Record<string, string>>): string {
   return Object.entries(attributes)
     .map(([name, value]) => ` ${name}="${escapeXml(value)}"`)
     .join('');
-}
-
-/** XML 1.0 cannot represent control characters, U+FFFE or U+FFFF, so they become visible escapes. */
-function escapeXml(text: string): string {
-  const shown = visibleLines(text).replaceAll('\ufffe', '\\u{fffe}').replaceAll('\uffff', '\\u{ffff}');
-  return shown.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 }
