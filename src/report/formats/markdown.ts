@@ -1,3 +1,4 @@
+import { isSqlOperation } from '../../model/names.js';
 import type { Language, LocalText } from '../../model/text.js';
 import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../../trace/picture.js';
 import { advance, sceneAt } from '../../trace/scene.js';
@@ -57,11 +58,11 @@ function momentBlocks({ actor, question, text, message, notes = [], say }: Momen
 }
 
 function messageBlocks(actor: string, message: Message, lang: Language): string[] {
-  const { to, late, request, differs, clientKnows, serverHas } = message;
+  const { operation, late, request, differs, clientKnows, serverHas } = message;
   const words = formatWords[lang];
   const views = [plain(clientKnows[lang]), '≠', plain(serverHas[lang])];
   return [
-    to.startsWith('db:') && !late ? codeBlock('sql', request) : '',
+    isSqlOperation(operation) && !late ? codeBlock('sql', request) : '',
     differs ? table([plain(words.knows(actor)), '', words.serverHas], [views]) : '',
   ];
 }
