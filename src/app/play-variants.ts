@@ -19,7 +19,7 @@ export async function playVariants(
   const { scenario, file, lang } = loaded;
   const reports: Report[] = [];
   for (const variant of new Set(variants)) {
-    const runs = await playLoaded(loaded, server, { variant: variant ?? undefined });
+    const runs = await playLoaded(loaded, server, { variant: variant ?? undefined, withPicture: true });
     reports.push({ scenario, runs, options: { target: file.target, variant, lang, server: about } });
   }
   return reports;

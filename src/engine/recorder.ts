@@ -3,6 +3,7 @@ import type { SqlValue } from '../model/sql.js';
 import type { BranchSpec } from '../scenario/scenario.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { SessionLog } from './session-log.js';
 
 /**
  * PostgreSQL's message for an unexpected error. Scenario authors need it, but it stays out of the trace because
@@ -47,12 +48,14 @@ export class Recorder {
     readonly onEvent: (event: TraceEvent, world: WorldState) => void = () => {},
     /** Called when a statement reaches its database. */
     readonly onStatement: (statement: Statement) => void = () => {},
+    readonly sessions: SessionLog | null = null,
   ) {
     this.monitor = new InvariantMonitor(invariants, customInvariants, dataInvariants);
   }
 
   emit(event: TraceEvent): void {
     this.events.push(event);
+    this.sessions?.addEvent(event);
     if (event.kind === 'concluded') this.lastConcluded.set(event.process, event);
     this.monitor.observe(event);
     this.onEvent(event, this.monitor.world);

@@ -6,11 +6,14 @@ import { expectedViolationsFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import { branchInVariant, writtenVariant } from '../scenario/variants.js';
 import type { TraceEvent } from '../trace/event.js';
+import type { SessionHistory } from '../trace/session-history.js';
 import type { WorldState } from '../trace/world-state.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
 import { ProgramStopped } from './own-program/program-stopped.js';
 import { Player } from './player.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
+import { SessionLog } from './session-log.js';
+import { schemaOf } from './world/databases.js';
 import { World } from './world/world.js';
 
 export interface CheckedInvariant {
@@ -44,6 +47,8 @@ export interface Run {
   readonly invariants: readonly CheckedInvariant[];
   readonly verdict: RunVerdict;
   readonly notes: readonly ErrorNote[];
+  /** Present only with `withPicture`. */
+  readonly sessions?: SessionHistory;
 }
 
 export interface RunOptions {
@@ -51,6 +56,8 @@ export interface RunOptions {
   readonly variant?: string | undefined;
   /** Called after the last step, before the messages still in flight are delivered. */
   readonly visit?: ((world: World) => void) | undefined;
+  /** Also records what a picture needs, so that the run's JSON trace has one. */
+  readonly withPicture?: boolean;
   readonly onStatement?: (statement: Statement) => void;
   /** Called for each event, with the state after it. */
   readonly onEvent?: (event: TraceEvent, world: WorldState) => void;
@@ -66,10 +73,13 @@ export async function runBranch(
   scenario: Scenario,
   written: BranchSpec,
   server: DatabaseServer,
-  { variant, visit, onEvent, onStatement }: RunOptions = {},
+  { variant, visit, onEvent, onStatement, withPicture }: RunOptions = {},
 ): Promise<Run> {
   const branch = branchInVariant(written, variant);
-  const recorder = new Recorder(branch, onEvent, onStatement);
+  const sessions = withPicture
+    ? new SessionLog(scenario.databases.map((spec) => schemaOf(spec, scenario.processes, variant).sql))
+    : null;
+  const recorder = new Recorder(branch, onEvent, onStatement, sessions);
   const world = await World.create({ scenario, branch, variant, server, recorder });
   const defaultVariant = writtenVariant(scenario, variant);
   const player = new Player(
@@ -100,6 +110,7 @@ export async function runBranch(
     invariants,
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
+    ...(sessions && { sessions: sessions.history }),
   };
 }
 

@@ -1,27 +1,7 @@
 import { OUTCOMES, VERDICTS } from '../model/names.js';
+import { pictureDefinitions } from './picture-schema.js';
+import { count, countOrNull, list, map, object, ref, text, textOrNull } from './schema-parts.js';
 
-/** The schema of an object that requires `properties`, allows `optional` and rejects any other key. */
-function object(
-  properties: Readonly<Record<string, unknown>>,
-  optional: Readonly<Record<string, unknown>> = {},
-): object {
-  const required = Object.keys(properties);
-  return { type: 'object', properties: { ...properties, ...optional }, required, additionalProperties: false };
-}
-
-function map(values: unknown, names: object = {}): object {
-  return { type: 'object', propertyNames: names, additionalProperties: values };
-}
-
-function list(items: unknown): object {
-  return { type: 'array', items };
-}
-
-const ref = (name: string) => ({ $ref: `#/definitions/${name}` });
-const text = { type: 'string' };
-const textOrNull = { type: ['string', 'null'] };
-const count = { type: 'integer', minimum: 0 };
-const countOrNull = { type: ['integer', 'null'], minimum: 0 };
 const partitionNumber = { pattern: '^[0-9]+$' };
 const recordRef = { topic: text, partition: count, offset: count, event: textOrNull };
 const verdict = { enum: ['as-announced', 'not-as-announced', 'inconclusive'] };
@@ -48,12 +28,15 @@ export const traceSchema = {
       options: object({ variant: textOrNull, lang: { enum: ['en', 'ru'] }, server: textOrNull }),
       verdict,
       ...branch,
-      branches: list(object({ ...branch, verdict }, { programs })),
+      branches: list(object({ ...branch, verdict }, { programs, picture: ref('picture') })),
     },
-    { programs },
+    { programs, picture: ref('picture') },
   ),
   definitions: {
+    ...pictureDefinitions,
     recordRef: object(recordRef),
+    clientView: { enum: ['ok', 'error', 'no-reply', 'crashed', 'not-sent', 'waiting'] },
+    serverView: { enum: ['done', 'nothing', 'refused', 'pending', 'blocked'] },
     row: map(textOrNull),
     step: object({
       index: { type: 'integer', minimum: 1 },
@@ -73,8 +56,8 @@ export const traceSchema = {
         name: text,
         subject: textOrNull,
         fault: textOrNull,
-        client: { enum: ['ok', 'error', 'no-reply', 'crashed', 'not-sent', 'waiting'] },
-        server: { enum: ['done', 'nothing', 'refused', 'pending', 'blocked'] },
+        client: ref('clientView'),
+        server: ref('serverView'),
         blockedBy: { oneOf: [{ type: 'null' }, list(text)] },
         resumed: textOrNull,
         result: {

@@ -1,5 +1,6 @@
 import type { InvariantVerdict, Outcome } from '../model/names.js';
 import type { ClientView, ServerView } from './event.js';
+import type { Picture } from './picture.js';
 
 /**
  * The JSON output of a run. `version` increases when an existing property changes or is removed; new properties may
@@ -32,6 +33,8 @@ export interface BranchDocument {
   readonly invariants: readonly InvariantDocument[];
   /** Reasons other than invariants why the run did not go as expected, including skipped steps. */
   readonly problems: readonly ProblemDocument[];
+  /** What a page draws. Absent in the result of `runScenario()`. Its sentences may change in any release. */
+  readonly picture?: Picture;
   /** Present only with `--program`. `mistakes` and `log` are empty if the run passed. */
   readonly programs?: readonly {
     readonly process: string;

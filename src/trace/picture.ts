@@ -99,7 +99,7 @@ export type ParticipantState = 'running' | 'crashed' | 'stopped' | 'frozen';
 
 export type Change =
   | ({ readonly kind: 'row'; readonly database: string } & PictureRowChange)
-  /** The whole open transaction of a session. `rows` is null once the transaction has ended. */
+  /** A session's open transaction with its first 50 changes. `rows` is null once the transaction has ended. */
   | {
       readonly kind: 'transaction';
       readonly database: string;

@@ -39,6 +39,7 @@ export async function sendWithFault(
 ): Promise<ClientResult> {
   const id = world.recorder.nextOperation();
   plan.operationIds.add(id);
+  if (call.connection) world.recorder.sessions?.addOperation(id, call.connection);
   const clientError = call.prepare();
   const fault = clientError ? null : plan.take(call.name);
   const operation: PendingOperation = { world, id, sender, call, fault, resume };

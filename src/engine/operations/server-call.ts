@@ -2,6 +2,7 @@ import type { Arrival } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
 import type { SentSql, SqlValue } from '../../model/sql.js';
 import type { OperationResult } from '../../trace/event.js';
+import type { LoggedConnection } from '../session-log.js';
 
 /** The error with which a request was rejected. */
 export interface Failure {
@@ -55,6 +56,7 @@ export interface ServerCall {
   readonly subject: string | null;
   /** The database session; SQL only. */
   readonly session?: string;
+  readonly connection?: LoggedConnection;
   /** The values of the step's expressions. They distinguish the requests of one step. */
   readonly values?: readonly SqlValue[];
   readonly sql?: SentSql;

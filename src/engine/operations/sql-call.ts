@@ -70,7 +70,10 @@ export class SqlCall implements ServerCall {
   async apply(): Promise<ServerResult> {
     const ended = this.#failIfEnded();
     if (ended) return ended;
-    return this.handleAnswer(await this.execute());
+    const executed = await this.execute();
+    const { sessions } = this.world.recorder;
+    if (sessions) await sessions.addStatement(this.connection, this.request.statement, executed);
+    return this.handleAnswer(executed);
   }
 
   protected execute(): Promise<SessionResult> {

@@ -150,7 +150,9 @@ export class World implements ProcessWorld {
     const open: StepEnded['uncommitted'][number][] = [];
     for (const connection of this.#connectionsInTransaction()) {
       const { database, name } = connection;
-      open.push({ database: database.name, session: name, changes: await connection.uncommitted() });
+      const changes = await connection.uncommitted();
+      if (!connection.blocked) this.recorder.sessions?.setRows(connection, changes);
+      open.push({ database: database.name, session: name, changes });
     }
     return open;
   }

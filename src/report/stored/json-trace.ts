@@ -19,6 +19,7 @@ import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { programSummaries, runsOwnProgram } from '../findings/own-program.js';
 import { problemsOf } from '../findings/problems.js';
+import { pictureOf } from '../picture/picture.js';
 import type { Report } from '../report.js';
 import { faultText } from '../show/fault-text.js';
 import { traceEn } from '../stored-words/trace-en.js';
@@ -35,8 +36,13 @@ export function renderJson(report: Report): string {
 }
 
 /** Builds the JSON trace. Users store traces, so a release may add keys but must not change existing ones. */
-export function traceDocument({ scenario, runs, options }: Report): TraceDocument {
-  const [first, ...others] = runs.map((run) => ({ ...branchDocument(run, options.lang), verdict: run.verdict }));
+export function traceDocument(report: Report): TraceDocument {
+  const { scenario, runs, options } = report;
+  const [first, ...others] = runs.map((run) => ({
+    ...branchDocument(run, options.lang),
+    verdict: run.verdict,
+    ...(run.sessions && { picture: pictureOf(report, run, run.sessions) }),
+  }));
   return {
     format: 'inbox-sim/trace',
     version: 1,

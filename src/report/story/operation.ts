@@ -197,7 +197,7 @@ export function errorText({ error }: OperationDone): string {
   return [code, name, constraint && `(${constraint})`].filter(Boolean).join(' ');
 }
 
-function causeOf(operation: OperationDone, { words, wording, language }: Formatter): string {
+export function causeOf(operation: OperationDone, { words, wording, language }: Formatter): string {
   const { fault, server, client, arrived } = operation;
   if (fault && 'connection' in fault) return words.timedOut;
   const note = fault && faultTexts[fault.kind].note;

@@ -100,7 +100,7 @@ function kafkaFacts(world: WorldState, { words }: Formatter): string[] {
   });
 }
 
-function lagTexts({ replicas, commitCounts }: WorldState, { words }: Formatter): string[] {
+export function lagTexts({ replicas, commitCounts }: WorldState, { words }: Formatter): string[] {
   return [...replicas].flatMap(([name, { of }]) => {
     const lag = (commitCounts.get(of) ?? 0) - (commitCounts.get(name) ?? 0);
     return lag > 0 ? [words.lags(name, lag)] : [];

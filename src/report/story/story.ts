@@ -232,7 +232,7 @@ export class Story {
 }
 
 /** Whether the processes find nothing to do after the last step. */
-function isIdleDrain({ began, events }: StepEvents): boolean {
+export function isIdleDrain({ began, events }: StepEvents): boolean {
   if (began.action !== 'drain') return false;
   const activityKinds = [
     'rows-committed',

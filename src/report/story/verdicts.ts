@@ -52,7 +52,7 @@ function columnLines({ name, columns }: CheckedInvariant, format: Formatter): st
   ];
 }
 
-function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: Formatter): string[] {
+export function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: Formatter): string[] {
   const { wording } = format;
   const texts = evidence.slice(0, shownCounts.evidence).map(({ code, step, ...piece }) => {
     const args = piece.shownArgs ?? piece.args;
@@ -95,7 +95,7 @@ export function reasonLines(run: Run, format: Formatter): string[] {
   ];
 }
 
-function invariantReasons({ invariants, trace }: Run, format: Formatter): string[] {
+export function invariantReasons({ invariants, trace }: Run, format: Formatter): string[] {
   const { wording, words } = format;
   // The unexercised invariants of a stopped run say nothing about the scenario.
   const isStopped = trace.some(({ kind }) => kind === 'run-stopped');

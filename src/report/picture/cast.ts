@@ -1,0 +1,69 @@
+import { KAFKA_OPERATIONS, type Operation } from '../../model/names.js';
+import type { CastMember, Moment } from '../../trace/picture.js';
+import type { WorldState } from '../../trace/world-state.js';
+
+export const brokerId = ':kafka';
+const outsideId = ':outside';
+
+export function databaseId(name: string): string {
+  return `db:${name}`;
+}
+
+export function serverOf(operation: Operation, database: string): string {
+  if (operation === 'effect') return outsideId;
+  return KAFKA_OPERATIONS.some((name) => name === operation) ? brokerId : databaseId(database);
+}
+
+/** Omits the participants that do nothing in this branch. */
+export function castOf(world: WorldState, moments: readonly Moment[]): CastMember[] {
+  const servers = new Map<string, Set<string>>();
+  for (const { actor, message } of moments) {
+    if (actor === null) continue;
+    const used = servers.get(actor) ?? new Set();
+    servers.set(actor, message ? used.add(message.to) : used);
+  }
+  const participants = [...servers].flatMap(([name, used]) => {
+    const info = world.processes.get(name);
+    if (!info) return [];
+    const { group, variant, program } = info;
+    const role =
+      group !== null ? 'consumer' : program === 'relay' ? 'relay' : used.has(brokerId) ? 'producer' : 'client';
+    return { id: name, name, kind: 'participant', role, group, variant } as const;
+  });
+  const withRole = (...roles: string[]) => participants.filter(({ role }) => roles.includes(role));
+  const uses = (users: readonly CastMember[], server: string) => users.some(({ id }) => servers.get(id)?.has(server));
+  const [senders, consumers, clients] = [withRole('producer', 'relay'), withRole('consumer'), withRole('client')];
+  const databases = databasesOf(world);
+  const sources = databases.filter(({ name, replicaOf }) => {
+    const id = databaseId(replicaOf ?? name);
+    return uses(senders, id) || (uses(clients, id) && !uses(consumers, id));
+  });
+  const groups = [...world.groups.values()].map(({ name, topic }) => ({ name, topic }));
+  const ordered: CastMember[] = [
+    ...clients.filter((client) => sources.some(({ id }) => uses([client], id))),
+    ...sources,
+    ...senders,
+    ...(world.partitions.size > 0 || servers.has(brokerId)
+      ? [{ id: brokerId, name: 'Kafka', kind: 'broker', groups } as const]
+      : []),
+    ...consumers,
+    ...databases,
+    ...clients,
+    ...(uses(participants, outsideId) ? [{ id: outsideId, name: 'outside', kind: 'outside' } as const] : []),
+  ];
+  return [...new Set(ordered)];
+}
+
+function databasesOf({ databases, replicas }: WorldState): (CastMember & { kind: 'database' })[] {
+  return [...databases].map(([name, tables]) => ({
+    id: databaseId(name),
+    name,
+    kind: 'database',
+    replicaOf: replicas.get(name)?.of ?? null,
+    tables: [...tables.values()].map(({ info }) => ({
+      name: info.name,
+      columns: info.columns,
+      role: info.binding?.role ?? null,
+    })),
+  }));
+}

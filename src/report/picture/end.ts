@@ -1,0 +1,71 @@
+import { limits } from '../../base/limits.js';
+import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { INVARIANTS } from '../../model/names.js';
+import { ownProgramsOf } from '../../scenario/own-programs.js';
+import type { PictureEnd } from '../../trace/picture.js';
+import { eventsOf } from '../../trace/steps.js';
+import { mistakeTexts } from '../findings/own-program.js';
+import { problemsOf } from '../findings/problems.js';
+import { notExercisedReason } from '../findings/run-findings.js';
+import type { Report } from '../report.js';
+import { overriddenProcesses } from '../run-facts/running-variants.js';
+import { suggestionsFor } from '../story/suggestions.js';
+import { evidenceTexts, invariantReasons } from '../story/verdicts.js';
+import { formats, sentence, sentences } from './local-text.js';
+
+export function endOf(report: Report, run: Run): PictureEnd {
+  const { scenario, options } = report;
+  const hasOwnProgram = ownProgramsOf(scenario).size > 0;
+  const isAsWritten =
+    overriddenProcesses(scenario, options.variant).size === 0 &&
+    !scenario.variants?.some(({ name }) => name === options.variant);
+  const blocked = eventsOf(run.trace, 'run-ended')
+    .flatMap((ended) => ended.blocked)
+    .join(', ');
+  return {
+    summary: sentence((_, { wording }) => (hasOwnProgram ? wording.programReport.verdict : wording.run)[run.verdict]),
+    invariants: run.invariants.filter(({ applies }) => applies).map(verdictOf),
+    problems: sentences((_, format) => [
+      ...problemsOf(run, format.wording, limits.report).map(({ text }) => text),
+      ...invariantReasons(run, format),
+      ...mistakeTexts(run, format.wording),
+      blocked && format.wording.atEnd.stillBlocked(blocked),
+    ]),
+    teaches: isAsWritten && run.verdict === 'as-announced' ? scenario.teaches : null,
+    next: suggestionsOf(report),
+  };
+}
+
+function verdictOf(invariant: CheckedInvariant): PictureEnd['invariants'][number] {
+  const { name, verdict, announced } = invariant;
+  const builtIn = INVARIANTS.find((each) => each === name);
+  const text = sentence(({ invariants, world }, { words }) => {
+    if (verdict === 'not-exercised') return words.notExercised(name);
+    if (builtIn) return invariants[builtIn][verdict];
+    return verdict === 'holds' ? words.holdingNames(name, 1) : world.violated(name);
+  });
+  const skipped = invariant.columns?.skipped.join(', ') ?? '';
+  const evidence = sentences((_, format) => [
+    ...evidenceTexts(invariant, format),
+    verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
+    skipped && format.words.skippedColumns(skipped),
+  ]);
+  return { name, verdict, expected: announced, text, evidence };
+}
+
+/** A page holds every branch, so it needs no command for another one. */
+function suggestionsOf({ scenario, runs, options }: Report): PictureEnd['next'] {
+  // The trace must not depend on the folder that the file is in.
+  const report = { scenario, runs, options: { ...options, target: options.target.replace(/^.*[\\/]/, '') } };
+  const all = { en: suggestionsFor(report, runs, formats.en), ru: suggestionsFor(report, runs, formats.ru) };
+  return all.en.map(({ command }, index) => {
+    const lesson = /^run (\S+)$/.exec(command)?.[1];
+    const variant = /^compare .* (\S+)$/.exec(command)?.[1];
+    return {
+      text: sentence((_, { language }) => all[language][index]?.why ?? ''),
+      command: `inbox-sim ${command}`,
+      ...(lesson && { lesson }),
+      ...(variant && { lesson: scenario.id, variant }),
+    };
+  });
+}

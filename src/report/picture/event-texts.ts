@@ -1,0 +1,90 @@
+// The sentences about trace events other than operations.
+
+import { recordName } from '../../model/record.js';
+import type { LocalText } from '../../model/text.js';
+import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
+import type { Moment } from '../../trace/picture.js';
+import { eventsOf } from '../../trace/steps.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { stopText } from '../errors/failures.js';
+import { differenceLines } from '../findings/difference.js';
+import { backgroundEventText } from '../run-facts/background-events.js';
+import { checkpointStatus, positionText } from '../run-facts/step-facts.js';
+import { errorText, operationName } from '../story/operation.js';
+import { brokerId, databaseId } from './cast.js';
+import { localText, type PictureWords, sentence, sentences } from './local-text.js';
+
+export type MomentTexts = Omit<Moment, 'step' | 'changes'>;
+
+/** `unit` holds the step's operations in the same unit of work. `isPaused` means that more will follow. */
+export function outcomeMoment(
+  concluded: RecordConcluded,
+  unit: readonly TraceEvent[],
+  isPaused: boolean,
+  world: WorldState,
+): MomentTexts {
+  const { process, outcome, record, reason, errorFrom } = concluded;
+  const status = checkpointStatus(concluded, unit, world);
+  const source = eventsOf(unit, 'operation').findLast(({ id }) => id === errorFrom);
+  return {
+    actor: process,
+    label: localText((_, { words }) => words.outcome[outcome]),
+    text: sentence((words) => words.outcome[outcome](process, record.event ?? recordName(record))),
+    notes: sentences(({ world: { returnsError } }, { words, wording }) => [
+      source
+        ? returnsError(words.errorOf(operationName(source), errorText(source)))
+        : reason && returnsError(words.programError(reason)),
+      status === 'stays' && !isPaused && words.offsetStays(outcome === 'unknown'),
+      outcome === 'unknown' && typeof status === 'object' && wording.checkpointPasses(status.past),
+    ]),
+    outcome,
+  };
+}
+
+/** Null if the event needs no moment of its own. */
+export function backgroundMoment(event: TraceEvent, world: WorldState): MomentTexts | null {
+  const [text] = sentences((words, { wording }) => {
+    if (event.kind === 'position-moved') {
+      const position = positionText(event, world, wording);
+      return [position && `${event.process} ${position}`];
+    }
+    if (event.kind !== 'rows-committed') return [event.kind !== 'effect-done' && backgroundEventText(event, wording)];
+    const replica = world.replicas.get(event.database);
+    return replica ? [words.world.replays(event.database, replica.of)] : [];
+  });
+  if (!text) return null;
+  return { actor: actorOf(event), label: localText((words) => labelOf(event, words)), text };
+}
+
+function actorOf(event: TraceEvent): string {
+  if (event.kind === 'rows-committed') return databaseId(event.database);
+  if (event.kind === 'member-removed' || event.kind === 'assignment-changed') return brokerId;
+  return ('process' in event && event.process) || ('actor' in event && event.actor) || brokerId;
+}
+
+function labelOf({ kind }: TraceEvent, { labels }: PictureWords): string {
+  const byKind: Partial<Record<TraceEvent['kind'], string>> = {
+    'position-moved': labels.position,
+    'rows-committed': labels.replay,
+    'session-ended': labels.sessionEnded,
+    'log-start-moved': labels.deleted,
+    'log-truncated': labels.deleted,
+    'offset-expired': labels.expired,
+    'offset-committed': 'commit-offset',
+    'commit-refused': 'commit-offset',
+    'record-queued': 'enqueue',
+  };
+  return byKind[kind] ?? labels.group;
+}
+
+/** Describes a skipped step, a stop or an unmet expectation. Empty for other events. */
+export function failureNotes(event: TraceEvent): LocalText[] {
+  if (event.kind === 'expectation' && !event.met)
+    return [localText((_, format) => format.truncate(differenceLines(event, format.wording).join('\n')))];
+  if (event.kind === 'run-stopped') return [sentence((_, { wording }) => stopText(event, wording))];
+  if (event.kind !== 'step-skipped') return [];
+  return sentences((_, { wording: { step } }) => {
+    const text = step.skipped[event.why](event.subject, event.holds, event.occurrence);
+    return [event.of ? step.ofStep(event.of.step, text) : text];
+  });
+}
