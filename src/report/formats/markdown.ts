@@ -4,6 +4,7 @@ import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../.
 import { advance, sceneAt } from '../../trace/scene.js';
 import { stateBlocks } from './markdown-state.js';
 import { codeBlock, plain, table } from './markdown-text.js';
+import { repeatsHeading } from './repeats.js';
 import { formatWords } from './words.js';
 
 /** The report as GitHub Flavored Markdown, for the text of a lesson. */
@@ -32,7 +33,9 @@ function branchBlocks(picture: Picture, lang: Language): string[] {
     for (const moment of own) advance(scene, moment);
     return [
       `${level} ${words.step} ${index}. ${plain(heading[lang])}`,
-      ...own.flatMap((moment) => momentBlocks(moment, lang)).filter((block) => block !== plain(heading[lang])),
+      ...own
+        .flatMap((moment) => momentBlocks(moment, lang))
+        .filter((block) => !repeatsHeading(block, plain(heading[lang]))),
       ...stateBlocks(picture, scene, words, { since, changes: own.flatMap(({ changes }) => changes) }),
     ];
   });
@@ -58,11 +61,11 @@ function momentBlocks({ actor, question, text, message, notes = [], say }: Momen
 }
 
 function messageBlocks(actor: string, message: Message, lang: Language): string[] {
-  const { operation, late, request, differs, clientKnows, serverHas } = message;
+  const { operation, late, client, request, differs, clientKnows, serverHas } = message;
   const words = formatWords[lang];
   const views = [plain(clientKnows[lang]), '≠', plain(serverHas[lang])];
   return [
-    isSqlOperation(operation) && !late ? codeBlock('sql', request) : '',
+    isSqlOperation(operation) && !late && client !== 'not-sent' ? codeBlock('sql', request) : '',
     differs ? table([plain(words.knows(actor)), '', words.serverHas], [views]) : '',
   ];
 }

@@ -4,6 +4,7 @@ import { wrap } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { hasAnswered, type Legs, legsOf } from '../timeline/legs.js';
 import { laneTitle, type Sign, signWords } from '../timeline/words.js';
+import { repeatsHeading } from './repeats.js';
 import { formatWords } from './words.js';
 
 interface Diagram {
@@ -59,8 +60,8 @@ function branchLines({ steps, moments }: Picture, diagram: Diagram): string[] {
       const legs = legsOf(message, earlier.get(message.id));
       earlier.set(message.id, message);
       own.push(...messageLines(label[lang], message, legs, [client, server], lang), ...crashNotes(moment, diagram));
-    } else if (client) own.push(note(client, label[lang]));
-    else if (text[lang] !== headings.get(step)) own.push(noteOverAll(text[lang]));
+    } else if (client) own.push(note(client, text[lang]));
+    else if (!repeatsHeading(text[lang], headings.get(step) ?? '')) own.push(noteOverAll(text[lang]));
     return [...own, ...activations(moment, transactions, diagram)];
   });
   // Mermaid draws a bar only when it ends.

@@ -110,7 +110,9 @@ function drawEvent(canvas: Canvas, { outcome, changes }: Moment, y: number | und
 }
 
 function toneOf({ message, outcome }: Moment): Tone {
-  if (message) return message.client === 'ok' ? 'ink' : message.client === 'waiting' ? 'unknown' : 'lost';
+  // Red would say that the operation failed, which a client without a reply cannot know.
+  if (message?.client === 'waiting' || message?.client === 'no-reply') return 'unknown';
+  if (message) return message.client === 'ok' ? 'ink' : 'lost';
   if (outcome) return outcome === 'unknown' ? 'unknown' : 'done';
   return 'soft';
 }
