@@ -1,7 +1,7 @@
 import type { Language, LocalText } from '../model/text.js';
 import type { TraceDocument } from './document.js';
 
-/** What a page holds besides its code. */
+/** What a page holds besides its code. The element `#data` has it packed: read it with `unpackJson`. */
 export interface PageData {
   /** One trace for each variant. */
   readonly traces: readonly TraceDocument[];

@@ -1,5 +1,7 @@
 import { platform } from '#platform';
+import { packJson } from '../../trace/packed-json.js';
 import type { PageData } from '../../trace/page-data.js';
+import { picturesOf } from '../../trace/pictures.js';
 import { escapedJson } from '../text/escaped-json.js';
 import { type HtmlParts, htmlDocument } from './markup.js';
 
@@ -17,9 +19,9 @@ export function renderHtml(data: PageData): string {
 export function renderPage(data: PageData, code: Pick<HtmlParts, 'style' | 'script'>): string {
   const { lang, traces } = data;
   // `<` could end the element. `##[` is a command in a CI log, and the escape that stdout gives it is not JSON.
-  const json = escapedJson(data).replaceAll('<', '\\u003c').replaceAll('##[', '##\\u005b');
+  const json = escapedJson(packJson(data)).replaceAll('<', '\\u003c').replaceAll('##[', '##\\u005b');
   const body = `<div id="app"></div>
 <noscript>This page needs JavaScript. <span lang="ru">Для этой страницы нужен JavaScript.</span></noscript>
 <script type="application/json" id="data">${json}</script>`;
-  return htmlDocument({ lang, title: traces[0]?.scenario.id ?? '', body, ...code });
+  return htmlDocument({ lang, title: traces.flatMap(picturesOf)[0]?.title[lang] ?? '', body, ...code });
 }
