@@ -4,6 +4,8 @@ export const limits = {
   scenarioBytes: 2 * 1024 * 1024,
   /** A stored trace that `open` shows. */
   traceBytes: 64 * 1024 * 1024,
+  /** A larger HTML file is written with a warning. */
+  pageBytes: 300_000,
   /** Checked before the YAML tree is built: the parser is recursive, and deep nesting could crash the process. */
   scenarioDepthLevels: 100,
   /** Per scenario, counted separately for errors and warnings. So many errors usually have one cause. */

@@ -109,7 +109,7 @@ function resolveRegularFile(path: string): string | null {
   return stats.isFile() ? realpathSync(path) : null;
 }
 
-function withWriteError<T>(path: string, action: () => T): T {
+export function withWriteError<T>(path: string, action: () => T): T {
   try {
     return action();
   } catch (error) {

@@ -16,6 +16,7 @@ import type { ListFlags } from './commands/list.js';
 import type { MenuFlags } from './commands/menu.js';
 import type { NewFlags } from './commands/new/new.js';
 import { TEMPLATES } from './commands/new/templates/template.js';
+import { defineOpen, defineSite, type OpenFlags } from './commands/pages/page-flags.js';
 import type { PlayFlags } from './commands/play/play.js';
 import { RUN_FORMATS, type RunFlags } from './commands/run/run-flags.js';
 import type { ShowFlags } from './commands/show.js';
@@ -48,6 +49,9 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   });
   addMenu(program, setExitCode);
   addRun(program, setExitCode);
+  defineOpen(program).action(async (target: string | undefined, flags: OpenFlags) =>
+    setExitCode(await (await import('./commands/pages/open.js')).open(target, flags)),
+  );
 
   program
     .command('list')
@@ -79,6 +83,9 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   addPlay(program, setExitCode);
   defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
     setExitCode(await (await import('./commands/check/check.js')).check(command, lessons, flags)),
+  );
+  defineSite(program).action(async (folder: string) =>
+    setExitCode(await (await import('./commands/pages/site.js')).site(folder)),
   );
   addAuthoringCommands(program, setExitCode);
   addTest(program, setExitCode);

@@ -34,7 +34,7 @@ export async function menu(flags: MenuFlags): Promise<number> {
   }
 }
 
-type LessonMode = 'run' | 'predict' | 'step' | 'explore';
+type LessonMode = 'run' | 'predict' | 'step' | 'explore' | 'open';
 
 class Menu {
   readonly #lessons: readonly CatalogueEntry[];
@@ -124,7 +124,9 @@ class Menu {
     const progress = { ...this.progress.read(), last: id };
     const { done } = progress;
     this.progress.write(progress);
-    const code = await this.#spawnCommand(mode === 'explore' || mode === 'run' ? [mode, id] : ['run', id, `--${mode}`]);
+    const code = await this.#spawnCommand(
+      mode === 'predict' || mode === 'step' ? ['run', id, `--${mode}`] : [mode, id],
+    );
     if (mode !== 'explore' && code === exitCodes.success && !done.includes(id)) {
       this.progress.write({ ...progress, done: [...done, id] });
     }
@@ -136,7 +138,7 @@ class Menu {
       ...args,
       '--lang',
       this.lang,
-      ...(this.plain ? [args[0] === 'explore' ? '--no-pager' : '--plain'] : []),
+      ...(this.plain && args[0] !== 'open' ? [args[0] === 'explore' ? '--no-pager' : '--plain'] : []),
     ];
     process.stdout.write(`\n$ inbox-sim ${all.join(' ')}\n\n`);
     // Leave the input to the child process.

@@ -2,7 +2,7 @@ import type { LimitOptions } from '../../../app/limits.js';
 import type { TableChoice } from '../../../report/story/formatter.js';
 import type { ProgramFlags } from '../../own-program/program-options.js';
 
-export const RUN_FORMATS = ['text', 'json', 'html'] as const;
+export const RUN_FORMATS = ['text', 'json', 'html', 'svg', 'mermaid', 'markdown'] as const;
 
 export interface RunFlags extends LimitOptions, ProgramFlags {
   /** The last `--variant`. */

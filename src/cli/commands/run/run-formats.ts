@@ -1,16 +1,34 @@
+import { words } from '../../../app/words.js';
 import { present } from '../../../base/assert.js';
+import { limits } from '../../../base/limits.js';
+import { renderMarkdown } from '../../../report/formats/markdown.js';
+import { renderMermaid } from '../../../report/formats/mermaid.js';
+import { renderSvg } from '../../../report/formats/svg.js';
 import { renderHtml } from '../../../report/html/page.js';
 import type { Report } from '../../../report/report.js';
 import { renderJson, traceDocument } from '../../../report/stored/json-trace.js';
+import { picturesOf } from '../../../trace/pictures.js';
+import { writeStderr } from '../../stderr.js';
 import type { RunFlags } from './run-flags.js';
 
-/** Renders a format that needs the finished run. Only `html` takes more than one report. */
-export function renderFormat(format: Exclude<RunFlags['format'], 'text'>, reports: readonly Report[]): string {
+const pictureRenderers = { svg: renderSvg, mermaid: renderMermaid, markdown: renderMarkdown };
+
+/** Renders a finished run. Only `html` takes more than one report; `html` and `json` always hold every branch. */
+export function renderFormat(
+  format: Exclude<RunFlags['format'], 'text'>,
+  reports: readonly Report[],
+  branch: number | 'all' = 'all',
+): string {
   const report = present(reports[0], 'a report');
-  switch (format) {
-    case 'json':
-      return renderJson(report);
-    case 'html':
-      return renderHtml({ traces: reports.map(traceDocument), lang: report.options.lang });
-  }
+  const { lang } = report.options;
+  if (format === 'json') return renderJson(report);
+  if (format === 'html') return warnIfLarge(renderHtml({ traces: reports.map(traceDocument), lang }));
+  const pictures = picturesOf(traceDocument(report)).filter((_, index) => branch === 'all' || branch === index + 1);
+  return pictureRenderers[format](pictures, lang);
+}
+
+function warnIfLarge(html: string): string {
+  const [size, limit] = [Math.ceil(Buffer.byteLength(html) / 1000), limits.pageBytes / 1000];
+  if (size > limit) writeStderr(`${words().pages.largePage(size, limit)}\n`);
+  return html;
 }

@@ -72,7 +72,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     if (format !== 'text') {
       await engine.close();
       const { renderFormat } = await import('./run-formats.js');
-      output.write(await withoutSignalHandlers(() => renderFormat(format, reports)));
+      output.write(await withoutSignalHandlers(() => renderFormat(format, reports, textOptions.branch)));
     }
     await output.finish();
     writeStderr(renderNotes(loaded, runs));

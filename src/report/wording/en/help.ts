@@ -35,9 +35,9 @@ export const help = {
   },
   run: {
     about: 'run a scenario and check the result',
-    variant: 'run another variant of the program, correct or wrong on purpose',
+    variant: 'run another variant of the program, correct or wrong on purpose; can be repeated with --format html',
     tables: 'which tables to show after each step; "all" also shows logs, offsets and every branch',
-    branch: 'the branch to show in full: its number, its name or "all" (default: 1)',
+    branch: 'the branch to show in full: its number, its name or "all" (default: 1 in text, otherwise all)',
     sql: 'show the SQL behind the operations of programs',
     payloads: 'show the keys and values of records, and the payloads of outbox rows',
     replay: 'replay a schedule found by "explore" instead of the steps of the scenario',

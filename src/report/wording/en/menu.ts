@@ -19,6 +19,7 @@ export const menu = {
     predict: 'take the quiz',
     step: 'go through it operation by operation',
     explore: 'try every order and every fault',
+    open: 'see it in the browser',
   },
   done: (done: number, all: number) => `${done} of ${all} lessons done`,
 };

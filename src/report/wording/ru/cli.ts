@@ -3,6 +3,7 @@ import { examples } from './examples.js';
 import { grade } from './grade.js';
 import { help } from './help.js';
 import { menu } from './menu.js';
+import { pages } from './pages.js';
 import { programFlag } from './program-flag.js';
 import { sandbox } from './sandbox.js';
 import { server } from './server.js';
@@ -83,6 +84,7 @@ export const ru = {
   server,
   stepping,
   menu,
+  pages,
   programFlag,
   sandbox,
   prompts: {

@@ -19,6 +19,7 @@ export const menu = {
     predict: 'пройти квиз',
     step: 'пройти по одной операции',
     explore: 'проверить все порядки и все сбои',
+    open: 'открыть в браузере',
   },
   done: (done, all) => `пройдено уроков: ${done} из ${all}`,
 } satisfies typeof en.menu;

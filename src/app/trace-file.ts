@@ -1,0 +1,27 @@
+import { platform } from '#platform';
+import { visible } from '../report/text/visible.js';
+import type { TraceDocument } from '../trace/document.js';
+import { readTraceDocument, type TraceReading, traceSizeProblem } from '../trace/read-document.js';
+import { UsageError } from './errors.js';
+import { currentLanguage, fileErrorText, words } from './words.js';
+
+/** @throws UsageError if the file is not a JSON trace. */
+export function readTraceFile(path: string): TraceDocument {
+  const unreadable = (reason: string) => new UsageError(words().cannotRead(visible(path), reason));
+  const withReadError = <T>(action: () => T): T => {
+    try {
+      return action();
+    } catch (error) {
+      throw unreadable(fileErrorText(error));
+    }
+  };
+  const { kind, bytes } = withReadError(() => platform.files.stat(path));
+  // Reading a pipe or a device might never end.
+  if (kind !== 'file') throw unreadable(words().pages.notRegularFile);
+  const problem = traceSizeProblem(bytes);
+  const reading: TraceReading = problem
+    ? { problem }
+    : readTraceDocument(withReadError(() => platform.files.read(path)));
+  if ('problem' in reading) throw new UsageError(`${visible(path)}: ${reading.problem[currentLanguage()]}`);
+  return reading.document;
+}

@@ -1,0 +1,28 @@
+import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+
+/** Starts the user's browser, and calls `onFailure` if that does not work. */
+export function openBrowser(address: string, onFailure: () => void): void {
+  const [command, ...args] = browserCommand(address, process.env, process.platform);
+  if (command === undefined) return;
+  // Detached, so that Ctrl-C stops only the server.
+  spawn(command, args, { stdio: 'ignore', detached: true })
+    .on('error', onFailure)
+    .on('exit', (code) => code && onFailure())
+    .unref();
+}
+
+/** BROWSER is a path, or a command with arguments where `%s` stands for the address. `none` gives no command. */
+export function browserCommand(address: string, environment: NodeJS.ProcessEnv, system: NodeJS.Platform): string[] {
+  const chosen = environment.BROWSER?.trim();
+  if (chosen === 'none') return [];
+  if (chosen) {
+    const parts = existsSync(chosen)
+      ? [chosen]
+      : [...chosen.matchAll(/(["'])(.+?)\1|\S+/g)].map(([word, , quoted]) => quoted ?? word);
+    return chosen.includes('%s') ? parts.map((part) => part.replaceAll('%s', address)) : [...parts, address];
+  }
+  if (system === 'win32' || environment.WSL_DISTRO_NAME)
+    return ['rundll32.exe', 'url.dll,FileProtocolHandler', address];
+  return [system === 'darwin' ? 'open' : 'xdg-open', address];
+}

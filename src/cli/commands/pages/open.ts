@@ -1,0 +1,57 @@
+import { once } from 'node:events';
+import { catalogue } from '../../../app/catalogue.js';
+import { bundledCourseSite } from '../../../app/course-site.js';
+import { UsageError } from '../../../app/errors.js';
+import { renderNotes } from '../../../app/play.js';
+import { declaredVariants, playVariants } from '../../../app/play-variants.js';
+import { readTraceFile } from '../../../app/trace-file.js';
+import { checkVariant } from '../../../app/variants.js';
+import { currentLanguage, words } from '../../../app/words.js';
+import { lessonAddress } from '../../../report/html/course-index.js';
+import { onePageSite, type Site } from '../../../report/html/site.js';
+import { traceDocument } from '../../../report/stored/json-trace.js';
+import { startEngine } from '../../engine.js';
+import { exitCodes } from '../../exit-codes.js';
+import { writeStderr } from '../../stderr.js';
+import { loadAndWarn } from '../load.js';
+import { withCommand } from '../scenario-command.js';
+import { openBrowser } from './browser.js';
+import type { OpenFlags } from './page-flags.js';
+import { serveSite } from './site-server.js';
+
+/** Serves the course, a scenario or a stored trace until a signal ends the process. */
+export async function open(target: string | undefined, flags: OpenFlags): Promise<number> {
+  const isTrace = target !== undefined && /\.json$/i.test(target);
+  if (flags.variant && (isTrace || target === undefined)) throw new UsageError(words().pages.variantNeedsScenario);
+  if (target === undefined) return openCourse('', flags);
+  if (isTrace) return serve(onePageSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), '', flags);
+  if (!flags.variant && catalogue().some(({ id }) => id === target)) return openCourse(lessonAddress(target), flags);
+  return withCommand(target, flags, async ({ file, lang, engine }) => {
+    const loaded = await loadAndWarn(file, lang);
+    for (const variant of flags.variant ?? []) checkVariant(loaded.scenario, variant);
+    const reports = await playVariants(loaded, await engine, flags.variant ?? declaredVariants(loaded.scenario));
+    for (const { runs } of reports) writeStderr(renderNotes(loaded, runs));
+    return serve(onePageSite({ traces: reports.map(traceDocument), lang }), '', flags);
+  });
+}
+
+async function openCourse(page: string, flags: OpenFlags): Promise<number> {
+  const engine = startEngine(flags);
+  // A wrong --postgres must fail now. PGlite may start while the browser does.
+  const connected = flags.postgres === undefined ? null : await engine;
+  try {
+    return await serve(bundledCourseSite(engine, currentLanguage()), page, flags);
+  } finally {
+    await connected?.close();
+  }
+}
+
+async function serve(site: Site, page: string, flags: OpenFlags): Promise<number> {
+  const texts = words().pages;
+  const { server, address } = await serveSite(site, flags.port ?? 0);
+  process.stdout.write(`${address}${page}\n`);
+  writeStderr(`${texts.serving}\n`);
+  if (flags.open) openBrowser(address + page, () => writeStderr(`${texts.noBrowser}\n`));
+  await once(server, 'close');
+  return exitCodes.success;
+}

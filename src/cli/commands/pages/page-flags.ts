@@ -1,0 +1,34 @@
+import type { Command } from 'commander';
+import type { EngineOptions } from '../../../app/engine.js';
+import { words } from '../../../app/words.js';
+import { parseInteger } from '../../flag-parsers.js';
+import { addEngineOptions, languageOption } from '../../shared-options.js';
+
+export interface OpenFlags extends EngineOptions {
+  readonly lang?: string;
+  readonly variant?: readonly string[];
+  readonly port?: number;
+  /** False with `--no-open`. */
+  readonly open: boolean;
+}
+
+/** Adds the command `open`, still without its action. */
+export function defineOpen(program: Command): Command {
+  const { help } = words().pages;
+  return addEngineOptions(
+    program
+      .command('open')
+      .description(help.open)
+      .argument('[scenario]', help.target)
+      .option('--variant <name>', help.variant, (name, earlier: string[] = []) => [...earlier, name])
+      .option('--port <n>', help.port, (text) => parseInteger(text, [0, 65_535]))
+      .option('--no-open', help.noOpen)
+      .addOption(languageOption()),
+  );
+}
+
+/** Adds the command `site`, still without its action. */
+export function defineSite(program: Command): Command {
+  const { help } = words().pages;
+  return program.command('site').description(help.site).argument('<folder>', help.folder).addOption(languageOption());
+}

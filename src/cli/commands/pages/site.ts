@@ -1,0 +1,22 @@
+import { join } from 'node:path';
+import { catalogue } from '../../../app/catalogue.js';
+import { bundledCourseSite } from '../../../app/course-site.js';
+import { currentLanguage, words } from '../../../app/words.js';
+import { indexAddress } from '../../../report/html/site.js';
+import { visible } from '../../../report/text/visible.js';
+import { startEngine } from '../../engine.js';
+import { exitCodes } from '../../exit-codes.js';
+import { standardOutput } from '../../output.js';
+import { writeStderr } from '../../stderr.js';
+import { writeSite } from './site-folder.js';
+
+/** Plays the whole course and writes its pages. Returns the exit code. */
+export async function site(folder: string): Promise<number> {
+  const files = bundledCourseSite(startEngine({}), currentLanguage());
+  let count = 0;
+  await writeSite(files, folder, (path) => writeStderr(`${String(++count).padStart(3)}/${files.size} ${path}\n`));
+  const output = standardOutput(process.stdout);
+  output.write(`${words().pages.written(catalogue().length, visible(join(folder, indexAddress)))}\n`);
+  await output.finish();
+  return exitCodes.success;
+}

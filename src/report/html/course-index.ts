@@ -1,0 +1,64 @@
+import { LANGUAGES, type Language, type LocalText, toOneLine } from '../../model/text.js';
+import type { CatalogueEntry } from '../course/lesson-list.js';
+import type { Chapter } from '../course/lesson-order.js';
+import { escapeHtml, type HtmlParts, htmlDocument } from './markup.js';
+
+const labels = {
+  title: { en: 'How messaging fails', ru: 'Как ломается обмен сообщениями' },
+  about: {
+    en: 'A reply is lost, a consumer crashes, an event arrives twice. Each lesson shows one failure step by step, recorded on real PostgreSQL and a simulated Kafka.',
+    ru: 'Теряется ответ, падает консьюмер, событие приходит дважды. В каждом уроке по шагам разобран один сбой, записанный на настоящем PostgreSQL и симуляторе Kafka.',
+  },
+  start: { en: 'Start the first lesson', ru: 'Начать с первого урока' },
+  chapters: { en: 'Chapters', ru: 'Главы' },
+  language: { en: 'English', ru: 'Русский' },
+} satisfies Record<string, LocalText>;
+
+export function lessonAddress(id: string): string {
+  return `${id}.html`;
+}
+
+/** The course's table of contents. It holds both languages, and `src/page/course` shows one of them. */
+export function renderCourseIndex(
+  chapters: readonly Chapter<CatalogueEntry>[],
+  lang: Language,
+  code: Pick<HtmlParts, 'style' | 'script'>,
+): string {
+  const buttons = LANGUAGES.map(
+    (each) => `<button type="button" lang="${each}" aria-pressed="${each === lang}">${labels.language[each]}</button>`,
+  );
+  const links = chapters.map(({ theme }) => `<li><a href="#${theme.id}">${inBoth(theme.title)}</a></li>`);
+  const first = chapters[0]?.entries[0];
+  const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
+<main>
+<div class="intro">
+<h1>${inBoth(labels.title)}</h1>
+<p>${inBoth(labels.about)}</p>
+${first ? `<a class="start" data-lesson href="${lessonAddress(first.id)}">${inBoth(labels.start)}</a>` : ''}
+</div>
+<nav aria-labelledby="chapters">
+<h2 id="chapters">${inBoth(labels.chapters)}</h2>
+<ol>${links.join('\n')}</ol>
+</nav>
+<div>${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}</div>
+</main>`;
+  return htmlDocument({ lang, title: labels.title[lang], body, ...code });
+}
+
+function chapterSection({ theme, entries }: Chapter<CatalogueEntry>, number: number): string {
+  const cards = entries.map(
+    ({ id, title, teaches }, index) => `<li>
+<h3><a data-lesson href="${lessonAddress(id)}">${inBoth(title)}</a></h3>
+<p>${inBoth(teaches)}</p>
+<small>${number}.${index + 1} · ${id}</small>
+</li>`,
+  );
+  return `<section id="${theme.id}">
+<h2>${number}. ${inBoth(theme.title)}</h2>
+<ol>${cards.join('\n')}</ol>
+</section>`;
+}
+
+function inBoth(text: LocalText): string {
+  return LANGUAGES.map((lang) => `<span lang="${lang}">${escapeHtml(toOneLine(text[lang]))}</span>`).join('');
+}
