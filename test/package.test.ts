@@ -88,9 +88,19 @@ describe('the packed package', () => {
     expect(files.filter((path) => path.startsWith('examples/')).sort()).toEqual(sources.sort());
   });
 
+  test('includes only the bundles of the page, with their licences, and no build script', () => {
+    expect(files.filter((path) => /^dist\/(page\/|build\.)/.test(path)).sort()).toEqual(
+      ['course.css', 'course.js', 'player.css', 'player.js'].map((name) => `dist/page/${name}`),
+    );
+    const licence = readFileSync(join(root, 'node_modules/preact/LICENSE'), 'utf8').trim();
+    expect(readFileSync(join(project, 'node_modules/inbox-sim/dist/page/player.js'), 'utf8')).toContain(licence);
+  });
+
   test('declares every package that it imports', () => {
     // The project below has packages of its own, among which an undeclared one could be found by chance.
-    const imports = readSources(join(root, 'src')).flatMap(importsOf);
+    const imports = readSources(join(root, 'src'))
+      .filter(({ path }) => !/^(page\/|build\.ts$)/.test(path))
+      .flatMap(importsOf);
     const packages = imports.filter(isPackage);
     const { dependencies } = manifest(root);
     expect(packages.map(packageOf).filter((name) => !(name in dependencies))).toEqual([]);

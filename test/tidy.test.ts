@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { importsOf } from './tidy/imports.js';
@@ -15,7 +16,7 @@ const rules: readonly (readonly [name: string, rule: Rule])[] = [
 ];
 
 /** An import as our formatter leaves it, on a line that is no comment. */
-const plainImport = /^(?!\s*[*/]).*(?: from '[^']+';$|\bimport\('[^']+'\))/gm;
+const plainImport = /^(?!\s*[*/]).*(?:(?: from|^import) '[^']+';$|\bimport\('[^']+'\))/gm;
 
 /** What `rule` finds in made-up files, given as path and text. */
 function found(rule: Rule, files: Readonly<Record<string, string>>): string[] {
@@ -25,17 +26,18 @@ function found(rule: Rule, files: Readonly<Record<string, string>>): string[] {
 describe('the sources', () => {
   it('are all read', () => {
     const paths = sources.map(({ path }) => path);
-    expect(paths.filter((path) => ['base/assert.ts', 'build.ts', 'postgres/pglite/worker.ts'].includes(path))).toEqual([
-      'base/assert.ts',
-      'build.ts',
-      'postgres/pglite/worker.ts',
-    ]);
+    expect(
+      paths.filter((path) =>
+        ['base/assert.ts', 'build.ts', 'page/main.tsx', 'postgres/pglite/worker.ts'].includes(path),
+      ),
+    ).toEqual(['base/assert.ts', 'build.ts', 'page/main.tsx', 'postgres/pglite/worker.ts']);
   });
 
   it('import only files that exist, which shows that the scanner reads what is written', () => {
-    const paths = new Set(sources.map(({ path }) => path));
+    const paths = new Set(sources.map(({ path }) => path.replace(/\.tsx$/, '.ts')));
+    const isStyle = (file: string) => file.endsWith('.css') && existsSync(new URL(`../src/${file}`, import.meta.url));
     const files = sources.flatMap((source) => importsOf(source).flatMap(({ file }) => file ?? []));
-    expect(files.filter((file) => !paths.has(file))).toEqual([]);
+    expect(files.filter((file) => !paths.has(file) && !isStyle(file))).toEqual([]);
   });
 
   it('have every import found that a plain search finds', () => {

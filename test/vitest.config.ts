@@ -13,6 +13,8 @@ const builtSources: Plugin = {
   resolveId(source, importer) {
     if (!importer || !source.startsWith('.')) return null;
     const path = relative(root, resolve(dirname(importer), source));
+    // The build keeps only a bundle of the page, so its tests run the sources.
+    if (path.startsWith(join('src', 'page', sep))) return null;
     return path.startsWith(`src${sep}`) ? { id: join(root, 'dist', path.slice(4)), external: true } : null;
   },
 };

@@ -29,6 +29,8 @@ const samples: readonly Sample[] = [
   ['cli/d.ts', "import './c.js';", 'noImportCycles'],
   ['engine/short.ts', 'a();\n'.repeat(300), null],
   ['engine/long.ts', 'a();\n'.repeat(301), 'noExcessiveLinesPerFile'],
+  ['page/long.tsx', 'a(<b />);\n'.repeat(301), 'noExcessiveLinesPerFile'],
+  ['page/node.tsx', "import 'node:fs';", 'noRestrictedImports'],
   ['cli/log.ts', 'console.log(1);', 'noConsole'],
   ['index.ts', "import 'node:url';", 'noRestrictedImports'],
   ['app/lazy.ts', "await import('node:fs/promises');", 'noRestrictedImports'],

@@ -24,6 +24,7 @@ export const ranks: Readonly<Record<string, number>> = {
   app: 8,
   // The entry points have the same rank, so none can import another.
   cli: 9,
+  page: 9,
   'build.ts': 9,
   'index.ts': 9,
 };
@@ -90,6 +91,8 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   chalk: ['cli', 'report'],
   'cli-table3': ['report'],
   'string-width': ['report'],
+  preact: ['page'],
+  esbuild: ['build.ts'],
 };
 
 export function isPackage({ file, specifier }: Import): boolean {
@@ -130,7 +133,7 @@ export const barrelRule: Rule = (sources) =>
 /** Biome's useFilenamingConvention would miss the names of folders. */
 export const nameRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => !/^(?:[a-z0-9]+(?:-[a-z0-9]+)*\/)*[a-z0-9]+(?:-[a-z0-9]+)*\.ts$/.test(path))
+    .filter(({ path }) => !/^(?:[a-z0-9]+(?:-[a-z0-9]+)*\/)*[a-z0-9]+(?:-[a-z0-9]+)*\.(?:d\.ts|tsx?)$/.test(path))
     .map(
       ({ path }) => `src/${path}: name files and folders in kebab-case: small letters and digits, words joined by "-"`,
     );

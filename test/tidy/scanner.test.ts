@@ -48,6 +48,11 @@ describe('the scanner', () => {
     expect(importsOf(sourceOf('kafka/x.ts', text))).toEqual([]);
   });
 
+  it('keeps the code between JSX tags', () => {
+    const text = '<p><b>{a}</b>{Date.now()}<i c={d} /></p>';
+    expect(sourceOf('page/x.tsx', text).code).toBe(text);
+  });
+
   it('blanks comments, strings and regular expressions and keeps code, also inside templates', () => {
     const text = [
       "a('it\\'s // no comment'); // it's one",

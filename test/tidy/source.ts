@@ -17,7 +17,7 @@ export function sourceOf(path: string, text: string): Source {
 /** All TypeScript files under `folder`, in the order of their paths. */
 export function readSources(folder: string): Source[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((entry) => entry.endsWith('.ts'))
+    .filter((entry) => /\.tsx?$/.test(entry))
     .map((entry) => entry.replaceAll('\\', '/'))
     .sort()
     .map((path) => sourceOf(path, readFileSync(join(folder, path), 'utf8')));
@@ -32,8 +32,8 @@ const comment = /\/\/[^\n]*|\/\*[\s\S]*?\*\//y;
 const quoted = /'(?:[^'\\\n]|\\[\s\S])*'|"(?:[^"\\\n]|\\[\s\S])*"/y;
 const regularExpression = /\/(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\/[a-z]*/y;
 const templatePart = /(?:[^`\\$]|\\[\s\S]|\$(?!\{))*/y;
-/** After one of these a slash begins a regular expression; after anything else it divides. */
-const beforeExpression = /(?:^|[([{,;:=!&|?+\-*%<>~^]|\b(?:return|typeof|case|in|of|await|yield))\s*$/;
+/** After one of these a slash begins a regular expression; after anything else it divides or closes a JSX tag. */
+const beforeExpression = /(?:^|[([{,;:=!&|?+\-*%>~^]|\b(?:return|typeof|case|in|of|await|yield))\s*$/;
 
 /** Spaces for everything but line breaks, so that offsets and lines stay those of the text. */
 function blank(text: string): string {
