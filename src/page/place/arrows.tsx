@@ -1,0 +1,86 @@
+import type { Message } from '../../trace/picture.js';
+import { type Leg, legsOf, replyLabel } from './legs.js';
+import { firstHalf, type Point, parallel, spread } from './route.js';
+import type { View } from './view.js';
+import './arrows.css';
+
+/** The request and the reply of one message. `route` leads from the client to the server through a gap of `gap`. */
+export function Arrows({ view, message, route, gap }: { view: View; message: Message; route: Point[]; gap: number }) {
+  const { words, moment, picture, scene } = view;
+  const { request, reply } = legsOf(message);
+  const isCurrent = moment?.message === message;
+  const earlier = picture.moments.slice(0, scene.at - 1).findLast((other) => other.message?.id === message.id)?.message;
+  const was = earlier && legsOf(earlier);
+  const [[startX, startY] = [0, 0], [nextX] = [0]] = route;
+  const [middleX, middleY] = firstHalf(route).at(-1) ?? [0, 0];
+  const turnY = route[2]?.[1] ?? startY;
+  const label = (top: number) => ({
+    left: `${nextX > startX ? startX : startX - gap}px`,
+    top: `${top}px`,
+    width: `${gap}px`,
+  });
+  return (
+    <div class="place-arrows" data-current={isCurrent} data-request={request} data-reply={reply}>
+      <svg aria-hidden="true">
+        <Arrow kind="request" leg={request} was={was?.request} route={parallel(route, -spread)} />
+        <Arrow
+          kind="reply"
+          isHeld={message.server === 'blocked'}
+          leg={reply}
+          was={was?.reply}
+          route={parallel(route, spread).reverse()}
+        />
+      </svg>
+      {isCurrent && route.length <= 4 && (
+        <span class="place-over" data-leg={request} style={label(Math.min(startY, turnY) - spread)}>
+          {words.request[request]}
+        </span>
+      )}
+      {isCurrent && (
+        <span
+          class="place-under"
+          data-leg={message.client === 'error' ? 'lost' : reply}
+          style={label(Math.max(startY, turnY) + spread)}
+        >
+          {replyLabel(message, words)}
+        </span>
+      )}
+      {isCurrent && message.differs && (
+        <svg
+          viewBox="0 0 24 24"
+          class="place-unequal"
+          role="img"
+          aria-label={words.differs}
+          style={{ left: `${middleX}px`, top: `${middleY}px` }}
+        >
+          <path d="M2 8h20M2 16h20M16 2L8 22" />
+        </svg>
+      )}
+    </div>
+  );
+}
+
+const tips = { arrived: 'M-2 0l-9-5v10z', lost: 'M-6-6l12 12m0-12l-12 12', hanging: 'M0-6v12m6 0v-12' };
+
+interface ArrowProps {
+  readonly kind: 'request' | 'reply';
+  readonly leg: Leg;
+  /** The leg at the previous moment of the same message. */
+  readonly was: Leg | undefined;
+  readonly route: Point[];
+  /** The reply to a blocked statement has not left the server. */
+  readonly isHeld?: boolean;
+}
+
+function Arrow({ kind, leg, was, route, isHeld }: ArrowProps) {
+  const travelled = leg === 'arrived' ? route : firstHalf(route, isHeld ? 8 : Infinity);
+  const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = travelled.slice(-2);
+  const angle = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
+  return (
+    <g data-arrow={kind} data-leg={leg} data-moves={leg !== was} data-was={was}>
+      {leg !== 'arrived' && <polyline class="place-ahead" points={route.join(' ')} />}
+      {leg !== 'none' && <polyline class="place-shaft" points={travelled.join(' ')} pathLength={1} />}
+      {leg !== 'none' && <path class="place-tip" d={tips[leg]} transform={`translate(${x} ${y}) rotate(${angle})`} />}
+    </g>
+  );
+}

@@ -1,0 +1,20 @@
+import type { Message } from '../../trace/picture.js';
+import type { Labels } from './labels.js';
+
+/** How far a request or a reply has come. */
+export type Leg = 'arrived' | 'lost' | 'hanging' | 'none';
+
+export function legsOf({ client, server, fault }: Message): { request: Leg; reply: Leg } {
+  if (client === 'not-sent' || fault === 'crash-before') return { request: 'none', reply: 'none' };
+  if (server === 'pending') return { request: 'hanging', reply: 'none' };
+  if (client === 'ok' || client === 'error') return { request: 'arrived', reply: 'arrived' };
+  if (server === 'nothing') return { request: 'lost', reply: 'none' };
+  return { request: 'arrived', reply: client !== 'waiting' ? 'lost' : 'hanging' };
+}
+
+export function replyLabel(message: Message, words: Labels): string {
+  const { reply } = legsOf(message);
+  if (message.client === 'error') return words.error;
+  if (reply === 'hanging' && message.server === 'blocked') return words.blocked;
+  return reply === 'lost' && message.client === 'crashed' ? words.unread : words.reply[reply];
+}

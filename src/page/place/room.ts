@@ -1,0 +1,75 @@
+// Finds the most space that each table and log needs during the run. Cards reserve it, so that they never move.
+
+import type { Row } from '../../model/sql.js';
+import type { Picture } from '../../trace/picture.js';
+import { advance, type Scene, type ScenePartition, type SceneTable, sceneAt } from '../../trace/scene.js';
+import { heightOf, linesOf } from './table-lines.js';
+
+export interface TableRoom {
+  height: number;
+  readonly rows: Set<Row>;
+  /** The indexes of the columns that an update changes. */
+  readonly updated: Set<number>;
+}
+
+export interface LogRoom {
+  readonly topic: string;
+  readonly partition: number;
+  /** The lowest and the highest offset that get a cell. */
+  first: number;
+  last: number;
+  /** The most consumers that have a position at once. */
+  positions: number;
+  readonly groups: Set<string>;
+}
+
+export interface Room {
+  /** In the order of the scene's tables and partitions, which only grow. */
+  readonly tables: TableRoom[];
+  readonly logs: LogRoom[];
+  readonly last: Scene;
+}
+
+export function emptyTableRoom(): TableRoom {
+  return { height: 1, rows: new Set(), updated: new Set() };
+}
+
+export function roomOf(picture: Picture): Room {
+  const scene = sceneAt(picture, 0);
+  const room: Room = { tables: [], logs: [], last: scene };
+  for (const moment of [null, ...picture.moments]) {
+    if (moment) advance(scene, moment);
+    if (moment?.changes.length === 0) continue;
+    for (const [index, table] of scene.tables.entries())
+      room.tables[index] = growTable(scene, table, room.tables[index]);
+    for (const [index, log] of scene.partitions.entries()) room.logs[index] = growLog(log, room.logs[index]);
+  }
+  return room;
+}
+
+function growTable(scene: Scene, table: SceneTable, room = emptyTableRoom()): TableRoom {
+  const lines = linesOf(scene, table);
+  room.height = Math.max(room.height, heightOf(lines));
+  for (const { values, before } of lines) {
+    room.rows.add(values);
+    for (const [index, value] of before?.entries() ?? []) if (value !== values[index]) room.updated.add(index);
+  }
+  return room;
+}
+
+function growLog(log: ScenePartition, known: LogRoom | undefined): LogRoom {
+  const { topic, partition, start, end, positions, committed } = log;
+  const room = known ?? { topic, partition, first: start, last: end, positions: 0, groups: new Set() };
+  room.first = Math.min(room.first, start);
+  room.last = Math.max(room.last, end);
+  room.positions = Math.max(room.positions, positions.size);
+  for (const group of committed.keys()) room.groups.add(group);
+  return room;
+}
+
+/** The first offset of `size` cells around the latest change of the log. */
+export function windowStart(log: ScenePartition, { first }: LogRoom, size: number): number {
+  const marks = [...log.records.slice(-1), ...log.committed.values(), ...log.positions.values()];
+  const focus = marks.sort((one, other) => one.at - other.at).at(-1)?.offset ?? log.end;
+  return Math.max(first, Math.min(focus - Math.floor(size / 2), log.end + 1 - size));
+}

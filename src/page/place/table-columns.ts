@@ -1,0 +1,51 @@
+import type { Row, SqlValue } from '../../model/sql.js';
+
+export interface Column {
+  readonly index: number;
+  readonly name: string;
+  /** In pixels. */
+  readonly width: number;
+  /** Columns with a higher rank are hidden first. */
+  readonly rank: number;
+  shorten(value: SqlValue): string;
+  isWhole(value: SqlValue): boolean;
+}
+
+const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\+00|Z)?$/;
+const maxCharacters = 24;
+const pixels = { value: 7.3, heading: 6.7, padding: 10 };
+
+/** Sizes and ranks the columns by every row that the table ever has, so that they stay put during the run. */
+export function describeColumns(names: readonly string[], rows: readonly Row[], updated: Set<number>): Column[] {
+  return names.map((name, index) => {
+    const values = [...new Set(rows.map((row) => row[index] ?? null))];
+    const days = new Set(values.flatMap((value) => timestamp.exec(value ?? '')?.[1] ?? []));
+    const isFolded = (value: SqlValue) => value !== null && value.length > maxCharacters && value.startsWith('{');
+    const shorten = (value: SqlValue) =>
+      isFolded(value) ? '{…}' : (value ?? 'NULL').replace(timestamp, days.size > 1 ? '$1 $2' : '$2');
+    const longest = values.reduce((most, value) => Math.max(most, shorten(value).length), 0);
+    const text = Math.max(Math.min(longest, maxCharacters) * pixels.value, name.length * pixels.heading);
+    const reasons = [
+      index === Math.max(0, names.indexOf('event_id')),
+      updated.has(index),
+      index === 0,
+      values.length > 1 && days.size === 0 && !values.some(isFolded),
+      !values.some(isFolded),
+      true,
+    ];
+    const isWhole = (value: SqlValue) => value === null || (value.length <= maxCharacters && shorten(value) === value);
+    return { index, name, width: Math.ceil(text + pixels.padding), rank: reasons.indexOf(true), shorten, isWhole };
+  });
+}
+
+/** The most telling columns that fit. The first two always stay, because one column alone says too little. */
+export function fitColumns(columns: readonly Column[], width: number): Column[] {
+  const kept = new Set<Column>();
+  let free = width;
+  for (const column of columns.toSorted((one, other) => one.rank - other.rank)) {
+    if (column.width > free && kept.size >= 2) continue;
+    kept.add(column);
+    free -= column.width;
+  }
+  return columns.filter((column) => kept.has(column));
+}

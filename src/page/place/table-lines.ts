@@ -1,0 +1,60 @@
+import type { Row } from '../../model/sql.js';
+import { isSameRow, type Scene, type SceneTable } from '../../trace/scene.js';
+
+export interface Line {
+  readonly values: Row;
+  readonly before: Row | null;
+  readonly sign: '+' | '~' | '-' | null;
+  /** The session that has not committed the row yet. */
+  readonly session: string | null;
+  /** The moment of the last change. */
+  readonly at: number;
+}
+
+export const maxLines = 6;
+
+/** The committed rows with those that this moment deleted, then each session's uncommitted changes. */
+export function linesOf(scene: Scene, table: SceneTable): Line[] {
+  const isNew = (at: number) => at > 0 && at === scene.at;
+  const deleted = new Set(table.deleted.filter(({ at }) => isNew(at)));
+  const lines = [...table.rows, ...deleted]
+    .sort((one, other) => one.id - other.id)
+    .map((row): Line => {
+      const sign = deleted.has(row) ? '-' : row.before ? '~' : '+';
+      return { values: row.values, before: row.before, sign: isNew(row.at) ? sign : null, session: null, at: row.at };
+    });
+  for (const { database, session, rows } of scene.transactions) {
+    if (database !== table.database) continue;
+    for (const { table: name, before, after } of rows) {
+      if (name !== table.name) continue;
+      // A row that the transaction changes twice gets one line.
+      const index = before ? lines.findIndex((line) => line.session === session && isSameRow(line.values, before)) : -1;
+      const [earlier] = index < 0 ? [] : lines.splice(index, 1);
+      const original = earlier ? earlier.before : before;
+      if (earlier && !original && !after) continue;
+      const sign = after ? (original ? '~' : '+') : '-';
+      lines.push({ values: after ?? original ?? ['TRUNCATE'], before: original, sign, session, at: scene.at });
+    }
+  }
+  return lines;
+}
+
+/** The lines that changed last, filled up with their nearest neighbours. */
+export function windowOf(lines: readonly Line[]): Line[] {
+  const latest = lines.reduce((most, { at }) => Math.max(most, at), 0);
+  const focus = lines.findLastIndex(({ at }) => at === latest);
+  const distance = (line: Line, index: number) => Math.abs(index - focus) + (line.at === latest ? 0 : lines.length);
+  return lines
+    .map((line, index) => ({ line, index, distance: distance(line, index) }))
+    .sort((one, other) => one.distance - other.distance)
+    .slice(0, maxLines)
+    .sort((one, other) => one.index - other.index)
+    .map(({ line }) => line);
+}
+
+/** In lines of text, with the heading of each session and the note about hidden rows. */
+export function heightOf(lines: readonly Line[]): number {
+  const shown = windowOf(lines);
+  const sessions = new Set(shown.flatMap(({ session }) => session ?? []));
+  return Math.max(1, shown.length + sessions.size + Number(shown.length < lines.length));
+}

@@ -1,0 +1,143 @@
+import { useState } from 'preact/hooks';
+import type { Pin, ScenePartition } from '../../trace/scene.js';
+import { ShowAll, scrollable } from './parts.js';
+import { type LogRoom, windowStart } from './room.js';
+import { useWidth } from './use-width.js';
+import type { View } from './view.js';
+import './topic.css';
+
+const cellWidth = 64;
+const cellsOf = ({ first, last }: LogRoom) => last - first + 1;
+
+export function Topic({ view, name, groups }: { view: View; name: string; groups: readonly string[] }) {
+  const { scene, room, words } = view;
+  const [ref, width] = useWidth();
+  const [isOpen, setOpen] = useState(false);
+  const logs = room.logs.flatMap((each, index) =>
+    each.topic === name ? [{ room: each, log: scene.partitions[index] }] : [],
+  );
+  const shown = logs.filter((each) => isOpen || each.room.last > 0 || logs.length === 1);
+  const empty = logs.filter((each) => !shown.includes(each));
+  const emptyNow = empty.flatMap(({ log }) => log?.partition ?? []).join(', ');
+  const needed = Math.max(2, ...shown.map((each) => cellsOf(each.room)));
+  const size = isOpen ? needed : Math.min(needed, Math.max(2, Math.floor(width / cellWidth)));
+  return (
+    <div class="place-topic" ref={ref}>
+      <div class="place-caption">
+        <b title={name}>{name}</b>
+        {(isOpen || size < needed || empty.length > 0) && (
+          <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />
+        )}
+      </div>
+      <div {...(isOpen && scrollable(name))}>
+        {shown.map(({ room, log }) => {
+          const owners = [...new Set([...groups, ...room.groups])];
+          const style = {
+            '--cells': String(size),
+            '--positions': String(room.positions),
+            '--groups': String(owners.length),
+            '--group-lines': owners.length > 1 ? '2' : '1',
+          };
+          return (
+            <div
+              key={room.partition}
+              class="place-log"
+              style={style}
+              data-topic={log?.topic}
+              data-partition={log?.partition}
+            >
+              {log && <Log view={view} log={log} groups={owners} from={windowStart(log, room, size)} size={size} />}
+            </div>
+          );
+        })}
+      </div>
+      {empty.length > 0 && <div class="place-note">{emptyNow && words.emptyPartitions(emptyNow)}</div>}
+    </div>
+  );
+}
+
+interface LogWindow {
+  readonly view: View;
+  readonly from: number;
+  readonly size: number;
+}
+
+function Log({ log, groups, ...cells }: LogWindow & { log: ScenePartition; groups: readonly string[] }) {
+  const { view, from, size } = cells;
+  const { words, scene } = view;
+  const records = new Map(log.records.map((record) => [record.offset, record]));
+  const offsets = Array.from({ length: Math.min(size, log.end + 1 - from) }, (_, index) => from + index);
+  return (
+    <>
+      <div class="place-note">
+        {words.partition(log.partition)} · {words.records(records.size)}
+      </div>
+      <div class="place-positions">
+        {[...log.positions].map(([owner, pin]) => (
+          <PinMark
+            key={owner}
+            {...cells}
+            kind="position"
+            owner={owner}
+            pin={pin}
+            text={words.position(owner, pin.offset)}
+          />
+        ))}
+      </div>
+      <ol aria-label={`${log.topic}, ${words.partition(log.partition)}`}>
+        {offsets.map((offset) => {
+          const record = records.get(offset);
+          const isNew = scene.at > 0 && record?.at === scene.at;
+          const absent = offset < log.end ? words.deletedRecord : words.noRecord;
+          const title = [record?.event, record?.key && `key: ${record.key}`].filter(Boolean).join('\n');
+          return (
+            <li
+              key={offset}
+              data-record={record?.offset}
+              data-event={record?.event}
+              data-new={isNew}
+              data-deleted={offset < log.start}
+              title={title}
+            >
+              <b>{offset}</b>
+              <span>{record ? (record.event ?? record.key) : absent}</span>
+            </li>
+          );
+        })}
+      </ol>
+      {groups.map((owner) => {
+        const pin = log.committed.get(owner);
+        const text =
+          (pin ? words.committed(pin.offset) : words.noCommitted) +
+          (groups.length > 1 ? `\n${words.group(owner)}` : '');
+        return pin ? (
+          <PinMark key={owner} {...cells} kind="committed" owner={owner} pin={pin} text={text} />
+        ) : (
+          <div key={owner} class="place-pin">
+            <span>{text}</span>
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+/** A pin outside the window stands at its edge and points outwards. */
+function PinMark(props: LogWindow & { kind: 'position' | 'committed'; owner: string; pin: Pin; text: string }) {
+  const { view, from, size, kind, owner, pin, text } = props;
+  const share = (pin.offset - from + 0.5) / size;
+  const inside = kind === 'position' ? 'down' : 'up';
+  return (
+    <div
+      class="place-pin"
+      style={{ '--x': `${100 * Math.max(0, Math.min(1, share))}%` }}
+      data-pin={kind}
+      data-owner={owner}
+      data-offset={pin.offset}
+      data-points={share < 0 ? 'left' : share > 1 ? 'right' : inside}
+      data-new={pin.at > 0 && pin.at === view.scene.at}
+    >
+      <span title={text}>{text}</span>
+    </div>
+  );
+}

@@ -1,0 +1,58 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { CastMember, Moment } from '../../trace/picture.js';
+import { Arrows } from './arrows.js';
+import { areNeighbours } from './columns.js';
+import { type Box, routeOf, spread } from './route.js';
+import type { View } from './view.js';
+
+/** Lies over the cards and connects them: a thin line for each pair that talks, and arrows for the messages. */
+export function Wires({ view, columns }: { view: View; columns: readonly CastMember[][] }) {
+  const { picture, scene, moment, lang } = view;
+  const ref = useRef<HTMLDivElement>(null);
+  const [boxes, setBoxes] = useState(new Map<string | null, Box>());
+  useLayoutEffect(() => {
+    const stage = ref.current?.parentElement;
+    if (!stage) return;
+    const cards = Array.from(stage.querySelectorAll<HTMLElement>('[data-member]'));
+    const measure = () => setBoxes(new Map(cards.map((card) => [card.getAttribute('data-member'), boxOf(card)])));
+    const observer = new ResizeObserver(measure);
+    for (const element of [stage, ...cards]) observer.observe(element);
+    measure();
+    return () => observer.disconnect();
+  }, [picture, lang]);
+  const [first, second] = columns.map(([member]) => boxes.get(member?.id ?? null));
+  const gap = (second?.left ?? 0) - (first?.right ?? 0);
+  const wireOf = ({ actor, message }: Moment) => {
+    const [client, server] = [boxes.get(actor), boxes.get(message?.to ?? null)];
+    if (!message || !client || !server) return [];
+    return [
+      { message, route: routeOf(client, server, gap, areNeighbours(columns, actor, message.to) ? null : spread + 4) },
+    ];
+  };
+  const active = [...new Set([...scene.inFlight.values(), ...(moment ? [moment] : [])])].flatMap(wireOf);
+  const gapsOf = ({ route }: (typeof active)[number]) =>
+    route.length > 4 ? route.slice(2, 4).map(([x]) => x) : [((route[0]?.[0] ?? 0) + (route.at(-1)?.[0] ?? 0)) / 2];
+  const busy = active.flatMap(gapsOf);
+  // A thin line in a gap with arrows could run through their labels.
+  const idle = picture.moments
+    .flatMap(wireOf)
+    .filter((wire) => gapsOf(wire).every((x) => busy.every((other) => Math.abs(other - x) > gap)));
+  return (
+    <div class="place-wires" ref={ref}>
+      <svg aria-hidden="true">
+        {[...new Set(idle.map(({ route }) => route.join(' ')))].map((points) => (
+          <polyline key={points} class="place-idle" points={points} />
+        ))}
+      </svg>
+      {active.map((wire) => (
+        <Arrows key={`${wire.message.id} ${scene.at}`} view={view} gap={gap} {...wire} />
+      ))}
+    </div>
+  );
+}
+
+function boxOf(card: HTMLElement): Box {
+  const { offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight } = card;
+  const slot = card.querySelector<HTMLElement>('.place-slot') ?? card;
+  return { left, top, right: left + offsetWidth, bottom: top + offsetHeight, port: slot.offsetTop + 30 };
+}

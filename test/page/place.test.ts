@@ -1,0 +1,118 @@
+import { expect, test } from 'vitest';
+import { legsOf } from '../../src/page/place/legs.js';
+import { roomOf, windowStart } from '../../src/page/place/room.js';
+import { firstHalf, parallel, routeOf } from '../../src/page/place/route.js';
+import { describeColumns, fitColumns } from '../../src/page/place/table-columns.js';
+import { linesOf, windowOf } from '../../src/page/place/table-lines.js';
+import type { Change, Message, Picture, PictureRowChange } from '../../src/trace/picture.js';
+import { sceneAt, tableOf } from '../../src/trace/scene.js';
+
+const text = { en: '', ru: '' };
+const log = { topic: 'orders', partition: 0 };
+
+function pictureOf(initial: Change[], ...moments: Change[][]): Picture {
+  return {
+    title: text,
+    branchTitle: null,
+    variantSummary: null,
+    cast: [],
+    initial,
+    steps: [],
+    moments: moments.map((changes) => ({ step: 1, actor: null, label: text, text, changes })),
+    end: { summary: text, invariants: [], problems: [], teaches: null, next: [] },
+  };
+}
+
+function row(before: string | null, after: string | null): Change & PictureRowChange {
+  const change = before ? (after ? 'update' : 'delete') : after ? 'insert' : 'truncate';
+  return {
+    kind: 'row',
+    database: 'db',
+    table: 't',
+    change,
+    before: before ? [before] : null,
+    after: after ? [after] : null,
+  };
+}
+
+function shownRows(picture: Picture): string[] {
+  return [null, ...picture.moments].map((_, at) => {
+    const scene = sceneAt(picture, at);
+    const lines = windowOf(linesOf(scene, tableOf(scene, 'db', 't')));
+    return lines.map(({ session, sign, values }) => [session, sign, ...values].join('')).join(' ');
+  });
+}
+
+const inserts = (values: string) => [...values].map((value) => row(null, value));
+const records = (length: number) =>
+  Array.from({ length }, (_, offset): Change => ({ kind: 'record', ...log, offset, key: null, event: null }));
+
+test('a row keeps its place and is marked only in the moment that changes it', () => {
+  const picture = pictureOf(inserts('aab'), [row('a', null), row('b', 'c'), row(null, 'd')], [], [row(null, null)], []);
+  expect(shownRows(picture)).toEqual(['a a b', '-a a ~c +d', 'a c d', '-a -c -d', '']);
+});
+
+test('uncommitted rows stand under their session, and the table reserves room for them', () => {
+  const open = (session: string, rows: PictureRowChange[] | null): Change => ({
+    kind: 'transaction',
+    database: 'db',
+    session,
+    rows,
+  });
+  const picture = pictureOf(
+    inserts('a'),
+    [open('S', [row(null, 'b'), row('b', 'c')]), open('T', [row('a', null)])],
+    [open('S', null), row(null, 'b'), row('b', 'c')],
+    [open('T', null)],
+  );
+  expect(shownRows(picture)).toEqual(['a', 'a S+c T-a', 'a +c T-a', 'a c']);
+  expect(roomOf(picture).tables.map(({ height }) => height)).toEqual([5]);
+});
+
+test('a long table shows the rows around its last change', () => {
+  expect(shownRows(pictureOf(inserts('abcdefghijkl'), [row('b', 'x')], []))).toEqual([
+    'g h i j k l',
+    'a ~x c d e f',
+    'a x c d e f',
+  ]);
+});
+
+test('a narrow table keeps the event and the updated column', () => {
+  const columns = describeColumns(['seq', 'event_id', 'ticket', 'sent'], [['1', 'e1', 't1', null]], new Set([3]));
+  expect(fitColumns(columns, 110).map(({ name }) => name)).toEqual(['event_id', 'sent']);
+});
+
+test('a long log shows the records around the pin that moved', () => {
+  const picture = pictureOf(records(20), [{ kind: 'position', ...log, consumer: 'C1', offset: 7 }]);
+  const [room] = roomOf(picture).logs;
+  expect(
+    [0, 1].flatMap((at) => sceneAt(picture, at).partitions.map((each) => room && windowStart(each, room, 4))),
+  ).toEqual([17, 5]);
+});
+
+test('a log loses records at both ends', () => {
+  const picture = pictureOf(records(4), [
+    { kind: 'log-start', ...log, offset: 1 },
+    { kind: 'log-end', ...log, offset: 2 },
+  ]);
+  expect(sceneAt(picture, 1).partitions).toMatchObject([{ start: 1, end: 2, records: [{ offset: 1 }] }]);
+});
+
+test.each([
+  ['ok', 'done', null, 'arrived', 'arrived'],
+  ['error', 'refused', 'error', 'arrived', 'arrived'],
+  ['no-reply', 'done', 'lost-reply', 'arrived', 'lost'],
+  ['no-reply', 'nothing', 'lost-request', 'lost', 'none'],
+  ['crashed', 'nothing', 'crash-before', 'none', 'none'],
+  ['waiting', 'pending', 'delay', 'hanging', 'none'],
+  ['waiting', 'blocked', null, 'arrived', 'hanging'],
+])('client %s, server %s, fault %s: request %s, reply %s', (client, server, fault, request, reply) => {
+  expect(legsOf({ client, server, fault } as Message)).toEqual({ request, reply });
+});
+
+test('an arrow to a far column passes above the cards, and a lost one stops half way', () => {
+  const card = (left: number) => ({ left, right: left + 100, top: 60, bottom: 200, port: 120 });
+  const route = parallel(routeOf(card(0), card(320), 60, 20), -10);
+  expect(route.join(' ')).toBe('100,110 120,110 120,10 300,10 300,110 320,110');
+  expect(firstHalf(route).at(-1)).toEqual([210, 10]);
+});
