@@ -34,6 +34,7 @@ export type {
   TraceDocument,
 } from './trace/document.js';
 export type { ClientView, ServerView } from './trace/event.js';
+export type { Picture } from './trace/picture.js';
 
 /** The limits are those of `inbox-sim run`. A run that exceeds one is `inconclusive`. */
 export interface ScenarioOptions {

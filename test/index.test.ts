@@ -120,7 +120,9 @@ describe('a result', () => {
     const { id, variant, verdict, problems, text } = result;
     expect(result).toStrictEqual({ id, variant, verdict, problems, text });
     const { out } = await cli(['run', 'duplicate-900', '--format', 'json']);
-    expect(result.trace).toEqual(JSON.parse(out));
+    const { picture, ...stored } = JSON.parse(out);
+    expect(result.trace).toEqual(stored);
+    expect(picture.title.en).toBe('The same event arrives twice');
   });
 
   test('has beside it what the command writes to the standard error', async () => {

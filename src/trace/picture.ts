@@ -140,6 +140,7 @@ export interface PictureEnd {
   readonly invariants: readonly {
     readonly name: string;
     readonly verdict: InvariantVerdict;
+    /** Whether the verdict agrees with the scenario's `violates`. */
     readonly expected: boolean;
     /** The verdict as a sentence. */
     readonly text: LocalText;

@@ -45,5 +45,7 @@ test('reporters say so too, and stored problems do not', async () => {
   expect((await onScenario(joining, 'test', '--reporter', 'junit')).out).toContain(unmet);
   const { out } = await onScenario(joining, 'run', '--format', 'json');
   expect(out).toContain('C0: -');
-  expect(out).not.toContain('rebalancing');
+  const { picture, ...stored } = JSON.parse(out);
+  expect(JSON.stringify(stored)).not.toContain('rebalancing');
+  expect(picture.end.problems[0].en).toContain(unmet);
 });

@@ -9,6 +9,7 @@ import { renderSnapshot } from '../../src/report/stored/snapshot.js';
 import { renderText } from '../../src/report/story/render.js';
 import { overallVerdict } from '../../src/suite/play.js';
 import { traceSchema } from '../../src/trace/document-schema.js';
+import { expectPicturesToFit } from '../support/picture.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
 import { casesIn } from '../support/suite.js';
@@ -25,7 +26,7 @@ describe.each(cases)('$name', (suiteCase) => {
   const text = { color: 0, tables: 'changed', branch: 'all' } as const;
   let runs: readonly Run[];
   beforeAll(async () => {
-    runs = await played(scenario, variant, server);
+    runs = await played(scenario, variant, server, { withPicture: true });
   });
 
   test('ends as it announces, and as its snapshot shows', async () => {
@@ -36,8 +37,10 @@ describe.each(cases)('$name', (suiteCase) => {
     if (variant === null) expect(runs.map(announcedParts)).toEqual(runs.map(partsThatAreLeft));
   });
 
-  test('has a trace that fits its schema', () => {
-    validate(traceDocument({ scenario, runs, options: { target: name, variant, lang: 'en' } }));
+  test('has a trace that fits its schema, with pictures that add up to its final state', () => {
+    const document = traceDocument({ scenario, runs, options: { target: name, variant, lang: 'en' } });
+    expectPicturesToFit(document);
+    validate(document);
     expect(validate.errors).toBeNull();
   });
 

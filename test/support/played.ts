@@ -17,10 +17,16 @@ export async function played(
   scenario: Scenario,
   variant: string | null,
   server: DatabaseServer,
+  { withPicture = false } = {},
 ): Promise<readonly Run[]> {
   const key = JSON.stringify([{ ...scenario, id: null, hash: null }, variant]);
-  const runs = known.get(key) ?? playScenario(scenario, server, { variant: variant ?? undefined });
+  // Always with a picture, so that the snapshots show that recording one changes no result.
+  const runs = known.get(key) ?? playScenario(scenario, server, { variant: variant ?? undefined, withPicture: true });
   known.set(key, runs);
   // A report finds a branch among those of its own scenario.
-  return (await runs).map((run, index) => ({ ...run, branch: scenario.branches[index] ?? run.branch }));
+  return (await runs).map(({ sessions, ...run }, index) => ({
+    ...run,
+    ...(withPicture && sessions && { sessions }),
+    branch: scenario.branches[index] ?? run.branch,
+  }));
 }

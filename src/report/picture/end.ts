@@ -24,7 +24,7 @@ export function endOf(report: Report, run: Run): PictureEnd {
     .join(', ');
   return {
     summary: sentence((_, { wording }) => (hasOwnProgram ? wording.programReport.verdict : wording.run)[run.verdict]),
-    invariants: run.invariants.filter(({ applies }) => applies).map(verdictOf),
+    invariants: run.invariants.filter(({ applies }) => applies).map((invariant) => verdictOf(invariant, hasOwnProgram)),
     problems: sentences((_, format) => [
       ...problemsOf(run, format.wording, limits.report).map(({ text }) => text),
       ...invariantReasons(run, format),
@@ -36,7 +36,7 @@ export function endOf(report: Report, run: Run): PictureEnd {
   };
 }
 
-function verdictOf(invariant: CheckedInvariant): PictureEnd['invariants'][number] {
+function verdictOf(invariant: CheckedInvariant, hasOwnProgram: boolean): PictureEnd['invariants'][number] {
   const { name, verdict, announced } = invariant;
   const builtIn = INVARIANTS.find((each) => each === name);
   const text = sentence(({ invariants, world }, { words }) => {
@@ -48,9 +48,10 @@ function verdictOf(invariant: CheckedInvariant): PictureEnd['invariants'][number
   const evidence = sentences((_, format) => [
     ...evidenceTexts(invariant, format),
     verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
+    hasOwnProgram && announced && format.wording.programReport.unavoidable(name),
     skipped && format.words.skippedColumns(skipped),
   ]);
-  return { name, verdict, expected: announced, text, evidence };
+  return { name, verdict, expected: (verdict === 'violated') === announced, text, evidence };
 }
 
 /** A page holds every branch, so it needs no command for another one. */

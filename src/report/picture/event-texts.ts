@@ -56,6 +56,20 @@ export function backgroundMoment(event: TraceEvent, world: WorldState): MomentTe
   return { actor: actorOf(event), label: localText((words) => labelOf(event, words)), text };
 }
 
+/** The group states that another one replaces before the clock advances. */
+export function transientGroupStates(events: readonly TraceEvent[]): ReadonlySet<TraceEvent> {
+  const transient = new Set<TraceEvent>();
+  const latest = new Map<string, TraceEvent>();
+  for (const event of events) {
+    if (event.kind === 'clock-advanced') latest.clear();
+    if (event.kind !== 'group-changed') continue;
+    const previous = latest.get(event.group);
+    if (previous) transient.add(previous);
+    latest.set(event.group, event);
+  }
+  return transient;
+}
+
 function actorOf(event: TraceEvent): string {
   if (event.kind === 'rows-committed') return databaseId(event.database);
   if (event.kind === 'member-removed' || event.kind === 'assignment-changed') return brokerId;

@@ -24,8 +24,8 @@ export function withNarration(moments: readonly Moment[], { ask, quiz, say, acti
 function answeringMoment(moments: readonly Moment[], question: string): number {
   const answers = answeringOperations.find(([pattern]) => pattern.test(question))?.[1];
   const find = (test: (message: Message) => boolean | undefined) =>
-    moments.findIndex(({ message }) => message && !message.late && test(message));
-  const faulted = find(({ fault, server }) => fault !== null || server === 'blocked');
+    moments.findIndex(({ message }) => message && test(message));
+  const faulted = find(({ late, fault, server }) => !late && (fault !== null || server === 'blocked'));
   return faulted >= 0
     ? faulted
     : Math.max(

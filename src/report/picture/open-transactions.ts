@@ -16,6 +16,10 @@ export class OpenTransactions {
     if (change.rows || latest?.session === change.session) this.#latest.set(connection, change);
   }
 
+  wasExecuted(id: number): boolean {
+    return this.#executed.has(id);
+  }
+
   /** `isLost` says whether the session has ended with this very operation. */
   after({ id, name, client, server }: OperationDone, session: string, isLost: boolean): OperationFacts['transaction'] {
     const latest = this.#latest.get(session);

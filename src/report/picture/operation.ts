@@ -14,7 +14,10 @@ import { clientKnows, type OperationFacts, replyOf, serverHas, viewsDiffer } fro
 export function operationMoment(facts: OperationFacts): Omit<Moment, 'step' | 'changes'> {
   const { operation, database } = facts;
   const { id, arrived, actor, name, subject, sql, fault, client, server, blockedBy, result } = operation;
-  const label = name === 'sql' ? operationName(operation).replace(/ .*/, '') : (name === 'effect' && subject) || name;
+  const label =
+    name === 'sql'
+      ? operationName(operation).replace(/ .*/, '')
+      : (name === 'effect' && subject?.split(' ')[0]) || name;
   const request = sql
     ? sqlText(sql)
     : operationName(operation) + (result?.kind === 'offset' ? ` ${result.offset}` : '');
@@ -52,7 +55,7 @@ function successText(facts: OperationFacts, { does }: PictureWords, format: Form
   if (name === 'join') return does.join(session);
   if (name === 'leave') return does.leave(session);
   if (name === 'fetch') return does.fetch(session, reply);
-  if (name === 'effect') return does.effect(session, `${subject}${reply && ` (${reply})`}`);
+  if (name === 'effect') return does.effect(session, subject?.endsWith(reply) ? subject : `${subject} ${reply}`);
   if (reply === '') return does.run(session, operationName(operation));
   if (name === 'produce') return does.produce(session, subject ?? '', reply);
   if (name === 'commit-offset') return does.commitOffset(session, reply);
@@ -68,7 +71,7 @@ function failureText(facts: OperationFacts, { does }: PictureWords, format: Form
   if (client === 'waiting' && blockedBy) return does.wait(session, name, blockedBy.join(', '));
   if (client === 'not-sent') return does.cannotSend(session, name, sql ? words.connectionGone : errorText(operation));
   if (arrived) {
-    const isReply = fault?.kind === 'late-reply' && (client === 'ok' || client === 'error');
+    const isReply = (facts.wasExecuted || fault?.kind === 'late-reply') && (client === 'ok' || client === 'error');
     const text = isReply
       ? does.getReply(session, name)
       : `${session}: ${(resumed === undefined ? words.endsLate : words.resumes)(name)}`;

@@ -10,7 +10,13 @@ import { fetchObstacleOf, isEmptyPoll } from '../run-facts/step-facts.js';
 import { lagTexts } from '../story/stores.js';
 import { brokerId, databaseId } from './cast.js';
 import { applyEvent, transactionChange } from './changes.js';
-import { backgroundMoment, failureNotes, type MomentTexts, outcomeMoment } from './event-texts.js';
+import {
+  backgroundMoment,
+  failureNotes,
+  type MomentTexts,
+  outcomeMoment,
+  transientGroupStates,
+} from './event-texts.js';
 import { localText, sentence, sentences } from './local-text.js';
 import type { OpenTransactions } from './open-transactions.js';
 import { operationMoment } from './operation.js';
@@ -43,12 +49,15 @@ export class StepMoments {
   readonly #units = new Map<string, OperationDone[]>();
   /** The clock before the latest moment in which time passes. */
   #clockBefore = 0;
+  #hasGroupChanged = false;
+  readonly #transient: ReadonlySet<TraceEvent>;
 
   constructor(
     readonly step: StepEvents,
     readonly heading: LocalText,
     readonly state: RunState,
   ) {
+    this.#transient = transientGroupStates(step.events);
     for (const operation of eventsOf(step.events, 'operation'))
       if (operation.unit > 0) this.#unit(operation.actor, operation.unit).push(operation);
   }
@@ -158,12 +167,16 @@ export class StepMoments {
     if (isRoutine && isEmptyPoll(operation) && !fault && !fetchObstacleOf(operation)) return;
     const target = sessions.targets.get(id);
     const { session, database } = target ?? { session: actor, database: world.processes.get(actor)?.database ?? '' };
-    const transaction = target ? transactions.after(operation, session, lost.length > 0) : 'none';
+    const wasExecuted = transactions.wasExecuted(id);
+    const transaction = transactions.after(operation, target?.session ?? '', lost.length > 0 && target !== undefined);
     // The trace has the group's reaction before the request that causes it.
     const isMembership = name === 'join' || name === 'leave';
     const reaction = isMembership && this.#drafts.at(-1)?.texts.actor === brokerId ? this.#drafts.pop() : undefined;
     if (reaction) this.#pending = [...reaction.changes, ...this.#pending];
-    const draft = this.#add(operation, operationMoment({ operation, world, session, database, transaction }));
+    const draft = this.#add(
+      operation,
+      operationMoment({ operation, world, session, database, transaction, wasExecuted }),
+    );
     if (reaction) draft.notes.push(reaction.texts.text, ...reaction.notes);
     if (transaction === 'lost') draft.notes.push(...lost.map(rollbackText));
     const events = this.#unit(actor, operation.unit);
@@ -206,9 +219,13 @@ export class StepMoments {
 
   /** Related events in a row, such as those of one rebalance, share a moment. */
   #addBackground(event: TraceEvent): void {
-    const texts = backgroundMoment(event, this.state.world);
+    // The sentence about the group's settled state already lists the assignments.
+    const isAssigned = event.kind === 'assignment-changed' && event.cause === 'assigned' && this.#hasGroupChanged;
+    this.#hasGroupChanged ||= event.kind === 'group-changed';
+    const texts = isAssigned || this.#transient.has(event) ? null : backgroundMoment(event, this.state.world);
     const last = this.#drafts.at(-1);
-    if (last && (event.kind === 'broker-changed' || event.kind === 'partitions-added')) this.#extend(last, []);
+    if (last && (isAssigned || event.kind === 'broker-changed' || event.kind === 'partitions-added'))
+      this.#extend(last, []);
     if (!texts) return;
     const isRelated =
       last?.texts.actor === texts.actor &&

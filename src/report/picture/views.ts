@@ -14,6 +14,8 @@ export interface OperationFacts {
   readonly world: WorldState;
   readonly session: string;
   readonly database: string;
+  /** Whether an earlier moment has shown the execution, so that only the reply is left. */
+  readonly wasExecuted: boolean;
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
   readonly transaction: 'none' | 'open' | 'ended' | 'lost';
 }
@@ -48,14 +50,14 @@ export function clientKnows(facts: OperationFacts, words: PictureWords, format: 
 }
 
 function knownReply(facts: OperationFacts, words: PictureWords, format: Formatter): string {
-  const { operation, world } = facts;
+  const { operation } = facts;
   const { name, result } = operation;
   const tag = result?.kind === 'sql' ? result.tag : '';
   if (name === 'fetch' && fetchedRecords(operation).length === 0) return words.client.noRecords;
   if (name === 'produce' && result?.kind === 'record' && !result.record) return words.client.sent;
   if (statementKindOf(name) === 'marker') return rowCountOf(tag) ? words.client.markerNew : words.client.markerKnown;
   if (name === 'rollback' && facts.transaction === 'none') return words.client.got(tag);
-  return isRead(operation) ? words.client.got(replyText(operation, world, format)) : resultText(facts, words, format);
+  return isRead(operation) ? words.client.got(readText(facts, words, format)) : resultText(facts, words, format);
 }
 
 export function serverHas(facts: OperationFacts, words: PictureWords, format: Formatter): string {
@@ -63,12 +65,13 @@ export function serverHas(facts: OperationFacts, words: PictureWords, format: Fo
   if (facts.transaction === 'lost') return words.server.rolledBack;
   switch (server) {
     case 'nothing':
-      return words.server.nothing(name);
+      return words.server.nothing(name === 'sql' ? 'SQL' : name);
     case 'pending':
       return words.server.pending;
     case 'blocked':
       return words.server.blocked(blockedBy.join(', '));
     case 'refused':
+      if (facts.transaction === 'open') return words.server.aborted;
       return name === 'commit' ? words.server.rolledBack : words.server.refused;
     case 'done':
       return resultText(facts, words, format);
@@ -89,14 +92,22 @@ export function replyOf({ operation, world }: OperationFacts, format: Formatter)
   return replyText({ ...operation, client: 'ok' }, world, format);
 }
 
+/** Counts the records of a batch, which the moment's sentence already lists. */
+function readText(facts: OperationFacts, { server }: PictureWords, format: Formatter): string {
+  const { result } = facts.operation;
+  return result?.kind === 'records' && result.records.length > 1
+    ? server.records(result.records.length)
+    : replyOf(facts, format);
+}
+
 function resultText(facts: OperationFacts, words: PictureWords, format: Formatter): string {
   const { name, result } = facts.operation;
   const { server } = words;
   const reply = replyOf(facts, format);
-  if (isRead(facts.operation)) return server.returned(reply);
+  if (isRead(facts.operation)) return server.returned(readText(facts, words, format));
   switch (result?.kind) {
     case 'sql':
-      return sqlResultText(result.tag, facts, words, format);
+      return sqlResultText(result.tag, facts, words);
     case 'record':
     case 'offset':
     case 'position':
@@ -108,12 +119,7 @@ function resultText(facts: OperationFacts, words: PictureWords, format: Formatte
   }
 }
 
-function sqlResultText(
-  tag: string,
-  { operation, transaction }: OperationFacts,
-  { server }: PictureWords,
-  format: Formatter,
-): string {
+function sqlResultText(tag: string, { operation, transaction }: OperationFacts, { server }: PictureWords): string {
   const { name } = operation;
   if (name === 'begin') return server.begun;
   if (name === 'commit' || name === 'rollback') {
@@ -123,5 +129,5 @@ function sqlResultText(
   const count = rowCountOf(tag);
   if (count === null) return server.done;
   if (count === 0) return statementKindOf(name) === 'marker' ? server.markerKnown : server.unchanged;
-  return (transaction === 'open' ? server.uncommitted : server.written)(format.words.rows(count));
+  return transaction === 'open' ? server.uncommitted : server.written;
 }

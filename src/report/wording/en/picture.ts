@@ -1,4 +1,5 @@
 import type { InvariantName } from '../../../model/names.js';
+import { pluralize } from './pluralize.js';
 
 /** The texts of a picture that the `run` report does not have. */
 export const picture = {
@@ -72,8 +73,10 @@ export const picture = {
     committed: 'The transaction is committed',
     rolledBack: 'The transaction is rolled back',
     noTransaction: 'No open transaction, so nothing changes',
-    uncommitted: (rows: string) => `Changed ${rows}, not committed yet`,
-    written: (rows: string) => `Changed ${rows}, committed`,
+    uncommitted: 'The change is made, but not committed yet',
+    written: 'The change is committed',
+    aborted: 'The transaction is aborted',
+    records: (count: number) => pluralize(count, 'record'),
     unchanged: 'No rows changed',
     markerKnown: 'Already has this event id',
     returned: (reply: string) => `Returned ${reply}`,

@@ -1,4 +1,5 @@
 import type * as en from '../en/picture.js';
+import { pluralize } from './pluralize.js';
 
 export const picture = {
   labels: {
@@ -61,7 +62,7 @@ export const picture = {
     markerKnown: 'Событие уже было',
   },
   server: {
-    nothing: (operation) => `Этот ${operation} не получен`,
+    nothing: (operation) => `Запрос ${operation} не приходил`,
     pending: 'Запрос ещё не дошёл',
     blocked: (holders) => `Ждёт блокировку, которую держит ${holders}`,
     refused: 'Запрос отклонён',
@@ -69,8 +70,10 @@ export const picture = {
     committed: 'Транзакция закоммичена',
     rolledBack: 'Транзакция откатилась',
     noTransaction: 'Открытой транзакции нет, ничего не меняется',
-    uncommitted: (rows) => `Изменено: ${rows}, пока без коммита`,
-    written: (rows) => `Изменено и закоммичено: ${rows}`,
+    uncommitted: 'Изменение сделано, но ещё не закоммичено',
+    written: 'Изменение закоммичено',
+    aborted: 'Транзакция прервана',
+    records: (count) => pluralize(count, 'запись', 'записи', 'записей'),
     unchanged: 'Строки не изменились',
     markerKnown: 'Такой id события уже есть',
     returned: (reply) => `В ответе: ${reply}`,
@@ -111,8 +114,8 @@ export const picture = {
       violated: 'Клиент не видит того, что сам записал',
     },
     'monotonic-reads': {
-      holds: 'Клиент не получает данные старее уже прочитанных',
-      violated: 'Клиент получил данные старее уже прочитанных',
+      holds: 'Клиент не получает данные старше уже прочитанных',
+      violated: 'Клиент получил данные старше уже прочитанных',
     },
     'contiguous-checkpoint': {
       holds: 'Offset коммитится только после обработки записей',

@@ -1,0 +1,97 @@
+import { afterAll, expect, test } from 'vitest';
+import { present } from '../../src/base/assert.js';
+import { traceDocument } from '../../src/report/stored/json-trace.js';
+import { playScenario } from '../../src/suite/play.js';
+import type { Picture } from '../../src/trace/picture.js';
+import { sceneAt } from '../../src/trace/scene.js';
+import { bundledText } from '../support/bundled.js';
+import { expectPicturesToFit } from '../support/picture.js';
+import { play, scenarioOf, smallWorld } from '../support/play.js';
+import { openServer } from '../support/server.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+async function pictureOf(text: string, variant?: string): Promise<Picture> {
+  const scenario = scenarioOf(text);
+  const runs = await playScenario(scenario, server, { variant, withPicture: true });
+  const document = traceDocument({
+    scenario,
+    runs,
+    options: { target: scenario.id, variant: variant ?? null, lang: 'en' },
+  });
+  expectPicturesToFit(document);
+  return present(document.picture, 'a picture');
+}
+
+/** Each moment with the state after it. */
+function transcript(picture: Picture): string[] {
+  return picture.moments.flatMap(({ text, message, notes = [] }, index) => {
+    const { transactions, tables, states, partitions } = sceneAt(picture, index + 1);
+    const state = [
+      `${states.get('p')} at ${partitions[0]?.positions.get('p')?.offset ?? '-'}`,
+      `${tables.flatMap(({ rows }) => rows).length} committed`,
+      ...transactions.map(({ session, rows }) => `${rows.length} open in ${session}`),
+    ];
+    const views = message ? [`  ${message.clientKnows.en} ${message.differs ? '≠' : '='} ${message.serverHas.en}`] : [];
+    return [`${text.en} [${state.join(', ')}]`, ...views, ...notes.map(({ en }) => `  ${en}`)];
+  });
+}
+
+test('says what each side knows after each kind of fault', async () => {
+  const scripts = [
+    '{run: p, fault: {commit: lost-reply}}, {restart: p}',
+    '{run: p, fault: {tryInbox: crash-after}}',
+    '{run: p, fault: {tryInbox: {error: "57014"}}}',
+    '{run: p, fault: {commit: {kind: lost-request, noticed: 5s}}}, {restart: p}, {run: p}, {advance: 9s}',
+    '{run: p, fault: {commit: {delay: 5s}}}, {freeze: p}, {advance: 5s}, {thaw: p}',
+    '{run: p, fault: {commit: {delay: 5s}}}, {crash: p}, {advance: 5s}',
+    '{run: p, fault: {commit: {late-reply: 5s}}}, {advance: 5s}',
+    '{run: {process: p, until: commit}}, {kill-session: p}, {run: p}',
+    '{broker: down}, {w: {produce: e2}}, {run: p, expect: {outcome: applied}}',
+  ];
+  const lines = [];
+  for (const script of scripts) {
+    const picture = await pictureOf(smallWorld(`  [{w: {produce: e1}}, ${script}]`));
+    lines.push(`# ${script}`, ...transcript(picture).slice(2), '');
+  }
+  await expect(lines.join('\n')).toMatchFileSnapshot('../transcripts/picture-faults.txt');
+});
+
+test('asks before the operation that answers, and suggests what to try', async () => {
+  const { moments, end } = await pictureOf(bundledText('commit-lost-in-network'));
+  expect(moments.flatMap(({ label, question }) => (question ? [[label.en, question.quiz?.right]] : []))).toEqual([
+    ['commit', 2],
+    ['tryInbox', 0],
+  ]);
+  expect(moments.filter(({ say }) => say).map(({ label }) => label.en)).toEqual(['state', 'restart']);
+  expect(end.next.map(({ lesson, variant }) => variant ?? lesson)).toEqual([
+    'unknown-advances',
+    'commit-never-arrived',
+  ]);
+});
+
+test("omits the author's texts for another variant", async () => {
+  const { moments, end } = await pictureOf(bundledText('commit-lost-in-network'), 'unknown-advances');
+  expect(moments.filter(({ question, say }) => question || say)).toEqual([]);
+  expect(end.teaches).toBeNull();
+  expect(
+    end.invariants.filter(({ verdict }) => verdict === 'violated').map(({ text, expected }) => [text.en, expected]),
+  ).toEqual([['The committed offset passes a record that is not known to be processed.', true]]);
+});
+
+test('a run records sessions only on request, and its trace stays the same', async () => {
+  const text = bundledText('concurrent-duplicate');
+  const plain = await play(server, text);
+  expect(plain).not.toHaveProperty('sessions');
+  expect((await play(server, text, { withPicture: true })).trace).toEqual(plain.trace);
+});
+
+test('a long transaction repeats only its first rows', async () => {
+  const insert = (from: number) => `  - w: INSERT INTO inbox SELECT generate_series(${from}, ${from + 29})\n`;
+  const { moments } = await pictureOf(
+    smallWorld(`  - w: BEGIN\n${[0, 30, 60].map(insert).join('')}  - w: COMMIT`, 'actors: {w: {database: history}}'),
+  );
+  const open = moments.flatMap(({ changes }) => changes).filter((change) => change.kind === 'transaction');
+  expect(open.map(({ rows }) => rows?.length)).toEqual([0, 30, 50, undefined]);
+});
