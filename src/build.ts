@@ -20,6 +20,7 @@ writeJson('scenarios.json', indexLessons());
 writeJson('scenario.schema.json', scenarioSchema());
 writeJson('trace.schema.json', traceSchema);
 await bundlePage('player', 'main.tsx');
+await bundlePage('course', 'course/course.ts');
 await writeArchive();
 
 /** Removes old bundles, the output of deleted sources, and the declarations that the package entry does not reach. */

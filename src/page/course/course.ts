@@ -1,0 +1,26 @@
+// Switches the language of the course's index, and passes it on to the lessons.
+
+import { LANGUAGES } from '../../model/text.js';
+import './course.css';
+
+const buttons = document.querySelectorAll('button');
+
+function showLanguage(lang: string): void {
+  document.documentElement.lang = lang;
+  document.title = `${document.querySelector(`h1 [lang=${lang}]`)?.textContent} · inbox-sim`;
+  for (const button of buttons) button.setAttribute('aria-pressed', String(button.lang === lang));
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-lesson]')) link.hash = `lang=${lang}`;
+}
+
+for (const button of buttons) {
+  button.addEventListener('click', () => {
+    showLanguage(button.lang);
+    location.replace(`#lang=${button.lang}`);
+  });
+}
+
+// A link to a chapter replaces the language in the address, so the history keeps it for the way back.
+addEventListener('hashchange', () => history.replaceState(document.documentElement.lang, ''));
+
+const requested: unknown = new URLSearchParams(location.hash.slice(1)).get('lang') ?? history.state;
+showLanguage(LANGUAGES.find((lang) => lang === requested) ?? document.documentElement.lang);
