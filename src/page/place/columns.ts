@@ -19,7 +19,19 @@ export function columnsOf({ cast, moments }: Picture): CastMember[][] {
   const places = cast.map(columnOf);
   return [-2, -1, 0, 1, 2]
     .map((column) => cast.filter((_, index) => places[index] === column))
+    .map((members) => members.sort((one, other) => Number(isUnused(moments, one)) - Number(isUnused(moments, other))))
     .filter((members) => members.length > 0);
+}
+
+/** Whether the member is a database that this branch neither queries nor changes. */
+export function isUnused(moments: Picture['moments'], { kind, id, name }: CastMember): boolean {
+  return (
+    kind === 'database' &&
+    !moments.some(
+      ({ message, changes }) =>
+        message?.to === id || changes.some((change) => change.kind === 'row' && change.database === name),
+    )
+  );
 }
 
 export function areNeighbours(columns: readonly CastMember[][], one: string | null, other: string): boolean {
@@ -29,11 +41,11 @@ export function areNeighbours(columns: readonly CastMember[][], one: string | nu
 
 /** The least and the greatest width of a column, and of the gap between two, in pixels. */
 const widths = {
-  participant: [150, 290],
-  broker: [224, 400],
-  database: [270, 680],
+  participant: [136, 290],
+  broker: [196, 400],
+  database: [256, 680],
   outside: [240, 420],
-  gap: [60, 110],
+  gap: [58, 110],
 } as const;
 
 /** The grid that puts the columns side by side, and the range of widths in which it works. */

@@ -18,8 +18,7 @@ export interface LogRoom {
   /** The lowest and the highest offset that get a cell. */
   first: number;
   last: number;
-  /** The most consumers that have a position at once. */
-  positions: number;
+  readonly consumers: Set<string>;
   readonly groups: Set<string>;
 }
 
@@ -59,10 +58,10 @@ function growTable(scene: Scene, table: SceneTable, room = emptyTableRoom()): Ta
 
 function growLog(log: ScenePartition, known: LogRoom | undefined): LogRoom {
   const { topic, partition, start, end, positions, committed } = log;
-  const room = known ?? { topic, partition, first: start, last: end, positions: 0, groups: new Set() };
+  const room = known ?? { topic, partition, first: start, last: end, consumers: new Set(), groups: new Set() };
   room.first = Math.min(room.first, start);
   room.last = Math.max(room.last, end);
-  room.positions = Math.max(room.positions, positions.size);
+  for (const consumer of positions.keys()) room.consumers.add(consumer);
   for (const group of committed.keys()) room.groups.add(group);
   return room;
 }

@@ -2,6 +2,7 @@
 
 import type { CastMember } from '../../trace/picture.js';
 import type { Scene } from '../../trace/scene.js';
+import { isUnused } from './columns.js';
 import { emptyTableRoom } from './room.js';
 import { Table } from './table.js';
 import { heightOf, type Line, linesOf } from './table-lines.js';
@@ -22,6 +23,7 @@ export function Broker({ view, member }: { view: View; member: CastMember & { ki
 export function Database({ view, member }: { view: View; member: CastMember & { kind: 'database' } }) {
   const { scene, room, words } = view;
   const sessions = scene.transactions.filter(({ database }) => database === member.name).map(({ session }) => session);
+  const isFolded = isUnused(view.picture.moments, member);
   const open = sessions.length > 0 ? words.open(sessions.join(', ')) : '';
   return (
     <>
@@ -33,6 +35,7 @@ export function Database({ view, member }: { view: View; member: CastMember & { 
                 key={table.name}
                 name={table.name}
                 database={member.name}
+                isFolded={isFolded}
                 columns={member.tables.find(({ name }) => name === table.name)?.columns ?? []}
                 lines={linesOf(scene, table)}
                 room={room.tables[index] ?? emptyTableRoom()}
@@ -41,9 +44,11 @@ export function Database({ view, member }: { view: View; member: CastMember & { 
             ),
         )}
       </div>
-      <div class="place-note place-open" title={open}>
-        {open}
-      </div>
+      {!isFolded && (
+        <div class="place-note place-open" title={open}>
+          {open}
+        </div>
+      )}
     </>
   );
 }

@@ -14,6 +14,8 @@ interface TableProps {
   readonly columns: readonly string[];
   readonly lines: readonly Line[];
   readonly room: TableRoom;
+  /** Shows only the name and the row count until the user opens the table. */
+  readonly isFolded?: boolean;
   readonly words: Labels;
 }
 
@@ -21,7 +23,7 @@ const signWidth = 18;
 const minWidth = 230;
 const isStored = ({ session, sign }: Line) => session === null && sign !== '-';
 
-export function Table({ name, database, columns, lines, room, words }: TableProps) {
+export function Table({ name, database, columns, lines, room, isFolded, words }: TableProps) {
   const [ref, width] = useWidth();
   const [isOpen, setOpen] = useState(false);
   const all = useMemo(() => describeColumns(columns, [...room.rows], room.updated), [columns, room]);
@@ -30,6 +32,7 @@ export function Table({ name, database, columns, lines, room, words }: TableProp
   const shown = isOpen ? lines : windowOf(lines);
   const isLedger = database === undefined;
   const isCut =
+    (isFolded && lines.length > 0) ||
     shown.length < lines.length ||
     total > width - signWidth ||
     shown.some(({ values }) =>
@@ -53,24 +56,14 @@ export function Table({ name, database, columns, lines, room, words }: TableProp
         <span class="place-count">{isLedger ? lines.length : words.rows(lines.filter(isStored).length)}</span>
         {(isOpen || isCut) && <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />}
       </div>
-      <div class="place-rows" style={{ '--lines': String(room.height + 1) }} {...(isOpen && scrollable(name))}>
+      <div
+        class="place-rows"
+        hidden={isFolded && !isOpen}
+        style={{ '--lines': String(room.height + 1) }}
+        {...(isOpen && scrollable(name))}
+      >
         <table aria-label={name}>
-          <thead>
-            <tr>
-              <th scope="col" style={{ width: `${signWidth}px` }}>
-                <span class="place-spoken">{words.change}</span>
-              </th>
-              {kept.map((column) => (
-                <th
-                  key={column.index}
-                  scope="col"
-                  style={{ width: isOpen ? 'auto' : `${(100 * column.width) / total}%` }}
-                >
-                  {column.name}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <Head {...{ kept, total, isOpen, words }} />
           {[...new Set(shown.map(({ session }) => session))].map((session) => (
             <tbody key={session} data-session={session}>
               {session !== null && (
@@ -97,6 +90,23 @@ export function Table({ name, database, columns, lines, room, words }: TableProp
         </table>
       </div>
     </div>
+  );
+}
+
+function Head({ kept, total, isOpen, words }: { kept: Column[]; total: number; isOpen: boolean; words: Labels }) {
+  return (
+    <thead>
+      <tr>
+        <th scope="col" style={{ width: `${signWidth}px` }}>
+          <span class="place-spoken">{words.change}</span>
+        </th>
+        {kept.map((column) => (
+          <th key={column.index} scope="col" style={{ width: isOpen ? 'auto' : `${(100 * column.width) / total}%` }}>
+            {column.name}
+          </th>
+        ))}
+      </tr>
+    </thead>
   );
 }
 

@@ -19,22 +19,30 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const shown = logs.filter((each) => isOpen || each.room.last > 0 || logs.length === 1);
   const empty = logs.filter((each) => !shown.includes(each));
   const emptyNow = empty.flatMap(({ log }) => log?.partition ?? []).join(', ');
+  // The consumers and groups of other branches appear only on request.
+  const cast = view.picture.cast.filter((member) => member.kind === 'participant');
+  const isCast = (consumer: string) => cast.some(({ id }) => id === consumer);
+  const activeGroups = cast.flatMap(({ group }) => group ?? []);
+  const isActive = (group: string) => activeGroups.length === 0 || activeGroups.includes(group);
+  const hasMore =
+    empty.length > 0 || !groups.every(isActive) || logs.some((each) => ![...each.room.consumers].every(isCast));
   const needed = Math.max(2, ...shown.map((each) => cellsOf(each.room)));
   const size = isOpen ? needed : Math.min(needed, Math.max(2, Math.floor(width / cellWidth)));
   return (
     <div class="place-topic" ref={ref}>
       <div class="place-caption">
         <b title={name}>{name}</b>
-        {(isOpen || size < needed || empty.length > 0) && (
+        {(isOpen || size < needed || hasMore) && (
           <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />
         )}
       </div>
       <div {...(isOpen && scrollable(name))}>
         {shown.map(({ room, log }) => {
-          const owners = [...new Set([...groups, ...room.groups])];
+          const owners = [...new Set([...groups, ...room.groups])].filter((group) => isOpen || isActive(group));
+          const consumers = [...room.consumers].filter((consumer) => isOpen || isCast(consumer));
           const style = {
             '--cells': String(size),
-            '--positions': String(room.positions),
+            '--positions': String(consumers.length),
             '--groups': String(owners.length),
             '--group-lines': owners.length > 1 ? '2' : '1',
           };
@@ -46,7 +54,16 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
               data-topic={log?.topic}
               data-partition={log?.partition}
             >
-              {log && <Log view={view} log={log} groups={owners} from={windowStart(log, room, size)} size={size} />}
+              {log && (
+                <Log
+                  view={view}
+                  log={log}
+                  groups={owners}
+                  consumers={consumers}
+                  from={windowStart(log, room, size)}
+                  size={size}
+                />
+              )}
             </div>
           );
         })}
@@ -62,7 +79,12 @@ interface LogWindow {
   readonly size: number;
 }
 
-function Log({ log, groups, ...cells }: LogWindow & { log: ScenePartition; groups: readonly string[] }) {
+function Log({
+  log,
+  groups,
+  consumers,
+  ...cells
+}: LogWindow & { log: ScenePartition; consumers: string[]; groups: readonly string[] }) {
   const { view, from, size } = cells;
   const { words, scene } = view;
   const records = new Map(log.records.map((record) => [record.offset, record]));
@@ -73,16 +95,18 @@ function Log({ log, groups, ...cells }: LogWindow & { log: ScenePartition; group
         {words.partition(log.partition)} · {words.records(records.size)}
       </div>
       <div class="place-positions">
-        {[...log.positions].map(([owner, pin]) => (
-          <PinMark
-            key={owner}
-            {...cells}
-            kind="position"
-            owner={owner}
-            pin={pin}
-            text={words.position(owner, pin.offset)}
-          />
-        ))}
+        {[...log.positions]
+          .filter(([owner]) => consumers.includes(owner))
+          .map(([owner, pin]) => (
+            <PinMark
+              key={owner}
+              {...cells}
+              kind="position"
+              owner={owner}
+              pin={pin}
+              text={words.position(owner, pin.offset)}
+            />
+          ))}
       </div>
       <ol aria-label={`${log.topic}, ${words.partition(log.partition)}`}>
         {offsets.map((offset) => {
