@@ -93,7 +93,9 @@ describe('inbox-sim alone', () => {
         /\(0 of \d+ lessons done\)\n1 next lesson: The same event[\s\S]*A number from 1 to 7 \[1\]: /,
       );
       terminal.press('\r');
-      await terminal.shown(/How do you want to take it\?\n1 watch it[\s\S]*A number from 1 to 5 \[1\]: /);
+      await terminal.shown(
+        /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[1\]: /,
+      );
       terminal.press('2\r');
       await terminal.shown(/What will History do[\s\S]*A number from 1 to 3 \[1\]: /);
       terminal.press('2\r');
