@@ -1,0 +1,32 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Column } from '../../report/timeline/canvas.js';
+
+/** The drawn range moves by this many pixels at a time, so most scroll events draw nothing. */
+const TILE = 1000;
+
+/** Keeps `current` in view. Only the range from `left` to `right` needs drawing, however long the run is. */
+export function useScroller(current: Column | undefined) {
+  const scroller = useRef<HTMLDivElement>(null);
+  const [tile, setTile] = useState(0);
+  const [width, setWidth] = useState(0);
+  const onScroll = () => setTile(Math.floor((scroller.current?.scrollLeft ?? 0) / TILE));
+
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(() => setWidth(scroller.current?.clientWidth ?? 0));
+    if (scroller.current) observer.observe(scroller.current);
+    return () => observer.disconnect();
+  }, []);
+
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    if (!element || !current) return;
+    const { scrollLeft, clientWidth } = element;
+    const margin = Math.min(120, (clientWidth - (current.right - current.left)) / 4);
+    const left = Math.min(current.left - margin, Math.max(scrollLeft, current.right + margin - clientWidth));
+    // For a short way, the style sheet decides whether to glide.
+    element.scrollTo({ left, behavior: Math.abs(left - scrollLeft) > 200 ? 'instant' : 'auto' });
+    onScroll();
+  }, [current, width]);
+
+  return { scroller, onScroll, left: Math.max(0, tile - 1) * TILE, right: (tile + 2) * TILE + width };
+}
