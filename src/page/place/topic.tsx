@@ -6,7 +6,7 @@ import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './topic.css';
 
-const cellWidth = 64;
+const cellWidth = 55;
 const cellsOf = ({ first, last }: LogRoom) => last - first + 1;
 
 export function Topic({ view, name, groups }: { view: View; name: string; groups: readonly string[] }) {
