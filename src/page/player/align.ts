@@ -1,0 +1,53 @@
+import type { Moment } from '../../trace/picture.js';
+
+/** Longer runs are paired moment by moment, because the table of scores would stall the page. */
+const MAX_SCORES = 1_000_000;
+
+/** The number of moments before the first difference. The author's remarks and questions do not count. */
+export function sharedLength(one: readonly Moment[], other: readonly Moment[]): number {
+  const facts = (moment?: Moment) => JSON.stringify([moment?.text.en, moment?.message, moment?.changes]);
+  const index = one.findIndex((moment, at) => facts(moment) !== facts(other[at]));
+  return index < 0 ? one.length : index;
+}
+
+/**
+ * Keeps two runs in step, like the two sides of a diff. Each pair holds the number of moments played in each run.
+ * The same operations share a pair, and one run waits while the other does something extra.
+ */
+export function align(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
+  const shared = sharedLength(one, other);
+  const best = one.length * other.length > MAX_SCORES ? null : bestScores(one, other);
+  const pairs: [number, number][] = [];
+  let [a, b] = [0, 0];
+  while (a < one.length || b < other.length) {
+    if (a === one.length) b++;
+    else if (b === other.length) a++;
+    else if (a < shared || !best || best(a, b) === best(a + 1, b + 1) + similarity(one[a], other[b]))
+      [a, b] = [a + 1, b + 1];
+    else if (best(a, b) === best(a + 1, b)) a++;
+    else b++;
+    pairs.push([a, b]);
+  }
+  return pairs;
+}
+
+function similarity(one?: Moment, other?: Moment): number {
+  if (!one || !other || one.actor !== other.actor) return 0;
+  const isSameKind = one.label.en === other.label.en || (one.outcome && other.outcome);
+  return isSameKind ? 2 + Number(one.step === other.step) : 0;
+}
+
+/** The highest total similarity that the moments from `a` and `b` on can reach. */
+function bestScores(one: readonly Moment[], other: readonly Moment[]): (a: number, b: number) => number {
+  const width = other.length + 1;
+  const scores = new Uint32Array((one.length + 1) * width);
+  const best = (a: number, b: number) => scores[a * width + b] ?? 0;
+  for (let a = one.length - 1; a >= 0; a--)
+    for (let b = other.length - 1; b >= 0; b--)
+      scores[a * width + b] = Math.max(
+        best(a + 1, b),
+        best(a, b + 1),
+        best(a + 1, b + 1) + similarity(one[a], other[b]),
+      );
+  return best;
+}

@@ -1,0 +1,94 @@
+import type { PictureEnd } from '../../trace/picture.js';
+import { branchesOf, branchName, type Run, variantsOf } from './runs.js';
+import type { Playback } from './use-playback.js';
+import './end.css';
+
+const signs = { violated: '✗', 'not-exercised': '?', holds: '✓' };
+const order = Object.keys(signs);
+
+export function End({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
+  const { lang, words } = playback;
+  const { summary, teaches, problems, invariants } = run.picture.end;
+  const worstFirst = invariants.toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
+  return (
+    <>
+      <div class="end" data-end>
+        <h2>{words.end}</h2>
+        {teaches && <p class="end-lesson">{teaches[lang]}</p>}
+        <p class={teaches ? 'narration-note' : 'end-lesson'}>{summary[lang]}</p>
+        {problems.map((problem) => (
+          <p class="end-problem">{problem[lang]}</p>
+        ))}
+        <ul class="end-verdicts">
+          {worstFirst.map(({ name, verdict, expected, text, evidence }) => (
+            <li key={name} data-verdict={verdict} title={name}>
+              <span role="img" aria-label={words.verdicts[verdict]}>
+                {signs[verdict]}
+              </span>
+              <div>
+                {text[lang]} {expected && verdict === 'violated' && <small>{words.expected}</small>}
+                {evidence.map((fact) => (
+                  <p>{fact[lang]}</p>
+                ))}
+              </div>
+            </li>
+          ))}
+        </ul>
+      </div>
+      {side === 0 && <Suggestions playback={playback} />}
+    </>
+  );
+}
+
+function Suggestions({ playback }: { playback: Playback }) {
+  const { lang, words, runs, run, other, show, go } = playback;
+  const branches = branchesOf(runs, run);
+  const branch = branches.slice(branches.indexOf(run) + 1).find((each) => each !== other);
+  return (
+    <div class="end-next">
+      <h3>{words.tryNext}</h3>
+      <ul>
+        {branch && (
+          <li>
+            <button type="button" class="link" onClick={() => show(branch)}>
+              {words.nextBranch} {branchName(branch, lang)}
+            </button>
+          </li>
+        )}
+        {run.picture.end.next
+          .filter(({ variant }) => !other || variant !== other.variant)
+          .map((next) => (
+            <li key={next.command}>
+              <Target playback={playback} next={next} />
+              <p>{next.text[lang]}</p>
+            </li>
+          ))}
+        <li>
+          <button type="button" class="link" onClick={() => go(0)}>
+            {words.again}
+          </button>
+        </li>
+      </ul>
+    </div>
+  );
+}
+
+/** A link if the page or its course has the run; otherwise the command that plays it. */
+function Target({ playback, next }: { playback: Playback; next: PictureEnd['next'][number] }) {
+  const { lang, words, runs, run, course, show } = playback;
+  const here = variantsOf(runs, run).find(({ lesson, variant }) => lesson === next.lesson && variant === next.variant);
+  if (here && here !== run) {
+    return (
+      <button type="button" class="link" onClick={() => show(run, here)}>
+        {words.compareWith} {here.variant}
+      </button>
+    );
+  }
+  const lesson = !next.variant && course?.lessons.find(({ id }) => id === next.lesson);
+  if (!lesson) return <code>{next.command}</code>;
+  return (
+    <a class="link" href={`${lesson.address}#lang=${lang}`}>
+      {lesson.title[lang]}
+    </a>
+  );
+}

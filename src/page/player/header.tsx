@@ -1,0 +1,58 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { LANGUAGES } from '../../model/text.js';
+import { languageNames } from './labels.js';
+import type { Playback } from './use-playback.js';
+import './header.css';
+
+export function Header({ playback }: { playback: Playback }) {
+  const { lang, words, course, run, setLanguage } = playback;
+  return (
+    <header class="header">
+      <div class="header-title">
+        {course && (
+          <a class="link" href={`${course.index}#lang=${lang}`}>
+            {words.course}
+          </a>
+        )}
+        <h1>{run.picture.title[lang]}</h1>
+      </div>
+      <fieldset class="header-languages" aria-label={words.language}>
+        {LANGUAGES.map((each) => (
+          <button key={each} type="button" lang={each} aria-pressed={each === lang} onClick={() => setLanguage(each)}>
+            {languageNames[each]}
+          </button>
+        ))}
+      </fieldset>
+      <Controls playback={playback} />
+    </header>
+  );
+}
+
+/** The buttons use `aria-disabled`, because a disabled button loses the focus. */
+function Controls({ playback: { words, screen, screens, index, go } }: { playback: Playback }) {
+  const next = useRef<HTMLButtonElement>(null);
+  const focused = document.activeElement;
+  // An answer's button leaves with its question. Next takes the focus, so that the keyboard keeps its place.
+  useLayoutEffect(() => {
+    if (focused && !focused.isConnected) next.current?.focus({ preventScroll: true });
+  });
+  const last = screens.length - 1;
+  return (
+    <nav class="controls" aria-label={words.controls}>
+      <button type="button" data-action="back" aria-disabled={index === 0} onClick={() => go(index - 1)}>
+        <span aria-hidden="true">←</span> {words.back}
+      </button>
+      <input
+        type="range"
+        aria-label={words.progress}
+        aria-valuetext={`${index} / ${last}`}
+        max={last}
+        value={index}
+        onInput={(event) => go(event.currentTarget.valueAsNumber)}
+      />
+      <button type="button" ref={next} data-action="next" aria-disabled={index === last} onClick={() => go(index + 1)}>
+        {words.next[screen.kind]} <span aria-hidden="true">→</span>
+      </button>
+    </nav>
+  );
+}

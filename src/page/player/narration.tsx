@@ -1,0 +1,68 @@
+import './narration.css';
+import { End } from './end.js';
+import { Answer, Question } from './quiz.js';
+import type { Run } from './runs.js';
+import type { Playback } from './use-playback.js';
+
+interface Props {
+  readonly playback: Playback;
+  readonly run: Run;
+  readonly side: number;
+}
+
+/** The text above the picture. The element stays in place, so that a screen reader announces each change. */
+export function Narration(props: Props) {
+  return (
+    <div class="narration" aria-live="polite" aria-atomic="true">
+      <Content key={props.playback.screen.id} {...props} />
+    </div>
+  );
+}
+
+function Content({ playback, run, side }: Props) {
+  const { lang, words, screen, question } = playback;
+  const { moments, steps } = run.picture;
+  const at = screen.at[side] ?? 0;
+  const moment = moments[at - 1];
+  if (screen.kind === 'start') return <Start {...{ playback, run, side }} />;
+  if (screen.kind === 'end') return <End {...{ playback, run, side }} />;
+  if (question?.side === side) return <Question playback={playback} question={question} />;
+  if (question) return <p class="narration-note">{screen.acts[side] ? words.asksBoth : words.asksOther}</p>;
+  if (!moment || !screen.acts[side])
+    return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
+  // The heading sums up the whole step, so it could answer a question that is still to come.
+  const asksLater = moments.slice(at).some((each) => each.step === moment.step && each.question);
+  const heading = !asksLater && steps.find(({ index }) => index === moment.step)?.heading[lang];
+  const addsToText = heading && !moment.text[lang].toLowerCase().includes(heading.toLowerCase());
+  return (
+    <>
+      <div>
+        <p class="narration-caption">
+          {words.step(moment.step, steps.at(-1)?.index ?? moment.step)}
+          {addsToText && ` · ${heading}`}
+        </p>
+        <h2>{moment.text[lang]}</h2>
+        {moment.notes?.map((note) => (
+          <p class="narration-note">{note[lang]}</p>
+        ))}
+      </div>
+      <div class="narration-aside">
+        {moment.question && <Answer playback={playback} question={moment.question} at={at} />}
+        {moment.say && moment.say[lang] !== moment.text[lang] && <p class="narration-remark">{moment.say[lang]}</p>}
+      </div>
+    </>
+  );
+}
+
+function Start({ playback: { lang, words, other }, run: { picture } }: Props) {
+  return (
+    <>
+      <div>
+        <p class="narration-caption">{words.start}</p>
+        {!other && <h2>{words.invitation}</h2>}
+        {!other && <p class="narration-note narration-keys">{words.keys}</p>}
+      </div>
+      {picture.variantSummary && <p class="narration-remark">{picture.variantSummary[lang]}</p>}
+    </>
+  );
+}

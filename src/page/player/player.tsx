@@ -1,0 +1,63 @@
+import './player.css';
+import { useLayoutEffect } from 'preact/hooks';
+import type { PageData } from '../../trace/page-data.js';
+import { Place } from '../place/place.js';
+import { Timeline } from '../time/timeline.js';
+import { Header } from './header.js';
+import { Narration } from './narration.js';
+import { RunChoice, SideChoice } from './run-choice.js';
+import { type Run, runName } from './runs.js';
+import { useKeys } from './use-keys.js';
+import { type Playback, usePlayback } from './use-playback.js';
+
+/** The whole page. It owns the document's title, language, keys and address. */
+export function Player(data: PageData) {
+  const playback = usePlayback(data);
+  const { lang, run, runs, sides, screen } = playback;
+  useKeys(playback);
+  useLayoutEffect(() => {
+    document.documentElement.lang = lang;
+    document.title = run.picture.title[lang];
+  }, [lang, run]);
+  // A reader who has scrolled down would miss a question. `scrollIntoView` would also scroll the page around a frame.
+  useLayoutEffect(() => {
+    const top = document.querySelector('.narration')?.getBoundingClientRect().top ?? 0;
+    const covered = Math.max(0, document.querySelector('.header')?.getBoundingClientRect().bottom ?? 0);
+    if (screen.kind !== 'moment' && top < covered) scrollBy(0, top - covered);
+  }, [screen]);
+  return (
+    <div class="player" data-sides={sides.length} data-screen={screen.id}>
+      <Header playback={playback} />
+      <main>
+        {runs.length > 1 && <RunChoice playback={playback} />}
+        <div class="sides">
+          {sides.map((each, side) => (
+            <Side playback={playback} run={each} side={side} />
+          ))}
+        </div>
+      </main>
+    </div>
+  );
+}
+
+function Side({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
+  const { lang, words, runs, other, screen, screens, reached, jump } = playback;
+  const shown = { picture: run.picture, at: screen.at[side] ?? 0, lang };
+  const name = words.side('AB'.charAt(side));
+  const onSelect = (at: number) => jump(screens.findIndex((each) => each.at[side] === at));
+  return (
+    <section class="side" aria-label={other && name}>
+      <div class="side-text">
+        {other && <SideChoice {...{ playback, side, name }} />}
+        <Narration {...{ playback, run, side }} />
+      </div>
+      <div class="side-place">
+        {other && <p class="side-name">{`${name}: ${runName(runs, run, lang)}`}</p>}
+        <Place key={run.id} {...shown} />
+      </div>
+      <div class="side-time">
+        <Timeline key={run.id} {...shown} reached={reached[side] ?? 0} onSelect={onSelect} />
+      </div>
+    </section>
+  );
+}

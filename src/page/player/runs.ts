@@ -1,0 +1,44 @@
+import type { Language } from '../../model/text.js';
+import type { TraceDocument } from '../../trace/document.js';
+import type { Picture } from '../../trace/picture.js';
+import { picturesOf } from '../../trace/pictures.js';
+
+/** One branch of one variant. A name is empty if the scenario has no branches or no variants. */
+export interface Run {
+  readonly id: string;
+  readonly lesson: string;
+  readonly variant: string;
+  readonly branch: string;
+  readonly picture: Picture;
+}
+
+export function runsOf(traces: readonly TraceDocument[]): Run[] {
+  const runs: Run[] = [];
+  for (const trace of traces) {
+    for (const [index, picture] of picturesOf(trace).entries()) {
+      const variant = trace.options.variant ?? '';
+      const branch = (trace.branches[index - 1] ?? trace).branch ?? '';
+      const id = [variant, branch].filter(Boolean).join('.');
+      if (!runs.some((run) => run.id === id)) runs.push({ id, lesson: trace.scenario.id, variant, branch, picture });
+    }
+  }
+  return runs;
+}
+
+export function branchesOf(runs: readonly Run[], run: Run): Run[] {
+  return runs.filter(({ variant }) => variant === run.variant);
+}
+
+export function variantsOf(runs: readonly Run[], run: Run): Run[] {
+  return runs.filter(({ branch }) => branch === run.branch);
+}
+
+export function branchName(run: Run, lang: Language): string {
+  return run.picture.branchTitle?.[lang] ?? run.branch;
+}
+
+/** Names only what sets the run apart from the others in the page. */
+export function runName(runs: readonly Run[], run: Run, lang: Language): string {
+  const hasVariants = runs.some(({ variant }) => variant !== run.variant);
+  return [hasVariants && run.variant, branchName(run, lang)].filter(Boolean).join(' · ');
+}

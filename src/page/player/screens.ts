@@ -1,0 +1,52 @@
+import type { Moment, PictureQuestion } from '../../trace/picture.js';
+import { align } from './align.js';
+
+/** What the player shows between two presses of Next. The arrays have one entry for each side. */
+export interface Screen {
+  /** Names the screen in the address: `0`, `6`, `6a` (a question before 6) or `end`. */
+  readonly id: string;
+  readonly kind: 'start' | 'question' | 'moment' | 'end';
+  /** The number of moments played. */
+  readonly at: readonly number[];
+  /** Whether the side plays a moment, or asks the question. */
+  readonly acts: readonly boolean[];
+}
+
+/** The same question at the same moment has the same key in every run, so the reader answers it once. */
+export function questionKey(question: PictureQuestion, at: number): string {
+  return JSON.stringify([at, question]);
+}
+
+export function screensOf(sides: readonly (readonly Moment[])[]): Screen[] {
+  const [one = [], other] = sides;
+  const rows = other ? align(one, other) : one.map((_, index) => [index + 1]);
+  const acts = sides.map(() => true);
+  let before = sides.map(() => 0);
+  const screens: Screen[] = [{ id: '0', kind: 'start', at: before, acts }];
+  for (const [index, at] of rows.entries()) {
+    const moves = at.map((count, side) => count !== before[side]);
+    const keys = at.map((count, side) => {
+      const question = moves[side] && sides[side]?.[count - 1]?.question;
+      return question ? questionKey(question, count) : null;
+    });
+    for (const [side, key] of keys.entries()) {
+      if (key === null || keys.indexOf(key) < side) continue;
+      screens.push({
+        id: `${index + 1}${'ab'[side]}`,
+        kind: 'question',
+        at: before,
+        acts: keys.map((each) => each === key),
+      });
+    }
+    screens.push({ id: String(index + 1), kind: 'moment', at, acts: moves });
+    before = at;
+  }
+  return [...screens, { id: 'end', kind: 'end', at: before, acts }];
+}
+
+/** The target of a jump to screen `index`: its next question, unless the reader has seen the result already. */
+export function jumpTarget(screens: readonly Screen[], index: number, current: number, isSeen: boolean): number {
+  let target = index;
+  while (!isSeen && target - 1 > current && screens[target - 1]?.kind === 'question') target--;
+  return target;
+}

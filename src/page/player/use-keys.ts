@@ -1,0 +1,33 @@
+import { useLayoutEffect } from 'preact/hooks';
+import type { Playback } from './use-playback.js';
+
+/** Listens in the capture phase, so that the arrows stop at questions and reach the end from the timeline too. */
+export function useKeys({ index, screens, question, go, answer }: Playback): void {
+  useLayoutEffect(() => {
+    const targets: Record<string, number> = {
+      ArrowLeft: index - 1,
+      ArrowRight: index + 1,
+      Home: 0,
+      End: screens.length - 1,
+    };
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.altKey || event.ctrlKey || event.metaKey || needsKeys(event.target)) return;
+      const target = event.shiftKey ? undefined : targets[event.key];
+      if (target !== undefined) {
+        const wouldSkipQuestion = event.repeat && question && event.key === 'ArrowRight';
+        if (!wouldSkipQuestion) go(target);
+      } else if (question && /^[1-9]$/.test(event.key)) answer(Number(event.key) - 1);
+      else return;
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    addEventListener('keydown', onKeyDown, true);
+    return () => removeEventListener('keydown', onKeyDown, true);
+  });
+}
+
+function needsKeys(target: EventTarget | null): boolean {
+  if (!(target instanceof HTMLElement)) return false;
+  if (target.matches('[data-scrolls]')) return target.scrollWidth > target.clientWidth;
+  return target.isContentEditable || target.matches('select, textarea, input:not([type=range])');
+}

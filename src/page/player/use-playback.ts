@@ -1,0 +1,71 @@
+import { useMemo, useState } from 'preact/hooks';
+import { LANGUAGES, type Language } from '../../model/text.js';
+import type { PageData } from '../../trace/page-data.js';
+import { sharedLength } from './align.js';
+import { labels } from './labels.js';
+import { type Run, runsOf } from './runs.js';
+import { jumpTarget, questionKey, type Screen, screensOf } from './screens.js';
+import { useAddress } from './use-address.js';
+
+export type Playback = ReturnType<typeof usePlayback>;
+
+/** The player's state and the actions that change it. `traces` must not be empty. */
+export function usePlayback({ traces, lang: defaultLang, course }: PageData) {
+  const [address, update] = useAddress();
+  const [answers, setAnswers] = useState<Readonly<Record<string, number>>>({});
+  const lang = LANGUAGES.find((each) => each === address.lang) ?? defaultLang;
+  const runs = useMemo(() => runsOf(traces), [traces]);
+  const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
+  const other = runs.find(({ id }) => id === address.vs && id !== run.id);
+  const sides = useMemo(() => (other ? [run, other] : [run]), [run, other]);
+  const screens = useMemo(() => screensOf(sides.map(({ picture }) => picture.moments)), [sides]);
+  const indexOf = (id?: string) => screens.findIndex((each) => each.id === id);
+  const index = Math.max(0, indexOf(address.at));
+  const screen = screens[index] as Screen;
+  const shared = useMemo(() => sharedMoments(run, other), [run, other]);
+  const reached = useReached(sides, screen);
+  const go = (target: number) => update({ at: (screens[target] ?? screen).id });
+  const question = questionOf(sides, screen);
+  return {
+    ...{ lang, words: labels[lang], course, runs, run, other, sides },
+    ...{ screens, screen, index, reached, answers, question, go },
+    /** The screen of the first difference between the sides; -1 if there is none. */
+    parting: indexOf(String(shared + 1)),
+    jump(target: number) {
+      const isSeen = reached.every((count, side) => count >= (screens[target]?.at[side] ?? 0));
+      go(jumpTarget(screens, target, index, isSeen));
+    },
+    answer(choice: number) {
+      if (!question?.quiz?.answers[choice]) return;
+      setAnswers({ ...answers, [question.key]: choice });
+      go(index + 1);
+    },
+    /** Goes back to the last moment that the runs share, so that the reader misses nothing of a new one. */
+    show(first: Run, second?: Run) {
+      const at = Math.min(screen.at[0] ?? 0, sharedMoments(run, first), sharedMoments(first, second));
+      update({ run: first.id, vs: second?.id ?? '', at: String(at) });
+    },
+    setLanguage: (chosen: Language) => update({ lang: chosen }),
+  };
+}
+
+function sharedMoments(one: Run, other = one): number {
+  return sharedLength(one.picture.moments, other.picture.moments);
+}
+
+/** The furthest moment that the reader has seen on each side. */
+function useReached(sides: readonly Run[], screen: Screen): number[] {
+  const [reached] = useState(() => new WeakMap<Run, number>());
+  return sides.map((run, side) => {
+    const count = Math.max(reached.get(run) ?? 0, screen.at[side] ?? 0);
+    reached.set(run, count);
+    return count;
+  });
+}
+
+function questionOf(sides: readonly Run[], screen: Screen) {
+  const side = screen.acts.indexOf(true);
+  const at = screen.at[side] ?? 0;
+  const question = screen.kind === 'question' && sides[side]?.picture.moments[at]?.question;
+  return question ? { ...question, side, key: questionKey(question, at + 1) } : null;
+}
