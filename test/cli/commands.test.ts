@@ -285,7 +285,7 @@ describe('wrong use', () => {
     [['run', 'duplicate-900', '--fromat', 'json'], "error: unknown option '--fromat'\n(Did you mean --format?)\n"],
     [
       ['run', 'duplicate-900', '--format', 'xml'],
-      "error: option '--format <format>' argument 'xml' is invalid. Allowed choices are text, json.\n",
+      "error: option '--format <format>' argument 'xml' is invalid. Allowed choices are text, json, html, svg, mermaid, markdown.\n",
     ],
     [
       ['run', 'duplicate-900', '--lang', 'de'],

@@ -50,3 +50,12 @@ test.each([
     out: expect.stringMatching(start),
   });
 });
+
+test('--branch keeps one branch of a drawing', async () => {
+  const args = ['run', 'dual-write-four-outcomes', '--format', 'mermaid'];
+  const results = [await cli(args), await cli([...args, '--branch', '2'])];
+  expect(results.map(({ code, out }) => [code, /^ *else /m.test(out)])).toEqual([
+    [0, true],
+    [0, false],
+  ]);
+});
