@@ -26,24 +26,21 @@ function Choices({ playback, kind }: { playback: Playback; kind: 'branch' | 'var
   const { lang, words, runs, run, show } = playback;
   const choices = (kind === 'branch' ? branchesOf : variantsOf)(runs, run);
   if (choices.length < 2) return null;
-  // On a phone the row scrolls, and a link may choose a run beyond its edge.
-  const reveal = (button: HTMLElement | null) => button?.parentElement?.scrollTo(button.offsetLeft - 80, 0);
   return (
-    <fieldset class="runs-choices" aria-label={words[kind]}>
-      <span aria-hidden="true">{words[kind]}</span>
-      {choices.map((each, index) => (
-        <button
-          key={each[kind]}
-          type="button"
-          ref={each === run ? (button) => void reveal(button) : null}
-          {...{ [`data-${kind}`]: index }}
-          aria-pressed={each === run}
-          onClick={() => show(each)}
-        >
-          {kind === 'branch' ? branchName(each, lang) : each.variant}
-        </button>
-      ))}
-    </fieldset>
+    <label class="runs-choice">
+      {words[kind]} {choices.indexOf(run) + 1}/{choices.length}
+      <select
+        name={kind}
+        value={run[kind]}
+        onChange={(event) => show(choices[event.currentTarget.selectedIndex] ?? run)}
+      >
+        {choices.map((each) => (
+          <option key={each[kind]} value={each[kind]}>
+            {kind === 'branch' ? branchName(each, lang) : each.variant}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }
 
@@ -72,7 +69,7 @@ export function SideChoice({ playback, side, name }: { playback: Playback; side:
     if (first) show(first, second);
   };
   return (
-    <label class="runs-side">
+    <label class="runs-choice runs-side">
       {name}
       <select value={sides[side]?.id} onChange={(event) => choose(event.currentTarget.selectedIndex)}>
         {runs.map((each) => (

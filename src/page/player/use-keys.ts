@@ -11,7 +11,7 @@ export function useKeys({ index, screens, question, go, answer }: Playback): voi
       End: screens.length - 1,
     };
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.altKey || event.ctrlKey || event.metaKey || needsKeys(event.target)) return;
+      if (event.altKey || event.ctrlKey || event.metaKey || needsKey(event)) return;
       const target = event.shiftKey ? undefined : targets[event.key];
       if (target !== undefined) {
         const wouldSkipQuestion = event.repeat && question && event.key === 'ArrowRight';
@@ -26,8 +26,10 @@ export function useKeys({ index, screens, question, go, answer }: Playback): voi
   });
 }
 
-function needsKeys(target: EventTarget | null): boolean {
+function needsKey({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.matches('[data-scrolls]')) return target.scrollWidth > target.clientWidth;
-  return target.isContentEditable || target.matches('select, textarea, input:not([type=range])');
+  // After choosing a branch, the reader presses the right arrow to play it. Up and down still change the choice.
+  if (target.matches('select')) return key !== 'ArrowLeft' && key !== 'ArrowRight';
+  return target.isContentEditable || target.matches('textarea, input:not([type=range])');
 }

@@ -1,0 +1,70 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { align, sharedLength } from '../../src/page/player/align.js';
+import { jumpTarget, screensOf } from '../../src/page/player/screens.js';
+import type { Moment } from '../../src/trace/picture.js';
+
+const both = (text: string) => ({ en: text, ru: text });
+
+/** One moment for each word; `commit?why` has the question `why`. */
+function run(words: string): Moment[] {
+  return words
+    .split(' ')
+    .filter(Boolean)
+    .map((word) => {
+      const [name = '', question] = word.split('?');
+      return {
+        step: 1,
+        actor: 'history',
+        label: both(name),
+        text: both(name),
+        changes: [],
+        ...(question && { question: { text: both(question) } }),
+      };
+    });
+}
+
+it.each([
+  ['an extra operation', 'begin mark save commit', 'begin save commit', '1,1 2,1 3,2 4,3'],
+  ['a replaced operation', 'begin commit fetch', 'begin rollback fetch', '1,1 2,2 3,3'],
+  ['a retry', 'fetch save', 'fetch save fetch save', '1,1 2,2 2,3 2,4'],
+])('keeps two runs in step across %s', (_, one, other, pairs) => {
+  expect(align(run(one), run(other)).join(' ')).toBe(pairs);
+});
+
+it('plays every moment of both runs in order, however long they are', () => {
+  const words = fc.array(fc.constantFrom('a', 'b', 'c')).map((all) => all.join(' '));
+  const property = fc.property(words, words, (one, other) => {
+    const pairs = align(run(one), run(other));
+    const played = [0, 1].map((side) => [...new Set(pairs.map((pair) => pair[side]))].filter(Boolean));
+    expect(played).toEqual([one, other].map((each) => run(each).map((_, index) => index + 1)));
+  });
+  fc.assert(property, { seed: 1, examples: [['a '.repeat(1100), 'b '.repeat(1000)]] });
+});
+
+it('finds the first difference in the facts, and ignores questions', () => {
+  const changed = run('a b').map((moment): Moment => ({ ...moment, changes: [{ kind: 'broker', isUp: false }] }));
+  const others = [run('a?why b'), run('a c'), run('a'), run('a b c'), changed];
+  expect(others.map((other) => sharedLength(run('a b'), other))).toEqual([2, 1, 1, 2, 0]);
+});
+
+it.each([
+  [['a b?x'], '0:0 1:1 2a:1 2:2 end:2'],
+  [['a?x', 'a?x'], '0:0,0 1a:0,0 1:1,1 end:1,1'],
+  [['a?x', 'a?y'], '0:0,0 1a:0,0 1b:0,0 1:1,1 end:1,1'],
+  [['a?x', 'a b'], '0:0,0 1a:0,0 1:1,1 2:1,2 end:1,2'],
+  [[''], '0:0 end:0'],
+])('asks each question of %j once, before its moment', (sides, screens) => {
+  expect(
+    screensOf(sides.map(run))
+      .map(({ id, at }) => `${id}:${at}`)
+      .join(' '),
+  ).toBe(screens);
+});
+
+it('stops a jump at the question of an unseen moment, but only once', () => {
+  const screens = screensOf([run('a b?x')]);
+  expect([jumpTarget(screens, 3, 0, false), jumpTarget(screens, 3, 2, false), jumpTarget(screens, 3, 0, true)]).toEqual(
+    [2, 3, 3],
+  );
+});
