@@ -1,10 +1,8 @@
-import type { BranchDocument, TraceDocument } from './document.js';
+import type { TraceDocument } from './document.js';
 import { oldPicture } from './old-picture.js';
 import type { Picture } from './picture.js';
 
 /** One picture for each branch. If an earlier release wrote the trace, the pictures are derived from its steps. */
 export function picturesOf(document: TraceDocument): Picture[] {
-  return [document, ...document.branches].map(
-    (branch: BranchDocument & { readonly picture?: Picture }) => branch.picture ?? oldPicture(document, branch),
-  );
+  return [document, ...document.branches].map((branch) => branch.picture ?? oldPicture(document, branch));
 }

@@ -1,0 +1,51 @@
+// Files and servers that last for one test.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { extname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished } from 'vitest';
+import type { TraceDocument } from '../../src/trace/document.js';
+import { cli } from '../support/cli.js';
+
+export function tempFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-pages-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+/** Runs `inbox-sim run ... --format html`, and returns the file's address. */
+export async function writePage(args: readonly string[], folder = tempFolder()): Promise<string> {
+  const file = join(folder, 'lesson.html');
+  const { code, err } = await cli(['run', ...args, '--format', 'html', '--out', file]);
+  expect(code, err).toBe(0);
+  return pathToFileURL(file).href;
+}
+
+export async function traceOf(args: readonly string[]): Promise<TraceDocument> {
+  return JSON.parse((await cli(['run', ...args, '--format', 'json'])).out);
+}
+
+const types: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.css': 'text/css',
+  '.js': 'text/javascript',
+  '.wasm': 'application/wasm',
+};
+
+/** Serves a folder under a sub-path, as a static host does, and returns its address. */
+export async function serve(folder: string): Promise<string> {
+  const base = '/school/course/';
+  const server = createServer(async (request, response) => {
+    const path = new URL(request.url ?? '', 'http://127.0.0.1').pathname.replace(/\/$/, '/index.html');
+    const body = path.startsWith(base) && (await readFile(join(folder, path.slice(base.length))).catch(() => null));
+    if (body) response.writeHead(200, { 'content-type': types[extname(path)] ?? 'application/octet-stream' }).end(body);
+    else response.writeHead(404).end();
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => server.close().closeAllConnections());
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}${base}`;
+}
