@@ -1,6 +1,6 @@
 import { arrow, type Mark, mark, type Point, type Shape, type Stroke } from './shapes.js';
 
-export const LANE_GAP = 52;
+export const LANE_GAP = 44;
 
 /** The room of one moment. Column 0 is the start, before any moment. */
 export interface Column {
