@@ -38,7 +38,7 @@ export class Player {
   }
 
   async chooseBranch(index: number): Promise<void> {
-    await this.root.locator(`[data-branch="${index}"]`).click();
+    await this.root.locator('select[name=branch]').selectOption({ index });
   }
 
   /** Goes forward until `goal` appears, and picks the first answer of each quiz. Runs inside the page for speed. */
