@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { type Run, type RunOptions, runBranch } from '../../src/engine/run.js';
@@ -267,4 +268,18 @@ test.each([
     return 'already-applied';
   });
   expect(violated(run)).toEqual(expected);
+});
+
+test('a program that the drain restarts just after its lock wait does not continue', async () => {
+  const lesson = readFileSync(new URL('../../scenarios/concurrent-duplicate.yaml', import.meta.url), 'utf8');
+  const programs = new Map(['history-1', 'history-2'].map((name) => [name, fakeProgram()]));
+  const scenario = withOwnPrograms(scenarioOf(lesson), programs);
+  const branch = present(scenario.branches[0], 'branch');
+  const steps = branch.steps.slice(
+    0,
+    branch.steps.findIndex((step) => step.action === 'run' && step.actor === 'history-2') + 1,
+  );
+  const run = await runBranch(scenario, { ...branch, steps }, server);
+  const concluded = eventsOf(run.trace, 'concluded').filter(({ process }) => process === 'history-2');
+  expect([run.verdict, concluded]).toEqual(['as-announced', []]);
 });

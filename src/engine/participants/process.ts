@@ -193,6 +193,8 @@ export class Process extends Participant<ProcessLife> {
     result: ClientResult,
     plan: FaultPlan,
   ): Promise<void> {
+    // The drain can restart a process between the end of its lock wait and this call, which kills an own program.
+    if (life.host && this.life !== life) return;
     const { onResumed } = life;
     life.waiting = false;
     life.onResumed = null;
