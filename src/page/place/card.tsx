@@ -72,7 +72,9 @@ function Result({ view, member: { id } }: CardProps) {
   const isHere = ({ message }: Moment) => message?.to === id;
   const facts = picture.moments.filter(isHere).map((each) => serverFact(view, each));
   if (facts.length === 0) return null;
-  const source = picture.moments.slice(0, scene.at).findLast(isHere);
+  // A request that the client never sent must not hide the server's last result.
+  const isShown = (each: Moment) => isHere(each) && (each === moment || each.message?.client !== 'not-sent');
+  const source = picture.moments.slice(0, scene.at).findLast(isShown);
   const label = source && source !== moment ? words.earlier : words.has;
   return <Slot label={label} fact={serverFact(view, source)} facts={facts} volume={volumeOf(view, source)} />;
 }

@@ -89,10 +89,12 @@ function Log({
   const { words, scene } = view;
   const records = new Map(log.records.map((record) => [record.offset, record]));
   const offsets = Array.from({ length: Math.min(size, log.end + 1 - from) }, (_, index) => from + index);
+  const shown = offsets.filter((offset) => records.has(offset)).length;
   return (
     <>
       <div class="place-note">
-        {words.partition(log.partition)} · {words.records(records.size)}
+        {words.partition(log.partition)} ·{' '}
+        {shown < records.size ? words.someRecords(shown, records.size) : words.records(records.size)}
       </div>
       <div class="place-positions">
         {[...log.positions]

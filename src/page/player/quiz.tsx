@@ -36,6 +36,7 @@ export function Answer({ playback: { lang, words, answers }, question, at }: Pro
   const result = chosen === undefined ? 'skipped' : chosen === quiz.right ? 'right' : 'wrong';
   return (
     <div class="quiz-answer" data-result={result}>
+      {result === 'skipped' && <p>{question.text[lang]}</p>}
       {result === 'wrong' && (
         <p>
           <b class="quiz-wrong">✗ {words.wrong}</b> {quiz.answers[chosen ?? 0]?.[lang]}
