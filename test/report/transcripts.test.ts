@@ -12,7 +12,7 @@ import { traceSchema } from '../../src/trace/document-schema.js';
 import { bundledText } from '../support/bundled.js';
 import { compactJson } from '../support/compact-json.js';
 import { fakeProgram } from '../support/fake-program.js';
-import { scenarioOf } from '../support/play.js';
+import { scenarioOf, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
 const validate = new Ajv({ allErrors: true, strict: false }).compile(traceSchema);
@@ -23,9 +23,13 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-async function reported(text: string, lang: (typeof LANGUAGES)[number], programs = new Map<string, OwnProgram>()) {
+async function reported(
+  text: string,
+  lang: (typeof LANGUAGES)[number],
+  { programs = new Map<string, OwnProgram>(), withPicture = false } = {},
+) {
   const scenario = withOwnPrograms(scenarioOf(text), programs);
-  const runs = await playScenario(scenario, server);
+  const runs = await playScenario(scenario, server, { withPicture });
   return { scenario, runs, options: { target: scenario.id, variant: null, lang } };
 }
 
@@ -69,8 +73,10 @@ function shownIn(value: unknown): string[] {
 
 test('the schema knows all that they show, and they show all that it knows', async () => {
   const shown = new Set<string>();
-  const reports = [await reported(bundledText('commit-lost-in-network'), 'en', new Map([['history', fakeProgram()]]))];
-  for (const { text } of own) reports.push(await reported(text, 'en'));
+  const lesson = bundledText('commit-lost-in-network');
+  const reports = [await reported(lesson, 'en', { programs: new Map([['history', fakeProgram()]]) })];
+  const texts = [lesson, smallWorld('  - freeze: p'), ...own.map(({ text }) => text)];
+  for (const text of texts) reports.push(await reported(text, 'en', { withPicture: true }));
   for (const document of reports.map(traceDocument)) {
     validate(document);
     expect(validate.errors).toBeNull();
