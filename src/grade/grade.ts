@@ -36,7 +36,7 @@ export interface Failure {
 }
 
 export interface GradeOptions {
-  /** If given, each branch is played again with each of these faults at each statement. */
+  /** If given, each branch is played again with each of these faults at each operation. */
   readonly faultsOf?: ((operation: Operation) => readonly Fault[]) | undefined;
   /** Whether the program has already answered in another lesson. */
   readonly hasStarted?: boolean;

@@ -24,7 +24,7 @@ export function isAsWritten({ added, lastStep, withDrain }: Trial): boolean {
   return !added && !lastStep && !withDrain;
 }
 
-/** A statement of the program that a fault of `step` can hit. */
+/** An operation of the consumer that a fault of `step` can hit. */
 interface Site extends OperationOccurrence {
   readonly step: number;
   readonly fault: Fault | null;
@@ -57,7 +57,7 @@ export function scheduleOf(branch: BranchSpec, trial: Trial): Schedule {
 
 /** The trials that find what the branch as written cannot. `run` is the program's run of that branch. */
 export function extraTrials(branch: number, run: Run): Trial[] {
-  const sites = sitesOf(run);
+  const sites = sitesOf(run).filter(({ operation }) => isSqlOperation(operation));
   // Without COMMIT, the statement that writes is the one that commits.
   const moved = run.branch.steps.flatMap(({ faults }, index) => {
     const sent = sites.filter(({ step }) => step === index + 1);
@@ -85,7 +85,7 @@ export function extraTrials(branch: number, run: Run): Trial[] {
   ];
 }
 
-/** One trial for each fault at each statement that the program sent in `run`. */
+/** One trial for each fault at each operation of `run`: the program's statements and its consumer's requests. */
 export function singleFaultTrials(
   branch: number,
   run: Run,
@@ -108,7 +108,7 @@ function sitesOf({ trace }: Run): Site[] {
     if (began.action === 'run' && !isSkipped) runSteps.set(began.actor, began.step);
     for (const { actor, name: operation, arrived, client, fault } of eventsOf(events, 'operation')) {
       const step = runSteps.get(actor);
-      if (step === undefined || arrived || client === 'not-sent' || !isSqlOperation(operation)) continue;
+      if (step === undefined || arrived || client === 'not-sent') continue;
       const earlier = sites.filter((site) => site.step === step && site.operation === operation);
       sites.push({ step, operation, occurrence: earlier.length + 1, fault });
     }

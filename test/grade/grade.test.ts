@@ -58,10 +58,10 @@ it.each([
   expect([failure?.kind, mistakes]).toEqual(['violation', expected]);
 });
 
-it('tries each given fault at each statement', async () => {
+it('tries each given fault at each operation', async () => {
   const fault = { kind: 'lost-reply' } as const;
   const options = { faultsOf: () => [fault] };
-  expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, mistakes: [], schedules: 8 });
+  expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, mistakes: [], schedules: 12 });
   const { failure } = await grade(wrong.swallowsLostMarker, 'duplicate-900', options);
   expect(failure?.trial).toEqual({ branch: 0, added: { step: 5, operation: 'tryInbox', occurrence: 1, fault } });
 });

@@ -7,12 +7,14 @@ import { faultOf } from '../../../explore/free-run/move.js';
 import { encodeReplayToken } from '../../../explore/replay.js';
 import { type Failure, type GradeOptions, gradeLesson } from '../../../grade/grade.js';
 import { isAsWritten, scheduleOf } from '../../../grade/trials.js';
-import { FAULT_KINDS } from '../../../model/fault.js';
+import { FAULT_KINDS, type Fault } from '../../../model/fault.js';
+import type { Operation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { gradeReporter } from '../../../report/grade/grade-reporter.js';
 import { type LessonResult, toLessonResult } from '../../../report/grade/lesson-result.js';
 import { worstStatus } from '../../../report/reporters/reporter.js';
+import { whyImpossible } from '../../../scenario/grammar/fault.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { advisedCommand, flagWords } from '../../advised-command.js';
 import { interruptSignal, unlessAborted } from '../../interrupt.js';
@@ -91,7 +93,7 @@ async function checkLesson(
   const lesson = { name: scenario.id, file: file.name, title: scenario.title[lang] };
   try {
     const grade = await gradeLesson(scenario, childProgram(command, flags), server, {
-      faultsOf: flags.everyFault ? (operation) => FAULT_KINDS.map((kind) => faultOf(kind, operation)) : undefined,
+      faultsOf: flags.everyFault ? faultsOf : undefined,
       hasStarted: scenario.id !== lessons[0],
       onSchedule,
     });
@@ -100,6 +102,10 @@ async function checkLesson(
     const { status, code, text } = classifyError(error, file.name, lang, undefined);
     return { ...lesson, status, snapshot: null, findings: [{ code, text, line: null, frame: [] }] };
   }
+}
+
+function faultsOf(operation: Operation): Fault[] {
+  return FAULT_KINDS.map((kind) => faultOf(kind, operation)).filter((fault) => !whyImpossible(operation, fault));
 }
 
 function commandToShow(

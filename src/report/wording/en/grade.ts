@@ -9,7 +9,7 @@ export const grade = {
     command: "the command that starts your program, in quotes: 'go run ./history'",
     lessons: 'ids of lessons (default: all about the history consumer)',
     everyFault:
-      'repeat each lesson with each single fault at each SQL statement (slow: the whole course takes thousands of runs)',
+      'repeat each lesson with each single fault at each operation (slow: the whole course takes thousands of runs)',
     bail: 'stop at the first lesson that does not pass',
   },
   noCommand: "the command of your program comes first, in quotes: inbox-sim check 'go run ./history'",
