@@ -11,6 +11,11 @@ export interface SessionCall {
   readonly types?: readonly number[];
 }
 
+/** The context of a raised error would only show our DO block to a driver. */
+export function hasErrorFields({ kind }: SessionCall): boolean {
+  return kind !== 'raise';
+}
+
 /** PGlite's synchronous backend or an asynchronous server connection. */
 interface SqlRunner<Reply> {
   script(text: string): Reply;

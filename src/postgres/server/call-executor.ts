@@ -12,7 +12,7 @@ import {
   type ResumedStatement,
   type SessionResult,
 } from '../ports.js';
-import { type SessionCall, sendCall } from '../session-call.js';
+import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
@@ -255,7 +255,8 @@ export class CallExecutor {
     const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
     const translated = translateSchemaError(text, present(failure, 'failure'), { own, others });
     if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
-    const extra = session.driver && { fields: errorFieldsOf(errorFields, (field) => names.normalise(field)) };
+    const extra = session.driver &&
+      hasErrorFields(call) && { fields: errorFieldsOf(errorFields, (field) => names.normalise(field)) };
     return {
       answer: { kind: 'error', failure: { ...normaliser.failure(translated.failure), ...extra } },
       changes,

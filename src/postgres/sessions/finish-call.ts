@@ -4,7 +4,7 @@ import type { PgliteReply } from '../pglite/backend.js';
 import { type Answer, EngineBroken, LimitExceeded, type SessionResult } from '../ports.js';
 import { readSettingsSql, resetsSettings } from '../protected-settings.js';
 import { holdsTransactionIds } from '../server-ids.js';
-import type { SessionCall } from '../session-call.js';
+import { hasErrorFields, type SessionCall } from '../session-call.js';
 import { mayChangeSettings } from '../sql/setting-changes.js';
 import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
@@ -47,7 +47,7 @@ export function finishCall(
   if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
   if (reply.overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
   return {
-    answer: answerOf(services, session, reply),
+    answer: answerOf(services, session, call, reply),
     changes,
     transaction: transactionStates[reply.status],
   };
@@ -58,9 +58,9 @@ function pinTransactionIds(services: SessionServices): void {
   for (const { transaction } of services.sessions.values()) if (transaction) transaction.canOnlyEnd = true;
 }
 
-function answerOf({ ids }: SessionServices, { isDriver }: SessionState, reply: PgliteReply): Answer {
+function answerOf({ ids }: SessionServices, { isDriver }: SessionState, call: SessionCall, reply: PgliteReply): Answer {
   const { failure, errorFields: fields } = reply;
-  if (failure) return { kind: 'error', failure: isDriver ? { ...failure, fields } : failure };
+  if (failure) return { kind: 'error', failure: isDriver && hasErrorFields(call) ? { ...failure, fields } : failure };
   const result = present(reply.results.at(-1), 'result');
   return { kind: 'done', result: isDriver ? driverResult(result) : ids.renumberResult(result) };
 }

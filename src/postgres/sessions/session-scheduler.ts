@@ -154,7 +154,8 @@ export class SessionScheduler {
 
   /** Raises 40P01 in PostgreSQL, so that the victim's transaction is really aborted. */
   raiseDeadlock(session: SessionState, clock: Instant): Turn {
-    return this.run(session, { kind: 'raise', text: '40P01', parameters: [] }, clock);
+    const parameters = session.isDriver ? ['deadlock detected'] : [];
+    return this.run(session, { kind: 'raise', text: '40P01', parameters }, clock);
   }
 
   /** Refuses statements whose result would show that the sessions share a backend. */

@@ -91,9 +91,32 @@ function describeShapes(server: ServerOf): void {
       failure: { position: 8, fields: { hint: expect.stringContaining('inbox.event_id') } },
     });
   });
+
+  it('does not see the DO block that raises an injected error', async () => {
+    const [a] = await twoDrivers(server());
+    const failure = { code: '53200', constraint: null, position: null, message: 'injected' };
+    expect((await a.raise('53200')).answer).toEqual({ kind: 'error', failure });
+  });
 }
 
 function describeWaits(server: ServerOf): void {
+  it("gets PostgreSQL's message for a deadlock", async () => {
+    const [a, b] = await twoDrivers(server());
+    for (const [session, id] of [
+      [a, 'x'],
+      [b, 'y'],
+    ] as const) {
+      await session.begin();
+      await session.execute(insert, [id, null]);
+    }
+    await a.execute(insert, ['y', null]);
+    const last = await b.execute(insert, ['x', null]);
+    const messages = [last, ...last.resumed].flatMap(({ answer }) =>
+      answer.kind === 'error' ? answer.failure.message : [],
+    );
+    expect(messages).toEqual(['deadlock detected']);
+  });
+
   it('waits for a table lock to describe a statement', async () => {
     const [a, b] = await twoDrivers(server());
     await a.begin();
