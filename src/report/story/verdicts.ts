@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { ownVariantName } from '../../model/own-program.js';
 import { eventsOf } from '../../trace/steps.js';
 import { isOptionalOperation } from '../findings/own-program.js';
 import { problemsOf, unmetInStepText } from '../findings/problems.js';
@@ -95,11 +96,12 @@ export function reasonLines(run: Run, format: Formatter): string[] {
   ];
 }
 
-export function invariantReasons({ invariants, trace }: Run, format: Formatter): string[] {
+export function invariantReasons({ invariants, trace, world }: Run, format: Formatter): string[] {
   const { wording, words } = format;
   // The unexercised invariants of a stopped run say nothing about the scenario.
   const isStopped = trace.some(({ kind }) => kind === 'run-stopped');
   const unexercised = invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed && !isStopped);
+  const hasOwnProgram = [...world.processes.values()].some(({ variant }) => variant === ownVariantName);
   const unexpected = invariants.flatMap((invariant) => {
     const { name, verdict, announced } = invariant;
     if (verdict === 'holds' && announced) return [words.expectedViolated(name)];
@@ -112,6 +114,6 @@ export function invariantReasons({ invariants, trace }: Run, format: Formatter):
     ...unexercised.map(
       (invariant) => `${words.notExercised(invariant.name)} ${notExercisedReason(invariant, wording)}`,
     ),
-    ...(unexercised.length > 0 ? [wording.atEnd.howToExercise] : []),
+    ...(unexercised.length > 0 && !hasOwnProgram ? [wording.atEnd.howToExercise] : []),
   ];
 }

@@ -40,6 +40,11 @@ describe('run --program', () => {
     expect(out).toContain('Not counted, because the correct built-in program fails here too');
   });
 
+  test('gives the author of a program no advice about the steps', async () => {
+    const { code, out } = await cli(['run', 'duplicate-900', '--program', 'while read r; do echo unknown: no; done']);
+    expect([code, out.includes('Not exercised'), out.includes('Add steps')]).toEqual([1, true, false]);
+  });
+
   test('--step plays the program too', async () => {
     const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step', '--program', 'exit 7'], { cwd: '.' });
     await terminal.shown(/Your program runs as history[\s\S]*↑ ↓/);
