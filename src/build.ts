@@ -1,10 +1,9 @@
 // Runs after `tsc` and completes `dist`: the lesson index, the JSON Schemas, the page and the PostgreSQL archive.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
 import { Bug } from './base/assert.js';
+import { writeBundles } from './build/bundles.js';
 import { archiveMetadataPath, archivePath, createArchive } from './postgres/pglite/archive.js';
 import { catalogueEntry } from './report/course/catalogue-entry.js';
 import type { CatalogueEntry } from './report/course/lesson-list.js';
@@ -19,13 +18,12 @@ removeUnusedOutput();
 writeJson('scenarios.json', indexLessons());
 writeJson('scenario.schema.json', scenarioSchema());
 writeJson('trace.schema.json', traceSchema);
-await bundlePage('player', 'main.tsx');
-await bundlePage('course', 'course/course.ts');
+await writeBundles();
 await writeArchive();
 
 /** Removes old bundles, the output of deleted sources, and the declarations that the package entry does not reach. */
 function removeUnusedOutput(): void {
-  rmSync(new URL('dist/page/', root), { recursive: true, force: true });
+  for (const folder of ['dist/page/', 'dist/lab/']) rmSync(new URL(folder, root), { recursive: true, force: true });
   const declarations = findDeclarations('index.d.ts');
   for (const entry of readdirSync(new URL('dist/', root), { recursive: true, encoding: 'utf8' })) {
     const file = entry.replaceAll('\\', '/');
@@ -61,34 +59,6 @@ function indexLessons(): CatalogueEntry[] {
 
 function writeJson(name: string, value: unknown): void {
   writeFileSync(new URL(`dist/${name}`, root), `${JSON.stringify(value, null, 2)}\n`);
-}
-
-/** Writes `dist/page/<name>.js` and `.css`. The script is a classic one, because `file://` does not load modules. */
-async function bundlePage(name: string, entry: string): Promise<void> {
-  const { outputFiles, metafile } = await build({
-    absWorkingDir: fileURLToPath(root),
-    entryPoints: { [name]: `src/page/${entry}` },
-    outdir: 'dist/page',
-    bundle: true,
-    minify: true,
-    format: 'iife',
-    charset: 'utf8',
-    target: ['chrome111', 'firefox121', 'safari16.4'],
-    metafile: true,
-    write: false,
-  });
-  const packages = Object.keys(metafile.inputs).flatMap(
-    (path) => /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [],
-  );
-  const notices = [...new Set(packages)].sort().map(licenceNotice).join('');
-  mkdirSync(new URL('dist/page/', root), { recursive: true });
-  for (const { path, text } of outputFiles) writeFileSync(path, path.endsWith('.js') ? notices + text : text);
-}
-
-/** The notice goes into the script itself, because users pass a page on as a single file. */
-function licenceNotice(folder: string): string {
-  const read = (file: string) => readFileSync(new URL(`${folder}/${file}`, root), 'utf8');
-  return `/*! ${JSON.parse(read('package.json')).name}\n\n${read('LICENSE').trim()}\n*/\n`;
 }
 
 /** Creates the archive if it is missing, and removes outdated ones. */

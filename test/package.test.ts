@@ -89,7 +89,7 @@ describe('the packed package', () => {
   });
 
   test('includes only the bundles of the page, with their licences, and no build script', () => {
-    expect(files.filter((path) => /^dist\/(page\/|build\.)/.test(path)).sort()).toEqual(
+    expect(files.filter((path) => /^dist\/(page\/|build[./])/.test(path)).sort()).toEqual(
       ['course.css', 'course.js', 'player.css', 'player.js'].map((name) => `dist/page/${name}`),
     );
     const licence = readFileSync(join(root, 'node_modules/preact/LICENSE'), 'utf8').trim();
@@ -99,7 +99,7 @@ describe('the packed package', () => {
   test('declares every package that it imports', () => {
     // The project below has packages of its own, among which an undeclared one could be found by chance.
     const imports = readSources(join(root, 'src'))
-      .filter(({ path }) => !/^(page\/|build\.ts$)/.test(path))
+      .filter(({ path }) => !/^(page\/|build\/|build\.ts$)/.test(path))
       .flatMap(importsOf);
     const packages = imports.filter(isPackage);
     const { dependencies } = manifest(root);

@@ -15,8 +15,8 @@ import { fileErrorText, words } from '../app/words.js';
 import { escapeCiCommands, visible } from '../report/text/visible.js';
 
 /** The destination of a command's result: stdout or a file. */
-export interface Output {
-  write(text: string): void;
+export interface Output<Chunk = string> {
+  write(chunk: Chunk): void;
   /** Flushes everything written so far. @throws UsageError if writing fails. */
   finish(): Promise<void>;
   /** Releases the output and removes a partly written file. Safe to call after `finish`. */
@@ -57,7 +57,7 @@ let tempFileCount = 0;
  * Writes a file atomically, through a temporary file and a rename. A device or a pipe is written directly.
  * @throws UsageError at once if the path is not writable or is one of `inputs`.
  */
-export function fileOutput(path: string, inputs: readonly string[] = []): Output {
+export function fileOutput(path: string, inputs: readonly string[] = []): Output<string | Uint8Array> {
   const destination = resolveRegularFile(path);
   const isInput = (input: string) => existsSync(input) && realpathSync(input) === destination;
   if (destination !== null && existsSync(destination) && inputs.some(isInput)) {
@@ -79,15 +79,15 @@ export function fileOutput(path: string, inputs: readonly string[] = []): Output
   // The temporary file was opened only to test write access. Remove it now, so that a signal leaves nothing behind;
   // `finish` creates it again.
   if (!isDirect) abandon();
-  const chunks: string[] = [];
+  const chunks: Buffer[] = [];
   return {
-    write: (text) => void chunks.push(text),
+    write: (chunk) => void chunks.push(Buffer.from(chunk)),
     finish: async () => {
       withWriteError(path, () => {
         descriptor ??= open();
         const mode = destination === null ? undefined : statSync(destination, { throwIfNoEntry: false })?.mode;
         if (mode !== undefined) fchmodSync(descriptor, mode & 0o777);
-        writeAll(descriptor, chunks.join(''));
+        writeAll(descriptor, Buffer.concat(chunks));
         close();
         if (destination !== null) renameSync(target, destination);
       });
@@ -96,8 +96,7 @@ export function fileOutput(path: string, inputs: readonly string[] = []): Output
   };
 }
 
-function writeAll(descriptor: number, text: string): void {
-  const bytes = Buffer.from(text, 'utf8');
+function writeAll(descriptor: number, bytes: Buffer): void {
   for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written);
 }
 

@@ -6,6 +6,18 @@ export interface PageData {
   /** One trace for each variant. */
   readonly traces: readonly TraceDocument[];
   readonly lang: Language;
+  /** Present if the page is a laboratory. */
+  readonly lab?: {
+    readonly source:
+      | { readonly lesson: string }
+      | { readonly text: string; readonly name?: string; readonly files?: Readonly<Record<string, string>> };
+    /** Every variant that the scenario accepts. */
+    readonly variants: readonly string[];
+    /** Whether the first trace was played without choosing a variant. */
+    readonly asWritten: boolean;
+    /** The relative address of the laboratory's folder, with a final slash. */
+    readonly assets: string;
+  };
   /** Present in the pages of a site. Addresses are relative to the page. */
   readonly course?: {
     readonly index: string;

@@ -7,10 +7,18 @@ import { courseSite } from '../../src/report/html/site.js';
 import { cli, inFolder } from '../support/cli.js';
 
 test('the pages link to every file of the site and to nothing else', async () => {
-  const site = courseSite(catalogue(), 'ru', async () => []);
+  const assets = { folder: 'assets/lab-1/', files: new Map() };
+  const site = courseSite(catalogue(), { lang: 'ru', assets, storesAllLessons: true }, async (lesson) => ({
+    traces: [],
+    source: { lesson },
+    variants: [],
+    asWritten: true,
+  }));
   const html = `${await site.get('index.html')?.()}${await site.get('cdc-relay.html')?.()}`;
-  const linked = [...html.matchAll(/(?:href|src)="(?!data:)([^"#?]+)/g)].map(([, path]) => path);
-  expect(new Set([...linked, 'index.html'])).toEqual(new Set(site.keys()));
+  const linked = [...html.matchAll(/(?:href|src|data-style|data-script)="(?!data:)([^"#?]+)/g)].map(([, path]) => path);
+  expect(new Set([...linked, 'index.html', ...(/inbox-sim-offline\.js/.exec(html) ?? [])])).toEqual(
+    new Set(site.keys()),
+  );
 });
 
 test('a second run replaces its own files and keeps the others', () =>

@@ -1,5 +1,7 @@
 // Files and servers that last for one test.
 
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -8,8 +10,13 @@ import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
+import { bundledCourseSite } from '../../src/app/course-site.js';
+import { labAssets } from '../../src/cli/commands/pages/lab-assets.js';
+import { serveSite } from '../../src/cli/commands/pages/site-server.js';
+import { startEngine } from '../../src/cli/engine.js';
+import type { Site } from '../../src/report/html/site.js';
 import type { TraceDocument } from '../../src/trace/document.js';
-import { cli } from '../support/cli.js';
+import { bin, cli, ended } from '../support/cli.js';
 
 export function tempFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-pages-'));
@@ -27,6 +34,43 @@ export async function writePage(args: readonly string[], folder = tempFolder()):
 
 export async function traceOf(args: readonly string[]): Promise<TraceDocument> {
   return JSON.parse((await cli(['run', ...args, '--format', 'json'])).out);
+}
+
+let course: Site | undefined;
+
+/** The files that `open` serves. Each is made once for all tests. */
+export function courseFiles(): Site {
+  course ??= new Map(
+    [...bundledCourseSite(startEngine({}), { lang: 'en', assets: labAssets(), storesAllLessons: false })].map(
+      ([path, make]) => {
+        let content: ReturnType<typeof make> | undefined;
+        return [path, () => (content ??= make())];
+      },
+    ),
+  );
+  return course;
+}
+
+/** Serves the laboratory for a lesson or a YAML file, as `open` does, and returns the page's address. */
+export async function serveLab(target: string): Promise<string> {
+  if (target.endsWith('.yaml')) return (await startOpen([target, '--port', '0'])).address;
+  const { server, address } = await serveSite(courseFiles(), 0);
+  onTestFinished(() => server.close().closeAllConnections());
+  return `${address}${target}.html`;
+}
+
+/** Runs `inbox-sim open` in a new process. */
+export async function startOpen(args: readonly string[]): Promise<{ address: string; stop(): Promise<void> }> {
+  const child = spawn(process.execPath, [bin, 'open', '--no-open', ...args]);
+  const result = ended(child);
+  const stop = async () => {
+    child.kill();
+    await result;
+  };
+  onTestFinished(stop);
+  const printed = await Promise.race([once(child.stdout, 'data'), result]);
+  if (!Array.isArray(printed)) throw new Error(printed.err);
+  return { address: String(printed[0]).trim(), stop };
 }
 
 const types: Readonly<Record<string, string>> = {

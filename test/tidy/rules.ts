@@ -22,6 +22,7 @@ export const ranks: Readonly<Record<string, number>> = {
   suite: 6,
   report: 7,
   app: 8,
+  build: 8,
   // The entry points have the same rank, so none can import another.
   cli: 9,
   page: 9,
@@ -92,7 +93,17 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'cli-table3': ['report'],
   'string-width': ['report'],
   preact: ['page'],
-  esbuild: ['build.ts'],
+  '@codemirror/autocomplete': ['page'],
+  '@codemirror/commands': ['page'],
+  '@codemirror/lang-yaml': ['page'],
+  '@codemirror/language': ['page'],
+  '@codemirror/lint': ['page'],
+  '@codemirror/state': ['page'],
+  '@codemirror/view': ['page'],
+  '@lezer/highlight': ['page'],
+  '@noble/hashes': ['page'],
+  fflate: ['page'],
+  esbuild: ['build'],
 };
 
 export function isPackage({ file, specifier }: Import): boolean {

@@ -1,7 +1,7 @@
 import { LANGUAGES, type Language, type LocalText, toOneLine } from '../../model/text.js';
 import type { CatalogueEntry } from '../course/lesson-list.js';
 import type { Chapter } from '../course/lesson-order.js';
-import { escapeHtml, type HtmlParts, htmlDocument } from './markup.js';
+import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
 const labels = {
   title: { en: 'How messaging fails', ru: 'Как ломается обмен сообщениями' },
@@ -22,7 +22,7 @@ export function lessonAddress(id: string): string {
 export function renderCourseIndex(
   chapters: readonly Chapter<CatalogueEntry>[],
   lang: Language,
-  code: Pick<HtmlParts, 'style' | 'script'>,
+  code: PageCode,
 ): string {
   const buttons = LANGUAGES.map(
     (each) => `<button type="button" lang="${each}" aria-pressed="${each === lang}">${labels.language[each]}</button>`,

@@ -10,25 +10,51 @@ export function escapeHtml(text: string): string {
 /** A script or a style sheet: either its text, or the relative address of its file. */
 export type Asset = { readonly text: string } | { readonly address: string };
 
-export interface HtmlParts {
+/** How a document gets its code: the rules of its Content-Security-Policy, and the end of its head and of its body. */
+export interface PageCode {
+  readonly rules: readonly string[];
+  readonly head: string;
+  readonly tail: string;
+}
+
+/** Allows only this script and this style sheet. */
+export function plainCode({ style, script }: { readonly style: Asset; readonly script: Asset }): PageCode {
+  return {
+    rules: [`script-src ${policySource(script)}`, `style-src ${policySource(style)}`],
+    head: 'text' in style ? `<style>${style.text}</style>` : `<link rel="stylesheet" href="${style.address}">`,
+    tail: 'text' in script ? `<script>${script.text}</script>` : `<script src="${script.address}"></script>`,
+  };
+}
+
+/** The loader chooses between the laboratory in `folder` and the player. It is inline, which saves a round trip. */
+export function labCode(
+  loader: string,
+  folder: string,
+  player: Record<'style' | 'script', { address: string }>,
+): PageCode {
+  return {
+    // The workers start from data: and blob: addresses, and so inherit this policy.
+    rules: [
+      `script-src 'self' blob: 'wasm-unsafe-eval' ${policySource({ text: loader })}`,
+      "worker-src 'self' data: blob:",
+      "style-src 'self'",
+      "connect-src 'self'",
+    ],
+    head: `<meta name="color-scheme" content="light dark">
+<script data-lab="${folder}" data-style="${player.style.address}" data-script="${player.script.address}">${loader}</script>`,
+    tail: '',
+  };
+}
+
+interface HtmlParts extends PageCode {
   readonly lang: Language;
   readonly title: string;
-  readonly style: Asset;
-  readonly script: Asset;
   /** Markup, already escaped. */
   readonly body: string;
 }
 
-/** A whole document. Its Content-Security-Policy allows only its own script and style sheet. */
-export function htmlDocument({ lang, title, style, script, body }: HtmlParts): string {
-  const policy = [
-    "default-src 'none'",
-    `script-src ${policySource(script)}`,
-    `style-src ${policySource(style)}`,
-    'img-src data:',
-    "base-uri 'none'",
-    "form-action 'none'",
-  ];
+export function htmlDocument({ lang, title, rules, head, body, tail }: HtmlParts): string {
+  const policy = ["default-src 'none'", ...rules, 'img-src data:', "base-uri 'none'", "form-action 'none'"];
   // The empty icon keeps the browser from asking for /favicon.ico.
   return `<!doctype html>
 <html lang="${lang}">
@@ -39,11 +65,11 @@ export function htmlDocument({ lang, title, style, script, body }: HtmlParts): s
 <meta name="generator" content="inbox-sim">
 <title>${escapeHtml(title)} · inbox-sim</title>
 <link rel="icon" href="data:,">
-${'text' in style ? `<style>${style.text}</style>` : `<link rel="stylesheet" href="${style.address}">`}
+${head}
 </head>
 <body>
 ${body}
-${'text' in script ? `<script>${script.text}</script>` : `<script src="${script.address}"></script>`}
+${tail}
 </body>
 </html>
 `;

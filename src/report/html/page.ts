@@ -3,20 +3,23 @@ import { packJson } from '../../trace/packed-json.js';
 import type { PageData } from '../../trace/page-data.js';
 import { picturesOf } from '../../trace/pictures.js';
 import { escapedJson } from '../text/escaped-json.js';
-import { type HtmlParts, htmlDocument } from './markup.js';
+import { htmlDocument, type PageCode, plainCode } from './markup.js';
 
-/** Reads a file that the build has bundled from `src/page`. */
+/** Reads a file that the build has bundled from `src/page`, by its path in `dist`. */
 export function readBundle(name: string): string {
   const { files } = platform;
-  return new TextDecoder().decode(files.read(files.packagePath(`dist/page/${name}`)));
+  return new TextDecoder().decode(files.read(files.packagePath(`dist/${name}`)));
 }
 
 /** One file that holds the runs and the player. */
 export function renderHtml(data: PageData): string {
-  return renderPage(data, { style: { text: readBundle('player.css') }, script: { text: readBundle('player.js') } });
+  return renderPage(
+    data,
+    plainCode({ style: { text: readBundle('page/player.css') }, script: { text: readBundle('page/player.js') } }),
+  );
 }
 
-export function renderPage(data: PageData, code: Pick<HtmlParts, 'style' | 'script'>): string {
+export function renderPage(data: PageData, code: PageCode): string {
   const { lang, traces } = data;
   // `<` could end the element. `##[` is a command in a CI log, and the escape that stdout gives it is not JSON.
   const json = escapedJson(packJson(data)).replaceAll('<', '\\u003c').replaceAll('##[', '##\\u005b');

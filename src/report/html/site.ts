@@ -2,46 +2,100 @@
 
 import { platform } from '#platform';
 import type { Language } from '../../model/text.js';
-import type { TraceDocument } from '../../trace/document.js';
 import type { PageData } from '../../trace/page-data.js';
 import type { CatalogueEntry } from '../course/lesson-list.js';
 import { chaptersOf } from '../course/lesson-order.js';
 import { lessonAddress, renderCourseIndex } from './course-index.js';
+import { labCode, plainCode } from './markup.js';
+import { type OfflineFiles, serviceWorkerAddress } from './offline.js';
 import { readBundle, renderPage } from './page.js';
 
+export type Content = string | Uint8Array;
+
 /** Maps the relative path of each file to a function that makes its content. */
-export type Site = ReadonlyMap<string, () => string | Promise<string>>;
+export type Site = ReadonlyMap<string, () => Content | Promise<Content>>;
+
+export interface LabAssets {
+  /** Ends with a hash of the files and a slash. */
+  readonly folder: string;
+  /** By their paths in the folder, in the order in which a browser stores them. */
+  readonly files: Site;
+}
+
+/** The part of a laboratory's page that depends on the scenario. */
+export type LabScenario = Pick<PageData, 'traces'> & Omit<NonNullable<PageData['lab']>, 'assets'>;
+
+export interface CourseOptions {
+  readonly lang: Language;
+  readonly assets: LabAssets;
+  /** Whether a browser downloads all lessons for offline use. Otherwise it keeps those that the reader opens. */
+  readonly storesAllLessons: boolean;
+}
 
 export const indexAddress = 'index.html';
 
 /** The index and a page for each lesson. A lesson is played only when its page is asked for. */
 export function courseSite(
   entries: readonly CatalogueEntry[],
-  lang: Language,
-  play: (lesson: string) => Promise<readonly TraceDocument[]>,
+  { lang, assets, storesAllLessons }: CourseOptions,
+  play: (lesson: string) => Promise<LabScenario>,
 ): Site {
-  const [player, index] = [sharedCode('player'), sharedCode('course')];
+  const [lab, index] = [laboratory(assets), sharedCode('course')];
   const chapters = chaptersOf(entries);
   const lessons = chapters
     .flatMap((chapter) => chapter.entries)
     .map(({ id, title }) => ({ id, title, address: lessonAddress(id) }));
   const course = { index: indexAddress, lessons };
-  const site = new Map([...player.files, ...index.files]);
-  for (const { id, address } of lessons)
-    site.set(address, async () => renderPage({ traces: await play(id), lang, course }, player.code));
-  return site.set(indexAddress, () => renderCourseIndex(chapters, lang, index.code));
+  const site = new Map([...lab.files, ...index.files]);
+  for (const { id, address } of lessons) site.set(address, async () => lab.render(await play(id), { lang, course }));
+  site.set(indexAddress, () => renderCourseIndex(chapters, lang, plainCode(index.code)));
+  const pages = [indexAddress, ...lessons.map(({ address }) => address)];
+  return site.set(serviceWorkerAddress, () =>
+    serviceWorker({
+      release: assets.folder,
+      assets: [index.code.style.address, index.code.script.address, ...lab.addresses],
+      pages,
+      pagesAhead: storesAllLessons ? pages : [indexAddress],
+    }),
+  );
 }
 
-export function onePageSite(data: PageData): Site {
+/** The laboratory for one scenario. */
+export function scenarioSite(scenario: LabScenario, lang: Language, assets: LabAssets): Site {
+  const { files, addresses, render } = laboratory(assets);
+  const offline = { release: assets.folder, assets: addresses, pages: [indexAddress], pagesAhead: [] };
+  return files
+    .set(indexAddress, () => render(scenario, { lang }))
+    .set(serviceWorkerAddress, () => serviceWorker(offline));
+}
+
+/** The plain player, for traces without their scenario. */
+export function playerSite(data: PageData): Site {
   const { files, code } = sharedCode('player');
-  const page = renderPage(data, code);
-  return new Map(files).set(indexAddress, () => page);
+  const page = renderPage(data, plainCode(code));
+  return files.set(indexAddress, () => page);
+}
+
+function laboratory({ folder, files }: LabAssets) {
+  const player = sharedCode('player');
+  const code = labCode(readBundle('lab/loader.js'), folder, player.code);
+  const inFolder = new Map([...files].map(([name, makeContent]) => [folder + name, makeContent]));
+  return {
+    files: new Map([...player.files, ...inFolder]),
+    addresses: [...inFolder.keys()],
+    render: ({ traces, ...lab }: LabScenario, rest: Pick<PageData, 'lang' | 'course'>) =>
+      renderPage({ traces, ...rest, lab: { ...lab, assets: folder } }, code),
+  };
+}
+
+function serviceWorker(files: OfflineFiles): string {
+  return `const OFFLINE_FILES = ${JSON.stringify(files)};\n${readBundle('lab/service-worker.js')}`;
 }
 
 function sharedCode(bundle: string) {
-  const files = new Map<string, () => string | Promise<string>>();
+  const files = new Map<string, () => Content | Promise<Content>>();
   const add = (name: string) => {
-    const text = readBundle(name);
+    const text = readBundle(`page/${name}`);
     files.set(`assets/${name}`, () => text);
     // With the hash, a browser never runs cached code of an earlier release on a new page.
     return { address: `assets/${name}?${platform.sha256(text).slice(0, 8)}` };

@@ -8,14 +8,16 @@ import { readTraceFile } from '../../../app/trace-file.js';
 import { checkVariant } from '../../../app/variants.js';
 import { currentLanguage, words } from '../../../app/words.js';
 import { lessonAddress } from '../../../report/html/course-index.js';
-import { onePageSite, type Site } from '../../../report/html/site.js';
+import { playerSite, type Site, scenarioSite } from '../../../report/html/site.js';
 import { traceDocument } from '../../../report/stored/json-trace.js';
+import { variantsOf } from '../../../suite/cases.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
 import { writeStderr } from '../../stderr.js';
 import { loadAndWarn } from '../load.js';
 import { withCommand } from '../scenario-command.js';
 import { openBrowser } from './browser.js';
+import { labAssets } from './lab-assets.js';
 import type { OpenFlags } from './page-flags.js';
 import { serveSite } from './site-server.js';
 
@@ -24,14 +26,21 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
   const isTrace = target !== undefined && /\.json$/i.test(target);
   if (flags.variant && (isTrace || target === undefined)) throw new UsageError(words().pages.variantNeedsScenario);
   if (target === undefined) return openCourse('', flags);
-  if (isTrace) return serve(onePageSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), '', flags);
-  if (!flags.variant && catalogue().some(({ id }) => id === target)) return openCourse(lessonAddress(target), flags);
+  if (isTrace) return serve(playerSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), '', flags);
+  const isLesson = catalogue().some(({ id }) => id === target);
+  if (isLesson && !flags.variant) return openCourse(lessonAddress(target), flags);
   return withCommand(target, flags, async ({ file, lang, engine }) => {
     const loaded = await loadAndWarn(file, lang);
     for (const variant of flags.variant ?? []) checkVariant(loaded.scenario, variant);
     const reports = await playVariants(loaded, await engine, flags.variant ?? declaredVariants(loaded.scenario));
     for (const { runs } of reports) writeStderr(renderNotes(loaded, runs));
-    return serve(onePageSite({ traces: reports.map(traceDocument), lang }), '', flags);
+    const scenario = {
+      traces: reports.map(traceDocument),
+      source: isLesson ? { lesson: target } : { text: file.text },
+      variants: variantsOf(loaded.scenario),
+      asWritten: !flags.variant,
+    };
+    return serve(scenarioSite(scenario, lang, labAssets()), '', flags);
   });
 }
 
@@ -40,7 +49,8 @@ async function openCourse(page: string, flags: OpenFlags): Promise<number> {
   // A wrong --postgres must fail now. PGlite may start while the browser does.
   const connected = flags.postgres === undefined ? null : await engine;
   try {
-    return await serve(bundledCourseSite(engine, currentLanguage()), page, flags);
+    const options = { lang: currentLanguage(), assets: labAssets(), storesAllLessons: false };
+    return await serve(bundledCourseSite(engine, options), page, flags);
   } finally {
     await connected?.close();
   }
@@ -48,7 +58,7 @@ async function openCourse(page: string, flags: OpenFlags): Promise<number> {
 
 async function serve(site: Site, page: string, flags: OpenFlags): Promise<number> {
   const texts = words().pages;
-  const { server, address } = await serveSite(site, flags.port ?? 0);
+  const { server, address } = await serveSite(site, flags.port);
   process.stdout.write(`${address}${page}\n`);
   writeStderr(`${texts.serving}\n`);
   if (flags.open) openBrowser(address + page, () => writeStderr(`${texts.noBrowser}\n`));

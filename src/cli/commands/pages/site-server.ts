@@ -1,17 +1,23 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
 import { NothingPlayed, UsageError } from '../../../app/errors.js';
 import { fileErrorText, words } from '../../../app/words.js';
-import { indexAddress, type Site } from '../../../report/html/site.js';
+import { type Content, indexAddress, type Site } from '../../../report/html/site.js';
 import { writeStderr } from '../../stderr.js';
 import { bugText } from '../../version.js';
 
+/** A browser's cache belongs to one port, so the same port spares it the next download. */
+const defaultPorts = [24_900, 24_901, 24_902, 0];
+
+const plainText = 'text/plain; charset=utf-8';
 const contentTypes: Readonly<Record<string, string>> = {
-  '.html': 'text/html',
-  '.css': 'text/css',
-  '.js': 'text/javascript',
+  '.html': 'text/html; charset=utf-8',
+  '.cjs': 'text/javascript; charset=utf-8',
+  '.gz': 'application/gzip',
+  '.css': 'text/css; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
 };
 
 /** Another name means that a foreign site has pointed its DNS here. Any port will do, because a tunnel may change it. */
@@ -19,41 +25,54 @@ const loopbackHost = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/i;
 
 interface Reply {
   readonly status: number;
-  readonly body: string;
-  readonly type?: string | undefined;
+  readonly body: Content;
+  readonly headers?: OutgoingHttpHeaders;
 }
 
 /**
  * Serves the site on loopback; port 0 picks a free one. A request's path is only a key of `site`, never a file name.
  * @throws UsageError if the port cannot be used.
  */
-export async function serveSite(site: Site, port: number): Promise<{ server: Server; address: string }> {
-  const cache = new Map<string, string | Promise<string>>();
+export async function serveSite(site: Site, port?: number): Promise<{ server: Server; address: string }> {
+  const cache = new Map<string, Content | Promise<Content>>();
   const server = createServer(async (request, response) => {
-    const { status, body, type = 'text/plain' } = await replyTo(request, site, cache);
+    const { status, body, headers } = await replyTo(request, site, cache);
     response.writeHead(status, {
       Allow: 'GET, HEAD',
       'Cache-Control': 'no-cache',
       'Content-Length': Buffer.byteLength(body),
-      'Content-Type': `${type}; charset=utf-8`,
+      'Content-Type': plainText,
       'X-Content-Type-Options': 'nosniff',
+      ...headers,
     });
     response.end(body);
   });
+  await listen(server, port === undefined ? defaultPorts : [port]);
+  return { server, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` };
+}
+
+async function listen(server: Server, [port = 0, ...others]: readonly number[]): Promise<void> {
   try {
     await once(server.listen(port, '127.0.0.1'), 'listening');
   } catch (error) {
+    if (others.length > 0) return listen(server, others);
     const { cannotListen, portInUse } = words().pages;
     const isInUse = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
     throw new UsageError(cannotListen(port, isInUse ? portInUse : fileErrorText(error)));
   }
-  return { server, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` };
+}
+
+function headersOf(path: string): OutgoingHttpHeaders {
+  return {
+    'Content-Type': contentTypes[extname(path)] ?? plainText,
+    ...(path.startsWith('assets/lab-') && { 'Cache-Control': 'max-age=31536000, immutable' }),
+  };
 }
 
 async function replyTo(
   { headers, method, url = '/' }: IncomingMessage,
   site: Site,
-  cache: Map<string, string | Promise<string>>,
+  cache: Map<string, Content | Promise<Content>>,
 ): Promise<Reply> {
   const texts = words().pages;
   if (!loopbackHost.test(headers.host ?? '')) return { status: 403, body: texts.wrongHost };
@@ -64,7 +83,7 @@ async function replyTo(
   try {
     const content = cache.get(path) ?? makeContent();
     cache.set(path, content);
-    return { status: 200, body: await content, type: contentTypes[extname(path)] };
+    return { status: 200, body: await content, headers: headersOf(path) };
   } catch (error) {
     cache.delete(path);
     const body = error instanceof UsageError || error instanceof NothingPlayed ? error.message : bugText(error);

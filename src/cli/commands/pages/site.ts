@@ -8,13 +8,21 @@ import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
 import { standardOutput } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
+import { labAssets } from './lab-assets.js';
 import { writeSite } from './site-folder.js';
 
 /** Plays the whole course and writes its pages. Returns the exit code. */
 export async function site(folder: string): Promise<number> {
-  const files = bundledCourseSite(startEngine({}), currentLanguage());
-  let count = 0;
-  await writeSite(files, folder, (path) => writeStderr(`${String(++count).padStart(3)}/${files.size} ${path}\n`));
+  const files = bundledCourseSite(startEngine({}), {
+    lang: currentLanguage(),
+    assets: labAssets(),
+    storesAllLessons: true,
+  });
+  const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
+  await writeSite(files, folder, (path) => {
+    const count = pages.indexOf(path) + 1;
+    if (count > 0) writeStderr(`${String(count).padStart(3)}/${pages.length} ${path}\n`);
+  });
   const output = standardOutput(process.stdout);
   output.write(`${words().pages.written(catalogue().length, visible(join(folder, indexAddress)))}\n`);
   await output.finish();

@@ -4,7 +4,7 @@ export const pages = {
     open: 'show the course, a scenario or a stored trace in the browser',
     target: 'the id of a lesson, a YAML file or a JSON trace (default: the whole course)',
     variant: 'show this variant; can be repeated (default: those listed in the scenario)',
-    port: 'the port on 127.0.0.1 (default: a free one)',
+    port: 'the port on 127.0.0.1 (default: 24900, or else a free one)',
     noOpen: 'print the address, but do not start a browser',
     site: 'write the whole course as pages for a static host',
     folder: 'the folder for the pages; other files in it are kept',

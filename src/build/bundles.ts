@@ -1,0 +1,94 @@
+// Bundles `src/page`: the plain player into `dist/page`, and the laboratory into `dist/lab`.
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
+import { present } from '../base/assert.js';
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const labFolder = 'dist/lab/assets';
+
+const common = {
+  absWorkingDir: root,
+  bundle: true,
+  minify: true,
+  charset: 'utf8',
+  target: ['chrome111', 'firefox121', 'safari16.4'],
+  metafile: true,
+} satisfies BuildOptions;
+
+const browserPlatform: Plugin = {
+  name: 'browser-platform',
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^#platform$/ }, () => ({ path: join(root, 'src/page/lab/worker/platform.ts') })),
+};
+
+export async function writeBundles(): Promise<void> {
+  const [page, workers] = await Promise.all([
+    // Each `import()` of the page becomes a file that loads on demand.
+    bundleLab(
+      { lab: existsSync(join(root, 'src/page/lab/main.tsx')) ? 'src/page/lab/main.tsx' : 'src/page/main.tsx' },
+      { format: 'esm', splitting: true },
+    ),
+    // PGlite stays out of the bundles: a site gets its files from the installed package.
+    bundleLab(
+      { simulator: 'src/page/lab/worker/simulator.ts', postgres: 'src/page/lab/worker/postgres.ts' },
+      { format: 'iife', external: ['pg', '@electric-sql/pglite'], define: { 'import.meta.url': '"file:///"' } },
+    ),
+    bundleScript('src/page/main.tsx', 'dist/page/player.js'),
+    bundleScript('src/page/course/course.ts', 'dist/page/course.js'),
+    bundleScript('src/page/site/service-worker.ts', 'dist/lab/service-worker.js'),
+  ]);
+  write(join(root, labFolder, 'licences.txt'), licencesOf(page, workers).join('\n\n---\n\n'));
+  const { imports } = present(page.outputs[`${labFolder}/lab.js`], 'entry of the laboratory');
+  const chunks = imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => basename(path));
+  await bundleScript('src/page/site/loader.ts', 'dist/lab/loader.js', { FIRST_CHUNKS: JSON.stringify(chunks) });
+}
+
+/** A classic script, because `file://` loads no modules. It holds its licences, because users pass on single files. */
+async function bundleScript(entry: string, outfile: string, define: Record<string, string> = {}): Promise<void> {
+  const { outputFiles, metafile } = await build({
+    ...common,
+    entryPoints: [entry],
+    outfile,
+    define,
+    format: 'iife',
+    write: false,
+  });
+  const notices = licencesOf(metafile).map((licence) => `/*! ${licence}\n*/\n`);
+  for (const { path, text } of outputFiles) write(path, path.endsWith('.js') ? notices.join('') + text : text);
+}
+
+async function bundleLab(entryPoints: Record<string, string>, options: BuildOptions): Promise<Metafile> {
+  const { outputFiles, metafile } = await build({
+    ...common,
+    entryPoints: Object.fromEntries(Object.entries(entryPoints).filter(([, path]) => existsSync(join(root, path)))),
+    outdir: labFolder,
+    ...options,
+    metafile: true,
+    plugins: [browserPlatform],
+    banner: { js: '/*! Licences: see licences.txt */' },
+    write: false,
+  });
+  // lab.css already has the styles of the files that load on demand.
+  for (const { path, text } of outputFiles) if (path.endsWith('.js') || basename(path) === 'lab.css') write(path, text);
+  return metafile;
+}
+
+/** The name and the licence of each bundled package. */
+function licencesOf(...bundles: Metafile[]): string[] {
+  const folders = bundles
+    .flatMap(({ inputs }) => Object.keys(inputs))
+    .flatMap((path) => /^[^(]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
+  return [...new Set(folders)].sort().map((folder) => {
+    const read = (file: string) => readFileSync(join(root, folder, file), 'utf8');
+    const licence = readdirSync(join(root, folder)).find((name) => /^licen[cs]e/i.test(name));
+    return `${JSON.parse(read('package.json')).name}\n\n${read(present(licence, `licence in ${folder}`)).trim()}`;
+  });
+}
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+}

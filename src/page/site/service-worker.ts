@@ -1,0 +1,125 @@
+// Keeps a site working offline. Assets come from the cache; a page does only if the network fails.
+
+import { type OfflineFiles, serviceWorkerAddress } from '../../report/html/offline.js';
+
+/** The site writes this constant before the bundle. */
+declare const OFFLINE_FILES: OfflineFiles;
+
+// TypeScript cannot load the types of a service worker together with the DOM's.
+type Handler<Fields = unknown> = (event: Fields & { waitUntil(work: Promise<unknown>): void }) => void;
+declare const self: {
+  readonly registration: ServiceWorkerRegistration;
+  readonly clients: { claim(): Promise<void> };
+  skipWaiting(): Promise<void>;
+  oninstall: Handler;
+  onactivate: Handler;
+  onmessage: Handler<{ data: string; source: { postMessage(release: string): void } }>;
+  onfetch: Handler<{ request: Request; respondWith(response: Promise<Response>): void }>;
+};
+
+const { release, pagesAhead } = OFFLINE_FILES;
+const { scope } = self.registration;
+const assets = OFFLINE_FILES.assets.map((path) => scope + path);
+const pages = OFFLINE_FILES.pages.map((path) => scope + path);
+// All sites of a host share one list of caches.
+const cachePrefix = `inbox-sim ${scope} `;
+const cacheName = cachePrefix + release;
+const downloads = new Map<string, Promise<unknown>>();
+let isRetired = false;
+
+self.oninstall = () => void self.skipWaiting();
+
+self.onactivate = (event) => event.waitUntil(removeOutdated().then(() => self.clients.claim()));
+
+self.onmessage = (event) =>
+  event.waitUntil(storeSite(pageAt(event.data)).then((isWhole) => isWhole && event.source.postMessage(release)));
+
+self.onfetch = (event) => {
+  const { request } = event;
+  if (request.method !== 'GET' || isRetired) return;
+  const download = async (address: string, cache: RequestCache) => {
+    const response = fetch(request, { cache });
+    event.waitUntil(
+      store(
+        address,
+        response.then((each) => each.clone()),
+      ),
+    );
+    return response;
+  };
+  if (assets.includes(request.url)) {
+    event.respondWith(stored(request.url).then((found) => found ?? download(request.url, 'default')));
+  } else if (request.mode === 'navigate') {
+    const page = pageAt(request.url);
+    if (page) event.respondWith(download(page, 'no-cache').catch(async () => (await stored(page)) ?? Response.error()));
+    event.waitUntil(retireIfSiteIsGone());
+  }
+};
+
+/** Some hosts drop `index.html` or `.html` from an address. */
+function pageAt(address: string): string | undefined {
+  const path = address.replace(/[?#].*/, '');
+  return [path, `${path}index.html`, `${path}.html`].find((each) => pages.includes(each));
+}
+
+function stored(address: string): Promise<Response | undefined> {
+  return caches.match(address, { cacheName }).catch(() => undefined);
+}
+
+/** Downloads the missing files one by one, to leave room for the page's own requests. Returns whether it has all. */
+async function storeSite(openPage: string | undefined): Promise<boolean> {
+  let isWhole = true;
+  for (const address of [...(openPage ? [openPage] : []), ...assets, ...pagesAhead.map((path) => scope + path)]) {
+    await downloads.get(address);
+    if (await stored(address)) continue;
+    if (isRetired || !navigator.onLine) return false;
+    // On a first visit the page has loaded assets before this worker ran, so the HTTP cache has them.
+    const isStored =
+      (assets.includes(address) && (await store(address, fetch(address, { cache: 'force-cache' })))) ||
+      (await store(address, fetch(address, { cache: 'no-cache' })));
+    isWhole &&= isStored;
+  }
+  return isWhole;
+}
+
+/** Returns false if the network or the storage fails, or if the response is not this release's file. */
+function store(address: string, download: Promise<Response>): Promise<boolean> {
+  const result = download
+    .then(async (response) => {
+      const body = await response.blob();
+      // Some hosts answer every unknown address with their start page.
+      const isOurs = pages.includes(address) ? await isOwnPage(body) : !body.type.startsWith('text/html');
+      if (response.status !== 200 || !isOurs || isRetired) return false;
+      const headers = new Headers(response.headers);
+      headers.delete('Vary');
+      await (await caches.open(cacheName)).put(address, new Response(body, { headers }));
+      return true;
+    })
+    .catch(() => false);
+  downloads.set(address, result);
+  return result;
+}
+
+async function isOwnPage(body: Blob): Promise<boolean> {
+  const html = await body.text();
+  // A lesson names the laboratory's folder, and the index names its own code.
+  return [release, ...OFFLINE_FILES.assets].some((path) => html.includes(path));
+}
+
+/** Pages go even within a release, because another `open` may show another scenario at the same address. */
+async function removeOutdated(): Promise<void> {
+  for (const name of await caches.keys()) {
+    if (name.startsWith(cachePrefix) && name !== cacheName) await caches.delete(name);
+  }
+  const cache = await caches.open(cacheName);
+  for (const { url } of await cache.keys()) if (!assets.includes(url)) await cache.delete(url);
+}
+
+/** A browser keeps a service worker whose script is gone, for example when another program takes over the port. */
+async function retireIfSiteIsGone(): Promise<void> {
+  const response = await fetch(serviceWorkerAddress, { cache: 'no-cache' }).catch(() => null);
+  if (!response || response.status >= 500 || (await response.text()).includes('OFFLINE_FILES')) return;
+  isRetired = true;
+  await caches.delete(cacheName);
+  await self.registration.unregister();
+}
