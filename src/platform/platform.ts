@@ -2,9 +2,8 @@ import type { Host } from '../base/host.js';
 
 /**
  * Everything that code outside `src/cli` needs from the JavaScript runtime. That code imports `platform` from
- * `#platform`, which `imports` in package.json maps to the Node implementation. To build for another runtime, such as a
- * browser, implement this interface and map `#platform` to it. A browser's worker must also route
- * `WebAssembly.instantiateStreaming` through `WebAssembly.instantiate`, which is the hook for detecting lock waits.
+ * `#platform`, which `imports` in package.json maps to the Node implementation. The bundles for a browser map it to
+ * `src/page/lab/worker/platform.ts`.
  */
 export interface Platform {
   readonly host: Host;
@@ -13,6 +12,8 @@ export interface Platform {
   startThread(file: URL, data: unknown, listener: ThreadListener): Thread;
   /** Call this only in a worker thread. */
   parentThread(): Promise<ParentThread>;
+  /** Whether a message between threads may hold a compiled WebAssembly module. */
+  readonly canShareWasm: boolean;
   /** The version of the installed PGlite package. */
   pgliteVersion(): string;
   /** The uncompressed tar of an extension archive in the PGlite package, such as `citext`. */
@@ -31,7 +32,10 @@ export interface Files {
   /** The path of a file of this package, such as `scenarios/duplicate-900.yaml`. */
   packagePath(name: string): string;
   urlToPath(url: URL): string;
-  /** Resolves `name` in the folder of `file`; null if it is absolute or leaves the project, also through a symlink. */
+  /**
+   * Resolves `name` in the folder of `file`; null if it is absolute or leaves the project, also through a symlink.
+   * An empty `file` stands for a text that is in no folder, and always gives null.
+   */
   resolveBeside(file: string, name: string): string | null;
   /** The names in a folder, in any order. */
   list(path: string): string[];

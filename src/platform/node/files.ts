@@ -9,7 +9,7 @@ export const nodeFiles: Files = {
   packagePath: (name) => fileURLToPath(new URL(name, packageRoot)),
   urlToPath: (url) => fileURLToPath(url),
   resolveBeside: (file, name) => {
-    if (isAbsolute(name)) return null;
+    if (file === '' || isAbsolute(name)) return null;
     const folder = realpathSync(dirname(file));
     const path = resolve(folder, name);
     const project = nearestWith('.git', folder) ?? nearestWith('package.json', folder) ?? folder;

@@ -18,6 +18,7 @@ export const platform: Platform = {
   files: nodeFiles,
   startThread,
   parentThread,
+  canShareWasm: true,
   pgliteVersion,
   pgliteBundle: (name) =>
     zlib().gunzipSync(readFileSync(new URL(`${name}.tar.gz`, pathToFileURL(require.resolve('@electric-sql/pglite'))))),

@@ -35,6 +35,8 @@ export interface PgliteOptions {
   readonly host?: Host;
   /** Overrides of `limits.engine`. */
   readonly limits?: Partial<EngineLimits>;
+  /** Called when the thread ends before the server is closed. */
+  readonly onFailure?: (error: Error) => void;
 }
 
 /** The WASM module that the last thread compiled, which lets the next one start faster; null at first. */
@@ -50,6 +52,7 @@ export class PgliteServer implements DatabaseServer {
   readonly #file: URL;
   readonly #pending = new Map<number, { resolve: (value: unknown) => void; reject: (error: Error) => void }>();
   readonly #watchdog: Watchdog | null;
+  readonly #onFailure: PgliteOptions['onFailure'];
   /** The sessions of the current scenario, by id. */
   readonly #sessions = new Map<number, Session>();
   #startOptions: { readonly useArchive: boolean; readonly limits: EngineLimits };
@@ -64,10 +67,11 @@ export class PgliteServer implements DatabaseServer {
   #mayBeTooLarge = false;
 
   /** Starts PostgreSQL in the background; the first request waits for it. */
-  constructor({ worker, useArchive = true, host, limits: overrides }: PgliteOptions = {}) {
+  constructor({ worker, useArchive = true, host, limits: overrides, onFailure }: PgliteOptions = {}) {
     const limits: EngineLimits = { ...defaultLimits.engine, ...overrides };
     this.#file = worker ?? new URL('./worker.js', import.meta.url);
     this.#startOptions = { useArchive, limits };
+    this.#onFailure = onFailure;
     this.#watchdog = host ? new Watchdog(host, limits, (error) => this.#abort(error)) : null;
     this.#worker = this.#startWorker();
     this.#started = this.#waitForStart();
@@ -154,7 +158,7 @@ export class PgliteServer implements DatabaseServer {
       { ...this.#startOptions, module: compiledModule } satisfies WorkerStart,
       {
         onMessage: (reply) => ifCurrent(() => this.#handleReply(reply as WorkerReply)),
-        onError: (error) => ifCurrent(() => this.#end(new EngineBroken(error.message))),
+        onError: (error) => ifCurrent(() => this.#end(new EngineBroken(error.message, { cause: error }))),
         onExit: () => ifCurrent(() => this.#end(new EngineBroken('the database thread has ended'))),
       },
     );
@@ -225,6 +229,7 @@ export class PgliteServer implements DatabaseServer {
   }
 
   #end(error: Error): void {
+    if (!this.#endReason && !this.#closed) this.#onFailure?.(error);
     this.#endReason ??= error;
     for (const { reject } of this.#pending.values()) reject(this.#endReason);
     this.#pending.clear();

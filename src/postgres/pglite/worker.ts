@@ -2,6 +2,7 @@
 // main thread stays free to handle Ctrl-C and terminate the worker.
 
 import { platform } from '#platform';
+import type { ParentThread } from '../../platform/platform.js';
 import { readArchive, readWaitOffset } from './archive.js';
 import { Backend } from './backend.js';
 import { Instance } from './instance.js';
@@ -13,13 +14,24 @@ import {
   type WorkerStarted,
 } from './worker-messages.js';
 
-const parent = await platform.parentThread();
-const { useArchive, limits, module } = parent.data as WorkerStart;
+type Starting = Promise<{ readonly instance: Instance; readonly fromArchive: boolean }>;
 
-const started = start();
-parent.onMessage((request) => void handleRequest(request as WorkerRequest));
+// No top-level await: a browser runs this file as a classic script.
+void platform.parentThread().then((parent) => {
+  const started = start(parent.data as WorkerStart);
+  void started.then(
+    ({ instance, fromArchive }) => {
+      const module = platform.canShareWasm ? instance.backend.waitDetector.module : null;
+      const value: WorkerStarted = { fromArchive, module };
+      parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
+    },
+    (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serialiseError(error) } satisfies WorkerReply),
+  );
+  parent.onMessage((request) => void handleRequest(parent, started, request as WorkerRequest));
+});
 
-async function handleRequest({ id, method, args }: WorkerRequest): Promise<void> {
+async function handleRequest(parent: ParentThread, started: Starting, request: WorkerRequest): Promise<void> {
+  const { id, method, args } = request;
   let reply: WorkerReply;
   try {
     const { instance } = await started;
@@ -33,7 +45,7 @@ async function handleRequest({ id, method, args }: WorkerRequest): Promise<void>
 }
 
 /** Keeps no reference to the archive, so its memory is freed after the start. */
-async function start(): Promise<{ instance: Instance; fromArchive: boolean }> {
+async function start({ useArchive, limits, module }: WorkerStart): Starting {
   const archive = useArchive ? readArchive() : null;
   const open = async (from: typeof archive) =>
     new Instance(await Backend.start(from, readWaitOffset(), module), from !== null, limits);
@@ -46,11 +58,3 @@ async function start(): Promise<{ instance: Instance; fromArchive: boolean }> {
   }
   return { instance: await open(null), fromArchive: false };
 }
-
-void started.then(
-  ({ instance, fromArchive }) => {
-    const value: WorkerStarted = { fromArchive, module: instance.backend.waitDetector.module };
-    parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
-  },
-  (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serialiseError(error) } satisfies WorkerReply),
-);

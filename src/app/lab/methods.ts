@@ -1,0 +1,17 @@
+import type { LabContext } from './context.js';
+import { report } from './report.js';
+import { sourceText } from './source.js';
+
+/** What the page can ask of the simulator. Arguments, progress and results are plain data. */
+export const labMethods = {
+  report,
+  sourceText,
+} satisfies Record<string, (args: never, context: LabContext<unknown>) => Promise<unknown>>;
+
+type Methods = typeof labMethods;
+
+export type MethodName = keyof Methods;
+export type ArgsOf<Name extends MethodName> = Parameters<Methods[Name]>[0];
+export type ResultOf<Name extends MethodName> = Awaited<ReturnType<Methods[Name]>>;
+export type ProgressOf<Name extends MethodName> =
+  Parameters<Methods[Name]> extends [unknown, LabContext<infer Progress>] ? Progress : never;

@@ -1,0 +1,24 @@
+import { renderText } from '../../report/story/render.js';
+import { playLoaded } from '../play.js';
+import { checkVariant } from '../variants.js';
+import type { LabContext } from './context.js';
+import type { RunSpec } from './run-spec.js';
+import { loadSource } from './source.js';
+
+interface ReportRequest extends Pick<RunSpec, 'source' | 'variant'> {
+  /** Like `--branch all`. */
+  readonly allBranches?: boolean;
+}
+
+/** What `inbox-sim run` writes to a file or a pipe. @throws UsageError or NothingPlayed */
+export async function report({ source, variant, allBranches }: ReportRequest, context: LabContext): Promise<string> {
+  const loaded = loadSource(source, context.lang);
+  const { scenario, file, lang } = loaded;
+  checkVariant(scenario, variant ?? undefined);
+  const { server, about } = await context.engine();
+  const runs = await playLoaded(loaded, server, { variant: variant ?? undefined });
+  return renderText(
+    { scenario, runs, options: { target: file.target, variant, lang, server: about } },
+    { columns: 80, color: 0, tables: 'changed', branch: allBranches ? 'all' : undefined },
+  );
+}

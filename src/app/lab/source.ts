@@ -1,0 +1,38 @@
+import { limits } from '../../base/limits.js';
+import type { Language } from '../../model/text.js';
+import { visible } from '../../report/text/visible.js';
+import { nearest } from '../../scenario/yaml/nearest.js';
+import { catalogue } from '../catalogue.js';
+import { UsageError } from '../errors.js';
+import { type LoadedScenario, loadFile } from '../load.js';
+import { readScenario, type ScenarioFile } from '../scenario-files.js';
+import { words } from '../words.js';
+import type { Source } from './run-spec.js';
+
+const mebibyte = 1024 * 1024;
+
+/** A text gets the empty path, which has no files beside it. @throws UsageError */
+export function fileOf(source: Source): ScenarioFile {
+  if ('lesson' in source) return readLesson(source.lesson);
+  const name = 'scenario.yaml';
+  const { length } = new TextEncoder().encode(source.text);
+  if (length > limits.scenarioBytes)
+    throw new UsageError(words().tooLarge(name, (length / mebibyte).toFixed(1), limits.scenarioBytes / mebibyte));
+  return { target: name, path: '', name, text: source.text };
+}
+
+/** The id may come from a link, so it must not be taken for a path. */
+function readLesson(id: string): ScenarioFile {
+  const known = catalogue().map((entry) => entry.id);
+  if (known.includes(id)) return readScenario(id);
+  throw new UsageError(words().noScenario(visible(id), nearest(id, known).join(', '), null));
+}
+
+/** @throws UsageError with all diagnostics, if the scenario has errors. */
+export function loadSource(source: Source, lang: Language): LoadedScenario {
+  return loadFile(fileOf(source), lang);
+}
+
+export async function sourceText({ source }: { readonly source: Source }): Promise<string> {
+  return fileOf(source).text;
+}

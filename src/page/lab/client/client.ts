@@ -1,0 +1,141 @@
+import type { ArgsOf, MethodName, ProgressOf, ResultOf } from '../../../app/lab/methods.js';
+import type { Language } from '../../../model/text.js';
+import { Countdown } from '../worker/countdown.js';
+import type { EndReason, FromSimulator, PostgresState } from '../worker/messages.js';
+import { Connection } from './connection.js';
+import { Downloads } from './downloads.js';
+import { type LabError, labError } from './lab-error.js';
+
+export type LabStatus =
+  /** `busy` means that calls have given neither a result nor progress for some seconds. */
+  | { readonly kind: 'idle' | 'ready' | 'busy' }
+  /** At 100 percent, PostgreSQL is starting. */
+  | { readonly kind: 'loading'; readonly percent: number }
+  | { readonly kind: 'ended'; readonly reason: EndReason };
+
+export interface CallOptions<Progress> {
+  readonly lang: Language;
+  /** Asks the method to return early. If it waits for PostgreSQL or keeps it for long, the call fails as `cancelled`. */
+  readonly signal?: AbortSignal | undefined;
+  onProgress?(progress: Progress): void;
+}
+
+interface PendingCall extends CallOptions<unknown> {
+  resolve(value: unknown): void;
+  reject(error: LabError): void;
+}
+
+const busySeconds = 3;
+
+/** The page's way to the simulator. The worker holds no state, so a call after any failure starts a new one. */
+export class LabClient {
+  #status: LabStatus = { kind: 'idle' };
+  #connection: Connection | null = null;
+  #lastCall = 0;
+  readonly #downloads: Downloads;
+  readonly #pending = new Map<number, PendingCall>();
+  readonly #subscribers = new Set<(status: LabStatus) => void>();
+  readonly #untilBusy = new Countdown(busySeconds, () => {
+    if (this.#status.kind === 'ready') this.#setStatus({ kind: 'busy' });
+  });
+
+  /** `assets` is the address of a folder, with its final slash. */
+  constructor(assets: URL) {
+    this.#downloads = new Downloads(assets, () => {
+      if (this.#status.kind === 'loading') this.#showState('loading');
+    });
+  }
+
+  get status(): LabStatus {
+    return this.#status;
+  }
+
+  /** Returns a function that unsubscribes. */
+  subscribe(listener: (status: LabStatus) => void): () => void {
+    this.#subscribers.add(listener);
+    return () => void this.#subscribers.delete(listener);
+  }
+
+  /** Loads and starts PostgreSQL before a call needs it. */
+  start(): void {
+    if (this.#status.kind !== 'idle' && this.#status.kind !== 'ended') return;
+    this.#connect().send({ kind: 'start' });
+    this.#showState('loading');
+  }
+
+  /** Terminates both workers, whatever they are doing. Pending calls fail as `stopped`. */
+  end(): void {
+    this.#end('stopped');
+  }
+
+  /** Rejects with a {@link LabError}. */
+  async call<Name extends MethodName>(
+    name: Name,
+    args: ArgsOf<Name>,
+    options: CallOptions<ProgressOf<Name>>,
+  ): Promise<ResultOf<Name>> {
+    const { lang, signal } = options;
+    if (signal?.aborted) throw labError('cancelled', lang);
+    const id = ++this.#lastCall;
+    const connection = this.#connect();
+    const abort = () => {
+      connection.send({ kind: 'abort', id });
+      if (!connection.hasWorker) this.#pending.get(id)?.reject(labError('cancelled', lang));
+    };
+    connection.send({ kind: 'call', id, name, args, lang });
+    signal?.addEventListener('abort', abort);
+    if (this.#pending.size === 0) this.#untilBusy.restart();
+    try {
+      const value = await new Promise((resolve, reject) => this.#pending.set(id, { ...options, resolve, reject }));
+      return value as ResultOf<Name>;
+    } finally {
+      signal?.removeEventListener('abort', abort);
+      this.#pending.delete(id);
+      if (this.#pending.size === 0) this.#resetBusy();
+    }
+  }
+
+  #connect(): Connection {
+    this.#connection ??= new Connection(this.#downloads, {
+      onMessage: (message) => this.#receive(message),
+      onFailure: (reason) => this.#end(reason),
+    });
+    return this.#connection;
+  }
+
+  #receive(message: FromSimulator): void {
+    const call = 'id' in message ? this.#pending.get(message.id) : undefined;
+    if (message.kind === 'postgres') this.#showState(message.state);
+    else if (message.kind === 'result') call?.resolve(message.value);
+    else if (message.kind === 'failed') call?.reject(labError(message.failure, call.lang, message.detail));
+    else if (message.kind === 'progress') {
+      this.#resetBusy();
+      call?.onProgress?.(message.value);
+    }
+  }
+
+  #end(reason: EndReason): void {
+    this.#connection?.close();
+    this.#connection = null;
+    for (const { reject, lang } of this.#pending.values()) reject(labError(reason, lang));
+    this.#showState(reason);
+  }
+
+  #showState(state: PostgresState): void {
+    if (state === 'loading') this.#setStatus({ kind: state, percent: this.#downloads.percent });
+    else this.#setStatus(state === 'ready' ? { kind: state } : { kind: 'ended', reason: state });
+    this.#resetBusy();
+  }
+
+  #resetBusy(): void {
+    if (this.#pending.size > 0) this.#untilBusy.restart();
+    else this.#untilBusy.stop();
+    if (this.#status.kind === 'busy') this.#setStatus({ kind: 'ready' });
+  }
+
+  #setStatus(status: LabStatus): void {
+    if (JSON.stringify(status) === JSON.stringify(this.#status)) return;
+    this.#status = status;
+    for (const listener of [...this.#subscribers]) listener(status);
+  }
+}

@@ -1,0 +1,89 @@
+import { Countdown } from '../worker/countdown.js';
+import { Ended, type EndReason, type FromSimulator, reasonOf, type ToSimulator } from '../worker/messages.js';
+import { startSandboxed } from '../worker/sandbox.js';
+import type { Downloads } from './downloads.js';
+
+/** A worker that answers no ping for this long is in an endless loop, or the browser has killed it without an event. */
+const silentSeconds = 60;
+const pingSeconds = 5;
+
+interface Listener {
+  onMessage(message: FromSimulator): void;
+  onFailure(reason: EndReason): void;
+}
+
+/** One simulator worker, from its download to its end. After `close()` the listener hears nothing. */
+export class Connection {
+  #worker: Worker | null = null;
+  #listener: Listener | null;
+  readonly #unsent: ToSimulator[] = [];
+  readonly #silence = new Countdown(silentSeconds, () => this.#listener?.onFailure('stuck'));
+  readonly #nextPing = new Countdown(pingSeconds, () => this.send({ kind: 'ping' }));
+
+  constructor(
+    readonly downloads: Downloads,
+    listener: Listener,
+  ) {
+    this.#listener = listener;
+    this.#start().catch((error) => this.#listener?.onFailure(reasonOf(error)));
+  }
+
+  /** False while the worker's script is being downloaded. */
+  get hasWorker(): boolean {
+    return this.#worker !== null;
+  }
+
+  send(message: ToSimulator, transfer: Transferable[] = []): void {
+    if (this.#worker) this.#worker.postMessage(message, transfer);
+    else this.#unsent.push(message);
+  }
+
+  /** The browser terminates PostgreSQL's worker together with its parent. */
+  close(): void {
+    this.#listener = null;
+    this.#worker?.terminate();
+    this.#silence.stop();
+    this.#nextPing.stop();
+  }
+
+  async #start(): Promise<void> {
+    if (location.protocol === 'file:') throw new Ended('file');
+    const lacksFeature = ['Worker', 'WebAssembly', 'DecompressionStream'].some((name) => !Reflect.get(self, name));
+    // A sandboxed frame has no origin, so it may not read the site's files.
+    if (lacksFeature || self.origin === 'null') throw new Ended('unsupported');
+    const [manifest, script] = await Promise.all([this.downloads.manifest(), this.downloads.read('simulator.js')]);
+    if (!this.#listener) return;
+    try {
+      this.#worker = startSandboxed(script, { manifest }, (reason) => this.#listener?.onFailure(reason));
+    } catch {
+      throw new Ended('unsupported');
+    }
+    this.#worker.onmessage = ({ data }) => this.#receive(data);
+    this.#expectSignOfLife();
+    for (const message of this.#unsent.splice(0)) this.send(message);
+  }
+
+  #expectSignOfLife(): void {
+    this.#silence.restart();
+    this.#nextPing.restart();
+  }
+
+  #receive(message: FromSimulator): void {
+    if (!this.#listener) return;
+    this.#expectSignOfLife();
+    if (message.kind === 'download') void this.#download(message.id, message.names);
+    else this.#listener.onMessage(message);
+  }
+
+  async #download(id: number, names: readonly string[]): Promise<void> {
+    try {
+      const files = await Promise.all(
+        names.map(async (name) => [name, await this.downloads.readListed(name)] as const),
+      );
+      const buffers = files.map(([, bytes]) => bytes.buffer);
+      this.send({ kind: 'downloaded', id, assets: new Map(files) }, buffers);
+    } catch (error) {
+      this.send({ kind: 'downloaded', id, assets: reasonOf(error) });
+    }
+  }
+}

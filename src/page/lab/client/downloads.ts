@@ -1,0 +1,88 @@
+import { Countdown } from '../worker/countdown.js';
+import { type Bytes, Ended, type Manifest, postgresAssets, reasonOf } from '../worker/messages.js';
+
+/** Downloads fail if none of them gets a byte for this long. */
+const silentSeconds = 30;
+
+/** Fetches and unzips the workers' files. It keeps them, so a new worker starts without the network. */
+export class Downloads {
+  /** Blobs, because a browser may keep those outside the tab's memory. */
+  readonly #files = new Map<string, Promise<Blob>>();
+  readonly #received = new Map<string, number>();
+  readonly #running = new Set<AbortController>();
+  readonly #silence = new Countdown(silentSeconds, () => {
+    for (const controller of this.#running) controller.abort();
+  });
+  #sizes: Manifest['sizes'] = {};
+
+  constructor(
+    readonly folder: URL,
+    readonly onProgress: () => void,
+  ) {}
+
+  /** How much of PostgreSQL has arrived. */
+  get percent(): number {
+    const sum = (sizeOf: (name: string) => number | undefined) =>
+      postgresAssets.reduce((total, name) => total + (sizeOf(name) ?? 0), 0);
+    const expected = sum((name) => this.#sizes[name]);
+    return expected && Math.min(100, Math.floor((100 * sum((name) => this.#received.get(name))) / expected));
+  }
+
+  async manifest(): Promise<Manifest> {
+    const manifest: Manifest = JSON.parse(new TextDecoder().decode(await this.read('files.json.gz')));
+    this.#sizes = manifest.sizes;
+    return manifest;
+  }
+
+  /** For names from a worker, which must not be able to make the page fetch another address. @throws Ended */
+  async readListed(name: string): Promise<Bytes> {
+    if (!Object.hasOwn(this.#sizes, name)) throw new Ended('download');
+    return this.read(name);
+  }
+
+  /** @throws Ended */
+  async read(name: string): Promise<Bytes> {
+    const file = this.#files.get(name) ?? this.#fetch(name);
+    this.#files.set(name, file);
+    try {
+      return new Uint8Array(await (await file).arrayBuffer());
+    } catch (error) {
+      this.#files.delete(name);
+      this.#received.delete(name);
+      throw new Ended(reasonOf(error) === 'memory' ? 'memory' : 'download');
+    }
+  }
+
+  async #fetch(name: string): Promise<Blob> {
+    const controller = new AbortController();
+    this.#running.add(controller);
+    this.#silence.restart();
+    try {
+      const { ok, body, headers } = await fetch(new URL(name, this.folder), { signal: controller.signal });
+      // Some hosts and Wi-Fi login pages answer every address with a page of their own.
+      if (!ok || !body || headers.get('Content-Type')?.startsWith('text/html')) throw new Ended('download');
+      const reader = (await unzipped(body)).getReader();
+      const chunks: Bytes[] = [];
+      for (let next = await reader.read(); !next.done; next = await reader.read()) {
+        chunks.push(next.value);
+        this.#received.set(name, (this.#received.get(name) ?? 0) + next.value.length);
+        this.#silence.restart();
+        this.onProgress();
+      }
+      return new Blob(chunks);
+    } finally {
+      this.#running.delete(controller);
+      if (this.#running.size === 0) this.#silence.stop();
+    }
+  }
+}
+
+/** The name does not tell: if a host serves `.gz` with a Content-Encoding, the browser has already unzipped it. */
+async function unzipped(body: ReadableStream<Bytes>): Promise<ReadableStream<Bytes>> {
+  const [start, whole] = body.tee();
+  const reader = start.getReader();
+  const { value } = await reader.read();
+  reader.cancel().catch(() => {});
+  if (!value) throw new Ended('download');
+  return value[0] === 0x1f ? whole.pipeThrough(new DecompressionStream('gzip')) : whole;
+}

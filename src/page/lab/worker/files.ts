@@ -1,0 +1,42 @@
+// The files of a worker. They are all in memory: the page downloads them.
+
+import { present } from '../../../base/assert.js';
+import type { Files } from '../../../platform/platform.js';
+import type { Bytes, Manifest } from './messages.js';
+import { scope } from './sandbox.js';
+
+export const { manifest } = scope.startData as { readonly manifest: Manifest };
+
+export const assets = new Map<string, Bytes>();
+
+export function asset(name: string): Bytes {
+  return present(assets.get(name), `file ${name}`);
+}
+
+/** For a large file that is read once: its memory is freed after use. */
+export function takeAsset(name: string): Bytes {
+  const bytes = asset(name);
+  assets.delete(name);
+  return bytes;
+}
+
+const isArchive = (path: string) => /^dist\/postgres\/data-.*\.tar$/.test(path);
+
+function read(path: string): Bytes {
+  if (isArchive(path)) return takeAsset('data.tar.gz');
+  return Object.hasOwn(manifest.files, path) ? new TextEncoder().encode(manifest.files[path]) : notFound(path);
+}
+
+function notFound(path: string): never {
+  throw Object.assign(new Error(`no such file: ${path}`), { code: 'ENOENT' });
+}
+
+export const browserFiles: Files = {
+  packagePath: (name) => name,
+  urlToPath: (url) => notFound(url.href),
+  resolveBeside: () => null,
+  list: notFound,
+  exists: (path) => isArchive(path) || Object.hasOwn(manifest.files, path),
+  stat: (path) => ({ kind: 'file', bytes: read(path).length }),
+  read,
+};

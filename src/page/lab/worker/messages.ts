@@ -1,0 +1,79 @@
+// What the page and the simulator's worker send to each other.
+
+import type { Language } from '../../../model/text.js';
+
+export type Bytes = Uint8Array<ArrayBuffer>;
+
+/** Unzipped files by their names in the folder of assets. */
+export type Assets = Map<string, Bytes>;
+
+/** The content of `files.json.gz`. */
+export interface Manifest {
+  readonly pgliteVersion: string;
+  /** The unzipped size of each asset. */
+  readonly sizes: Readonly<Record<string, number>>;
+  /** The text files of this package, by path. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** What PostgreSQL needs to start. Other extensions are downloaded when a scenario creates them. */
+export const postgresAssets = [
+  'pglite/pglite.wasm.gz',
+  'pglite/pglite.data.gz',
+  'data.tar.gz',
+  'pglite/index.cjs',
+  'pglite/contrib/pageinspect.cjs',
+  'pglite/pageinspect.tar.gz',
+  'postgres.js',
+] as const;
+
+/** Why the simulator or its PostgreSQL does not run. */
+export type EndReason =
+  | 'stopped'
+  | 'download'
+  | 'memory'
+  | 'memory-limit'
+  | 'time-limit'
+  | 'unsupported'
+  | 'file'
+  | 'stuck'
+  | 'crashed';
+
+/** `scenario` is a mistake in the scenario or in the arguments of a call. */
+export type FailureKind = EndReason | 'scenario' | 'cancelled' | 'bug';
+
+/** Carries a reason to the place that knows the reader's language. */
+export class Ended extends Error {
+  constructor(readonly reason: EndReason) {
+    super(reason);
+  }
+}
+
+export function reasonOf(error: unknown): EndReason {
+  if (error instanceof Ended) return error.reason;
+  // Browsers have no common error class for this.
+  return /out of memory|allocation failed|(?:not|failed to) allocate/i.test(String(error)) ? 'memory' : 'crashed';
+}
+
+export interface Call {
+  readonly kind: 'call';
+  readonly id: number;
+  readonly name: string;
+  readonly args: unknown;
+  readonly lang: Language;
+}
+
+export type ToSimulator =
+  | Call
+  | { readonly kind: 'abort'; readonly id: number }
+  | { readonly kind: 'downloaded'; readonly id: number; readonly assets: Assets | EndReason }
+  | { readonly kind: 'start' | 'ping' };
+
+export type PostgresState = 'loading' | 'ready' | EndReason;
+
+export type FromSimulator =
+  | { readonly kind: 'result' | 'progress'; readonly id: number; readonly value: unknown }
+  | { readonly kind: 'failed'; readonly id: number; readonly failure: FailureKind; readonly detail: string }
+  | { readonly kind: 'download'; readonly id: number; readonly names: readonly string[] }
+  | { readonly kind: 'postgres'; readonly state: PostgresState }
+  | { readonly kind: 'pong' };

@@ -1,0 +1,24 @@
+// The layout of the text report needs two features that Firefox 121 and Safari 16.4 lack. With these substitutes, only
+// the width of rare emoji and of scripts with joined letters can differ from the command line.
+
+const emojiPart = String.raw`(?:\p{Emoji_Modifier_Base}\p{Emoji_Modifier}|\p{Emoji}\uFE0F\u20E3?|\p{Emoji_Presentation})`;
+const emoji = String.raw`(?:\p{Regional_Indicator}{2}|${emojiPart}(?:\u200D${emojiPart})*)`;
+const grapheme = new RegExp(String.raw`\r\n|\p{Control}|(?:${emoji}|[^])[\p{Mark}\p{Grapheme_Extend}\u200D]*`, 'gu');
+
+class GraphemeSegmenter {
+  segment(text: string) {
+    const segments = Array.from(text.matchAll(grapheme), ({ 0: segment, index }) => ({ segment, index }));
+    return Object.assign(segments, { containing: (at: number) => segments.findLast(({ index }) => index <= at) });
+  }
+}
+
+// Firefox has it since 125.
+if (!('Segmenter' in Intl)) Object.assign(Intl, { Segmenter: GraphemeSegmenter });
+
+// Safari has the flag `v` since 17. `string-width` uses it, and the bundler turns its literals into constructor calls.
+if (!('unicodeSets' in RegExp.prototype)) {
+  self.RegExp = new Proxy(RegExp, {
+    construct: (Native, [pattern, flags]) =>
+      flags === 'v' ? new Native(pattern.replace(String.raw`\p{RGI_Emoji}`, emoji), 'u') : new Native(pattern, flags),
+  });
+}

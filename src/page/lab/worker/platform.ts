@@ -1,0 +1,35 @@
+// The bundles of both workers map `#platform` to this file.
+
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { Platform } from '../../../platform/platform.js';
+import { deflate, inflate } from './deflate.js';
+import { asset, browserFiles, manifest } from './files.js';
+import { browserHost } from './host.js';
+import { connectToSimulator, startPostgresThread } from './threads.js';
+
+export const platform: Platform = {
+  host: browserHost,
+  files: browserFiles,
+  // The core starts no other thread.
+  startThread: (_file, data, listener) => startPostgresThread(data, listener),
+  parentThread: async () => connectToSimulator(),
+  // Each worker has its own origin.
+  canShareWasm: false,
+  pgliteVersion: () => manifest.pgliteVersion,
+  pgliteBundle: (name) => asset(`pglite/${name}.tar.gz`),
+  sha256: (text) => bytesToHex(sha256(new TextEncoder().encode(text))),
+  deflate,
+  inflate,
+  concatBytes,
+};
+
+function concatBytes(chunks: readonly Uint8Array[]): Uint8Array {
+  const whole = new Uint8Array(chunks.reduce((size, { length }) => size + length, 0));
+  let at = 0;
+  for (const chunk of chunks) {
+    whole.set(chunk, at);
+    at += chunk.length;
+  }
+  return whole;
+}

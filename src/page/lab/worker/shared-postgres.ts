@@ -1,0 +1,95 @@
+import type { PostgresEngine } from '../../../app/engine.js';
+import { PgliteServer } from '../../../postgres/pglite/pglite-server.js';
+import { type Database, LimitExceeded } from '../../../postgres/ports.js';
+import { extensionBundles, splitExtensions } from '../../../postgres/sql/extensions.js';
+import type { EngineLimits } from '../../../postgres/watchdog.js';
+import { Countdown } from './countdown.js';
+import { browserHost } from './host.js';
+import { Ended, type EndReason, type PostgresState, postgresAssets, reasonOf } from './messages.js';
+
+type Download = (names: readonly string[]) => Promise<void>;
+
+const startSeconds = 60;
+
+/** Downloads the extensions of a database first, so that the download does not count as statement time. */
+class BrowserServer extends PgliteServer {
+  constructor(
+    readonly download: Download,
+    onFailure: (error: Error) => void,
+  ) {
+    super({ host: browserHost, onFailure });
+  }
+
+  override async createDatabase(name: string, definition: string): Promise<Database> {
+    const bundles = splitExtensions(definition).extensions.flatMap((each) => extensionBundles.get(each.name) ?? []);
+    await this.download(bundles.map((bundle) => `pglite/${bundle}.tar.gz`));
+    return super.createDatabase(name, definition);
+  }
+}
+
+/** The worker's one PostgreSQL. Calls use it in turns, and it is replaced after any failure. */
+export class SharedPostgres {
+  #server: Promise<PgliteServer> | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+  /** Why the current server stopped; null if it has not. */
+  failure: EndReason | null = null;
+
+  constructor(
+    readonly download: Download,
+    readonly onState: (state: PostgresState) => void,
+  ) {}
+
+  /** Waits for the earlier turns and for the start. The turn lasts until `finished` resolves. @throws Ended */
+  takeTurn(limits: Partial<EngineLimits>, finished: Promise<void>): Promise<PostgresEngine> {
+    // Calls that wait for the same start share its failure, instead of each trying again.
+    const turn = Promise.all([this.#started(), this.#queue]).then(async () => {
+      if (this.failure) this.discard();
+      const server = await this.#started();
+      server.setLimits(limits);
+      this.onState('ready');
+      return { server, about: null, warning: null, close: async () => {} };
+    });
+    this.#queue = Promise.allSettled([this.#queue, turn, finished]).then(() => {});
+    return turn;
+  }
+
+  /** Terminates PostgreSQL, even in the middle of a statement. The next turn starts a new one. */
+  discard(): void {
+    void this.#server?.then((server) => server.close());
+    this.#server = null;
+  }
+
+  #started(): Promise<PgliteServer> {
+    this.#server ??= this.#start().catch((error) => {
+      const reason = this.failure ?? reasonOf(error);
+      this.#server = null;
+      this.onState(reason);
+      throw new Ended(reason);
+    });
+    return this.#server;
+  }
+
+  async #start(): Promise<PgliteServer> {
+    this.failure = null;
+    this.onState('loading');
+    await this.download(postgresAssets);
+    const server = new BrowserServer(this.download, (error) => {
+      this.failure = error instanceof LimitExceeded ? 'time-limit' : reasonOf(error.cause);
+      this.onState(this.failure);
+    });
+    const timeout = new Countdown(startSeconds, () => {
+      this.failure = 'stuck';
+      void server.close();
+    });
+    timeout.restart();
+    try {
+      await server.startedFromArchive();
+      return server;
+    } catch (error) {
+      await server.close();
+      throw error;
+    } finally {
+      timeout.stop();
+    }
+  }
+}

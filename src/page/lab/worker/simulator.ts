@@ -1,0 +1,46 @@
+// The entry point of the simulator's worker. PostgreSQL runs in a second one, so this one can stop a runaway statement.
+
+import './older-browsers.js';
+import { assets } from './files.js';
+import { type Assets, Ended, type EndReason, type FromSimulator, type ToSimulator } from './messages.js';
+import { RunningCall } from './running-call.js';
+import { removeNetwork, scope } from './sandbox.js';
+import { SharedPostgres } from './shared-postgres.js';
+
+const calls = new Map<number, RunningCall>();
+const downloads = new Map<number, (result: Assets | EndReason) => void>();
+let lastDownload = 0;
+
+const send = (message: FromSimulator) => scope.postMessage(message);
+const postgres = new SharedPostgres(download, (state) => send({ kind: 'postgres', state }));
+
+async function download(wanted: readonly string[]): Promise<void> {
+  const names = [...new Set(wanted)].filter((name) => !assets.has(name));
+  if (names.length === 0) return;
+  const id = ++lastDownload;
+  send({ kind: 'download', id, names });
+  const result = await new Promise<Assets | EndReason>((resolve) => downloads.set(id, resolve));
+  downloads.delete(id);
+  if (typeof result === 'string') throw new Ended(result);
+  for (const [name, bytes] of result) assets.set(name, bytes);
+}
+
+removeNetwork();
+scope.onmessage = ({ data: message }: MessageEvent<ToSimulator>) => {
+  switch (message.kind) {
+    case 'call': {
+      const call = new RunningCall(message, postgres, send);
+      calls.set(message.id, call);
+      return call.run().finally(() => calls.delete(message.id));
+    }
+    case 'abort':
+      return calls.get(message.id)?.abort();
+    case 'downloaded':
+      return downloads.get(message.id)?.(message.assets);
+    case 'start':
+      // The page learns of a failure from PostgreSQL's state.
+      return postgres.takeTurn({}, Promise.resolve()).catch(() => {});
+    case 'ping':
+      return send({ kind: 'pong' });
+  }
+};

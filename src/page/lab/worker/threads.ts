@@ -1,0 +1,58 @@
+// Both ends of the channel between the simulator's worker and PostgreSQL's worker.
+
+import type { ParentThread, Thread, ThreadListener } from '../../../platform/platform.js';
+import { asset, assets, manifest } from './files.js';
+import { type Assets, Ended, type EndReason } from './messages.js';
+import { scope, startSandboxed } from './sandbox.js';
+
+/** Each message brings the assets that the worker does not have yet. */
+interface ToPostgres {
+  readonly message: unknown;
+  readonly added: Assets | null;
+}
+
+type FromPostgres = { readonly message: unknown } | { readonly ended: EndReason };
+
+export function startPostgresThread(data: unknown, listener: ThreadListener): Thread {
+  let sent = 0;
+  const wrap = (message: unknown): ToPostgres => {
+    const added = assets.size > sent ? new Map([...assets].slice(sent)) : null;
+    sent = assets.size;
+    return { message, added };
+  };
+  const fail = (reason: EndReason) => {
+    worker.terminate();
+    listener.onError(new Ended(reason));
+  };
+  const worker = startSandboxed(asset('postgres.js'), { manifest, ...wrap(data) }, fail);
+  worker.onmessage = ({ data: reply }: MessageEvent<FromPostgres>) =>
+    'ended' in reply ? fail(reply.ended) : listener.onMessage(reply.message);
+  return {
+    post: (message) => worker.postMessage(wrap(message)),
+    keepAlive: () => {},
+    terminate: async () => worker.terminate(),
+  };
+}
+
+/** Call this only in PostgreSQL's worker. It also puts the worker's first files into `assets`. */
+export function connectToSimulator(): ParentThread {
+  return {
+    data: unwrap(scope.startData as ToPostgres),
+    post: (message) => scope.postMessage({ message } satisfies FromPostgres),
+    onMessage: (listener) => {
+      scope.onmessage = ({ data }) => listener(unwrap(data));
+    },
+  };
+}
+
+function unwrap({ message, added }: ToPostgres): unknown {
+  for (const [name, bytes] of added ?? []) assets.set(name, bytes);
+  added?.clear();
+  return message;
+}
+
+/** Asks the simulator to terminate this worker. That works in the middle of a statement too. */
+export function endThisThread(reason: EndReason): never {
+  scope.postMessage({ ended: reason } satisfies FromPostgres);
+  throw new Ended(reason);
+}
