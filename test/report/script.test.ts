@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
 import { ACTOR_STEPS, STEP_MODIFIERS, WORLD_STEPS } from '../../src/model/names.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { renderScript } from '../../src/report/show/script.js';
 import { bundledScenarios, bundledText } from '../support/bundled.js';
+import { isWider } from '../support/line-width.js';
 import { scenarioOf } from '../support/play.js';
 
 const text = readFileSync(new URL('every-word.yaml', import.meta.url), 'utf8');
@@ -23,7 +23,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   test.each([80, 120])('fits %i columns', (columns) => {
     const scripts = [scenario, ...bundledScenarios()].map((each) => renderScript(each, lang, columns));
     const lines = scripts.flatMap((script) => script.split('\n'));
-    expect(lines.filter((line) => stringWidth(line) > columns)).toEqual([]);
+    expect(lines.filter((line) => isWider(line, columns))).toEqual([]);
     expect(lines.filter((line) => line !== line.trimEnd())).toEqual([]);
   });
 

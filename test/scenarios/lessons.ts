@@ -1,6 +1,5 @@
 import { fileURLToPath } from 'node:url';
 import { Ajv } from 'ajv';
-import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Run } from '../../src/engine/run.js';
 import { LANGUAGES } from '../../src/model/text.js';
@@ -9,6 +8,7 @@ import { renderSnapshot } from '../../src/report/stored/snapshot.js';
 import { renderText } from '../../src/report/story/render.js';
 import { overallVerdict } from '../../src/suite/play.js';
 import { traceSchema } from '../../src/trace/document-schema.js';
+import { isWider } from '../support/line-width.js';
 import { expectPicturesToFit } from '../support/picture.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
@@ -85,11 +85,6 @@ describe.each(cases)('$name', (suiteCase) => {
     expect(coloured.replace(/\u001b\[\d+m/g, '')).toBe(renderText(report, { ...text, columns: 80 }));
   });
 });
-
-/** Measures only lines that may be wider than they are long, because measuring takes long. */
-function isWider(line: string, columns: number): boolean {
-  return (line.length > columns || /[\u2e80-\uffff]/.test(line)) && stringWidth(line) > columns;
-}
 
 /** What `end` names, in the order of {@link partsThatAreLeft}. */
 function announcedParts({ branch: { end } }: Run) {

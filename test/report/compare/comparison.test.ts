@@ -1,4 +1,3 @@
-import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Language } from '../../../src/model/text.js';
 import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
@@ -8,6 +7,7 @@ import { comparisonDocument } from '../../../src/report/compare/json.js';
 import { renderComparison } from '../../../src/report/compare/text.js';
 import { playScenario } from '../../../src/suite/play.js';
 import { bundledText } from '../../support/bundled.js';
+import { isWider } from '../../support/line-width.js';
 import { scenarioOf, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
@@ -53,7 +53,7 @@ describe('a comparison', () => {
     for (const lang of ['en', 'ru'] as const) {
       const text = renderComparison(await compared(bundledText(id), [left, right], lang), { columns, color: 0 });
       await expect(text).toMatchFileSnapshot(`texts/${id}.${columns}.${lang}.txt`);
-      expect(text.split('\n').filter((line) => stringWidth(line) > columns || line !== line.trimEnd())).toEqual([]);
+      expect(text.split('\n').filter((line) => isWider(line, columns) || line !== line.trimEnd())).toEqual([]);
     }
   });
 
