@@ -54,6 +54,8 @@ export interface ExploreOptions {
   readonly chooser?: Chooser | undefined;
   /** Aborting stops shrinking: the counterexample is reported as it is. */
   readonly signal?: AbortSignal | undefined;
+  /** Called when the search has ended and a violating schedule is about to be shortened. */
+  readonly onShorten?: () => void;
 }
 
 /** The result of a complete or partial search. */
@@ -101,6 +103,8 @@ export interface StatelessFacts {
   readonly queued: { readonly withoutFaults: number; readonly withFaults: number } | null;
   /** Whether the correct built-in variants share each kind of violation under its shortest schedule. */
   readonly builtInBreaksToo: boolean;
+  /** What own programs and the built-in variant both violate under one schedule. No other result counts it. */
+  readonly unavoidable: { readonly schedules: number; readonly violated: readonly string[] };
   /** The number of schedules abandoned because a program did not repeat itself, and the first such case. */
   readonly diverged: number;
   readonly divergence: Divergence | null;
@@ -112,7 +116,7 @@ export interface StatelessFacts {
 export async function explore(
   base: BaseScenario,
   server: DatabaseServer,
-  { bound, shouldStop, chooser, signal }: ExploreOptions,
+  { bound, shouldStop, chooser, signal, onShorten }: ExploreOptions,
 ): Promise<Exploration> {
   const setup = prepareSetup(base);
   const cachingServer = new CachingServer(server);
@@ -125,6 +129,7 @@ export async function explore(
   const states = postOrder(root);
   const ends = endsOf(root, states);
   const foundViolation = ends.some(({ violated }) => violated.length > 0);
+  if (foundViolation) onShorten?.();
   const counterexample = foundViolation
     ? await findCounterexample(setup, root, states, ends, cachingServer, server, signal)
     : null;

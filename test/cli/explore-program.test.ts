@@ -36,6 +36,21 @@ test('warns of SELECT, then INSERT in the first schedule, although the primary k
   expect(out).toContain('violates no invariant of this scenario: SELECT, then INSERT');
 });
 
+test('passes a correct program although a wrong relay beside it violates an invariant', async () => {
+  const { code, out } = await cli([
+    'explore',
+    'fresh-id-per-publish',
+    '--program',
+    correct,
+    '--budget',
+    '1',
+    '--format',
+    'json',
+  ]);
+  const { counterexample, stateless } = JSON.parse(out);
+  expect([code, counterexample, stateless.builtInBreaksToo]).toEqual([0, null, true]);
+});
+
 test('--postgres gives a built-in variant the same table as the embedded PostgreSQL', async () => {
   const args = ['explore', 'split-transaction-bug', '--faults', 'lost-reply', '--format', 'json'];
   const resultOf = async (...more: string[]) => {

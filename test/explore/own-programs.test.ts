@@ -11,7 +11,7 @@ import { verdictOf } from '../../src/report/explore/summary.js';
 import { renderExploration } from '../../src/report/explore/text.js';
 import { eventsOf } from '../../src/trace/steps.js';
 import { historyWorld } from '../support/explore.js';
-import { type FakeHandler, fakeProgram, inboxHandler, saveHistory } from '../support/fake-program.js';
+import { type FakeHandler, fakeProgram, inboxHandler, saveHistory, tryInbox } from '../support/fake-program.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
@@ -103,6 +103,49 @@ test('changing values do not stop the search, and each operation meets the fault
     ['fetch', 'sql', 'begin', 'tryInbox', 'saveHistory', 'commit', 'commit-offset'].map((name) => [name, 'held']),
   );
   expect(found.text).toContain('The values in "SELECT ?, $1::int FROM inbox" differ between runs.');
+});
+
+/** No consumer can survive every order here: a cleaner deletes the marker, and the history table has no key. */
+function withCleaner() {
+  const tables =
+    'CREATE TABLE inbox (event_id text PRIMARY KEY); CREATE TABLE history_events (event_id text, ticket_id text, from_status text, to_status text, changed_at text)';
+  const text = `${source}  - cleaner: DELETE FROM inbox\nactors: {cleaner: {database: history}}\n`
+    .replace('schema: history', `schema: "${tables}", roles: {marker: inbox, effect: history_events}`)
+    .replace(/invariants: .*/, 'invariants: [one-row-per-event]');
+  return { source: text, scenario: scenarioOf(text) };
+}
+
+const correctHandlers: Record<string, FakeHandler> = {
+  'an extra statement': async (record, context) => {
+    await context.query('SELECT count(*) FROM history_events');
+    return inboxHandler(record, context);
+  },
+  'one statement without BEGIN': async (_, { query }) => {
+    const marker = "INSERT INTO inbox VALUES ('e0') ON CONFLICT DO NOTHING RETURNING event_id";
+    const { rows } = await query(`WITH new AS (${marker}) INSERT INTO history_events SELECT * FROM new RETURNING 1`);
+    return rows.length > 0 ? 'applied' : 'already-applied';
+  },
+};
+
+test.each(Object.entries(correctHandlers))('a program with %s passes where inbox breaks too', async (_, handler) => {
+  const found = await explored(handler, {}, withCleaner());
+  expect([verdictOf(found), found.complete, found.counterexample]).toEqual(['as-expected', true, null]);
+  expect(found.callSites.filter(({ verdict }) => verdict !== 'held')).toEqual([]);
+  expect(found.text).toMatch(/Your program passes.*Not counted: one-row-per-event/);
+});
+
+test('a program fails if inbox violates the same invariant only under other schedules', async () => {
+  const ignoresMarker: FakeHandler = async (record, { query }) => {
+    await query('BEGIN');
+    await tryInbox(query, record);
+    await saveHistory(query, record);
+    await query('COMMIT');
+    return 'applied';
+  };
+  const found = await explored(ignoresMarker, {}, withCleaner());
+  expect([verdictOf(found), found.counterexample?.violated]).toEqual(['not-as-expected', ['one-row-per-event']]);
+  expect(found.counterexample?.text).not.toContain('DELETE');
+  expect(found.text).toContain('Your program breaks.');
 });
 
 test('says where two runs parted', async () => {

@@ -15,8 +15,6 @@ import { programFailed, type SearchOptions, StatelessSearch, type ViolatingSched
 export interface StatelessOptions extends ExploreOptions, Pick<SearchOptions, 'onEnd'> {
   /** By the name of a process in `base`. */
   readonly programs: OwnPrograms;
-  /** Called when the search has ended and a violating schedule is about to be shortened. */
-  readonly onShorten?: () => void;
 }
 
 export async function exploreStateless(
@@ -27,7 +25,7 @@ export async function exploreStateless(
   const { bound, shouldStop, chooser, programs } = options;
   const setup = setupWithPrograms(base, programs);
   const search = new StatelessSearch(setup, server, options);
-  const { tree, violations, divergences, refused } = search;
+  const { tree, violations, divergences, refused, unavoidable } = search;
   // A program that cannot handle a record even without faults would fail in the same way in every schedule.
   const cannotRun = () =>
     search.played === 1 && [...violations.values()].some((each) => !each.faults && each.violated[0] === programFailed);
@@ -39,7 +37,7 @@ export async function exploreStateless(
   const complete = tree.queued + refused.size + search.endless + divergences.length === 0 && !cannotRun();
   const states = postOrder(tree.root);
   for (const state of states) state.done = complete;
-  const candidates = await rankViolations(search);
+  const candidates = await rankViolations(search, programs);
   const counterexample = await findCounterexample(search, candidates, options);
   const summary = summarizeGraph(setup, bound, tree.root, states, endsOf(tree.root, states), counterexample);
   // Without the branches that reach no end, the tree gives the cells for which some schedule was played.
@@ -61,7 +59,8 @@ export async function exploreStateless(
     endless: search.endless,
     stateless: {
       queued: chooser || cannotRun() ? null : tree.queuedByKind(),
-      builtInBreaksToo: candidates.length > 0 && !candidates[0]?.avoidable,
+      builtInBreaksToo: candidates[0] ? !candidates[0].avoidable : unavoidable.schedules > 0,
+      unavoidable: { schedules: unavoidable.schedules, violated: [...unavoidable.violated] },
       diverged: divergences.length,
       divergence: divergences[0] ?? null,
       varyingStatements: [...search.varyingStatements].sort(),
@@ -87,10 +86,15 @@ interface Candidate extends ViolatingSchedule {
 }
 
 /** Avoidable violations go first, then those with fewer faults, then those with fewer steps. */
-async function rankViolations({ setup, server, violations }: StatelessSearch): Promise<Candidate[]> {
+async function rankViolations(
+  { setup, server, violations }: StatelessSearch,
+  programs: OwnPrograms,
+): Promise<Candidate[]> {
   const candidates: Candidate[] = [];
   for (const each of violations.values()) {
-    const shared = await violatedByCorrectVariants(setup, { steps: each.steps, without: {} }, server);
+    // With own programs, the search has already dropped what is not avoidable.
+    const shared =
+      programs.size > 0 ? [] : await violatedByCorrectVariants(setup, { steps: each.steps, without: {} }, server);
     candidates.push({ ...each, avoidable: each.violated.find((name) => !shared?.includes(name)) });
   }
   return candidates.sort(

@@ -1,4 +1,5 @@
 import type { OwnProgram } from '../../model/own-program.js';
+import { programOf } from '../../programs/registry.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import { withOwnPrograms } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -14,9 +15,17 @@ export function setupWithPrograms(base: BaseScenario, programs: OwnPrograms): Ru
   return { ...setup, scenario: attachPrograms(setup.scenario, (name) => programs.get(originalOf(name))) };
 }
 
-export function attachPrograms(scenario: Scenario, programOf: (process: string) => OwnProgram | undefined): Scenario {
+/** Replaces each own program with the default variant of the built-in program, such as `inbox`. */
+export function withBuiltInHandlers(scenario: Scenario): Scenario {
+  const processes = scenario.processes.map(({ ownProgram, ...spec }) =>
+    ownProgram ? { ...spec, variant: programOf(spec).defaultVariant } : spec,
+  );
+  return { ...scenario, processes };
+}
+
+export function attachPrograms(scenario: Scenario, findProgram: (process: string) => OwnProgram | undefined): Scenario {
   const programs = scenario.processes.flatMap(({ name }) => {
-    const program = programOf(name);
+    const program = findProgram(name);
     return program ? [[name, program] as const] : [];
   });
   return withOwnPrograms(scenario, new Map(programs));

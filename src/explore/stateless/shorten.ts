@@ -9,10 +9,11 @@ import type { DatabaseServer } from '../../postgres/ports.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { type Counterexample, countFaults, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
 import { describeRun } from '../counterexample/description.js';
 import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
-import { attachPrograms, type OwnPrograms } from './program-setup.js';
+import { attachPrograms, type OwnPrograms, withBuiltInHandlers } from './program-setup.js';
 import { programFailed } from './stateless-search.js';
 
 /** Shortens `steps` while they violate `invariant`. Returns null if they do not violate it when played again. */
@@ -98,23 +99,28 @@ class Shortener {
     const isScripted = (step: ScheduledStep) =>
       !setup.scenario.processes.some(({ name }) => name === participantOf(step));
     const script = steps.filter(isScripted);
-    if (without === this.best.schedule.without && script.length === this.#steps.filter(isScripted).length) return true;
-    if (this.#programs.size === 0 && !runsWrongVariant(setup)) return false;
-    if (this.#programs.size > 0 && [...this.#programs.keys()].every((name) => without.processes?.includes(name)))
-      return false;
+    if (this.#programs.size === 0) {
+      if (without === this.best.schedule.without && script.length === this.#steps.filter(isScripted).length)
+        return true;
+      if (!runsWrongVariant(setup)) return false;
+    } else if ([...this.#programs.keys()].every((name) => without.processes?.includes(name))) return false;
     const control = await violatedByCorrectVariants(setup, { steps, without }, this.server);
     return control !== null && !control.includes(this.invariant);
   }
 }
 
-/** What the correct built-in variants violate under the same schedule. Null if they cannot play it. */
+/**
+ * What the schedule violates if correct built-in variants replace the own programs or, without any, the wrong variants.
+ * Null if they cannot play it.
+ */
 export async function violatedByCorrectVariants(
   setup: RunSetup,
   schedule: Schedule,
   server: DatabaseServer,
 ): Promise<readonly string[] | null> {
-  const base = { ...setup.base, useCorrectVariants: true };
-  return (await play({ base }, schedule, new Map(), server))?.violated ?? null;
+  const programs = ownProgramsOf(setup.scenario);
+  const base = { ...setup.base, useCorrectVariants: programs.size === 0 };
+  return (await play({ base }, schedule, programs, server, withBuiltInHandlers))?.violated ?? null;
 }
 
 /** The next step of the same process takes over the removed step's operations. */
@@ -141,11 +147,12 @@ async function play(
   schedule: Schedule,
   programs: OwnPrograms,
   server: DatabaseServer,
+  adapt = (scenario: Scenario) => scenario,
 ): Promise<Counterexample | null> {
   const text = scheduleToYaml(base, schedule, {});
   const loaded = loadScenario(text);
   if (loaded.kind !== 'scenario') return null;
-  const scenario = attachPrograms(loaded.scenario, (name) => programs.get(name));
+  const scenario = adapt(attachPrograms(loaded.scenario, (name) => programs.get(name)));
   try {
     const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server);
     const violated = run.trace.some(({ kind }) => kind === 'program-failed')

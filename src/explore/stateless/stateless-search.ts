@@ -12,6 +12,7 @@ import { EnabledMoves } from '../search/enabled-moves.js';
 import { violatedIn } from '../search/explorer.js';
 import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';
 import { measureFootprint } from './footprint.js';
+import { violatedByReference } from './reference-run.js';
 import { type Plan, pathTo, ScheduleTree, type TreeEdge, type TreeNode } from './schedule-tree.js';
 
 /** Stands among the violated invariants if an own program exits, hangs or does not answer. */
@@ -50,6 +51,8 @@ export class StatelessSearch {
   readonly varyingStatements = new Set<string>();
   /** The shortest schedule for each set of violated invariants and number of faults. */
   readonly violations = new Map<string, ViolatingSchedule>();
+  /** What own programs and the built-in variant both violate under one schedule. The tree leaves it out. */
+  readonly unavoidable = { schedules: 0, violated: new Set<string>() };
   readonly #enabled: EnabledMoves;
 
   constructor(
@@ -96,11 +99,24 @@ export class StatelessSearch {
     const steps = attempt.recorder.steps();
     this.options.onEnd?.(run);
     try {
-      this.#recordEnd(attempt, steps, violatedIn(await finishAndJudge(run)));
+      this.#recordEnd(attempt, steps, await this.#judge(attempt));
     } catch (error) {
       if (!(error instanceof ProgramStopped)) throw error;
       this.#recordEnd(attempt, steps, [programFailed]);
     }
+  }
+
+  async #judge({ recorder: { run }, moves, node }: Attempt): Promise<readonly string[]> {
+    const { setup, unavoidable } = this;
+    const violated = violatedIn(await finishAndJudge(run));
+    if (violated.length === 0 || !setup.scenario.processes.some(({ ownProgram }) => ownProgram)) return violated;
+    await run.world.close();
+    const reference = await violatedByReference(setup, moves, this.#enabled, this.server);
+    const shared = violated.filter((name) => reference.includes(name));
+    // Sampling can reach the same end twice.
+    if (shared.length > 0 && !node.violated) unavoidable.schedules++;
+    for (const name of shared) unavoidable.violated.add(name);
+    return violated.filter((name) => !shared.includes(name));
   }
 
   async #choose({ node, moves, plan, recorder }: Attempt, guided: Move | undefined): Promise<TreeEdge | null> {

@@ -1,5 +1,4 @@
 import { limits } from '../../base/limits.js';
-import { variantOf } from '../../engine/participants/variant.js';
 import type { Exploration } from '../../explore/explore.js';
 import { programFailed } from '../../explore/stateless/stateless-search.js';
 import type { Language } from '../../model/text.js';
@@ -48,20 +47,20 @@ export function verdictText(exploration: Exploration, { exploration: wording }: 
   return expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds;
 }
 
-/** The result if an own program breaks or does not repeat itself; otherwise empty. */
+/** The result if something is violated beside an own program, or if it does not repeat itself; otherwise empty. */
 function ownProgramTexts(exploration: Exploration, { stateless: texts, outcome }: Wording['exploration']): string[] {
   const { processes } = exploration.scenario;
   const divergence = exploration.stateless?.divergence;
   if (!divergence && !processes.some(({ ownProgram }) => ownProgram)) return [];
   const all = violatedInvariants(exploration);
   const violated = all.filter((name) => name !== programFailed).join(', ');
-  const wrong = processes.filter((spec) => !spec.ownProgram && !variantOf(spec, undefined).variant.correct);
-  const breaks = wrong.length > 0 ? texts.breaksBesideBug(wrong.map(({ name }) => name).join(', ')) : texts.breaks;
-  const result =
-    violated === ''
-      ? []
-      : [exploration.stateless?.builtInBreaksToo ? texts.builtInBreaksToo : breaks, outcome.violated(violated)];
+  const result = violated === '' ? [] : [texts.breaks, outcome.violated(violated)];
   if (all.includes(programFailed)) result.push(texts.programFailed);
+  const unavoidable = exploration.stateless?.unavoidable.violated.join(', ');
+  if (unavoidable) {
+    const passes = exploration.complete ? [texts.passes] : [texts.passesSoFar, outcome.incomplete];
+    result.push(...(all.length > 0 || divergence ? [] : passes), texts.notCounted(unavoidable));
+  }
   if (!divergence) return result;
   const { process, after, first, second } = divergence;
   return [...result, texts.notDeterministic, visible(texts.parted(process, after.join(', '), first, second))];
@@ -96,7 +95,7 @@ function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: W
 function statelessTexts(exploration: Exploration, wording: Wording, language: Language): string[] | null {
   const { stateless, complete, played, scenario } = exploration;
   if (!stateless) return null;
-  const { queued, diverged, varyingStatements } = stateless;
+  const { queued, diverged, varyingStatements, unavoidable } = stateless;
   const texts = wording.exploration.stateless;
   const format = (count: bigint | number) => formatCount(count, language);
   const { withoutFaults = 0, withFaults = 0 } = queued ?? {};
@@ -105,6 +104,7 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
     texts[complete ? 'complete' : 'incomplete'](format(played)),
     ...(queued && scenario.processes.length + scenario.actors.length > 1 ? [texts.reduced] : []),
     ...(withoutFaults + withFaults > 0 ? [texts.leftOut(format(withoutFaults), format(withFaults))] : []),
+    ...(unavoidable.schedules > 0 ? [texts.notCountedIn(format(unavoidable.schedules))] : []),
     ...(diverged > 0 ? [texts.abandoned(format(diverged))] : []),
     ...varyingStatements.map((statement) => texts.varying(visible(statement))),
     ...(complete && consumers.length === 1 && consumers[0]?.ownProgram ? [texts.oneProcess] : []),

@@ -1,9 +1,11 @@
 /** Texts of `explore` with `--program` or `--postgres`. */
 export const statelessSearch = {
   breaks: 'Your program breaks.',
-  breaksBesideBug: (processes: string) =>
-    `It breaks, but your program may not be the cause: a built-in variant with a deliberate bug runs too (${processes}).`,
-  builtInBreaksToo: 'It breaks, but so does the correct built-in variant: look for the cause in the scenario.',
+  passes: 'Your program passes.',
+  passesSoFar: 'Your program passes so far.',
+  notCounted: (invariants: string) =>
+    `Not counted: ${invariants} in the schedules where the correct built-in variant breaks in the same way. There the cause is in the scenario.`,
+  notCountedIn: (count: string) => `Schedules with a violation that the tables do not count: ${count}.`,
   mistake: (name: string) => `Mistake: ${name}.`,
   warning: (name: string) => `A mistake that violates no invariant of this scenario: ${name}.`,
   programFailed: 'In at least one schedule your program fails before it answers.',

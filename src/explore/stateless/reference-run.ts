@@ -1,0 +1,117 @@
+// An own program passes a schedule if it violates nothing that the correct built-in variant keeps under that schedule.
+// The two send different statements, so the built-in handler follows the stages of the program's transaction.
+
+import { limits } from '../../base/limits.js';
+import type { FaultKind } from '../../model/fault.js';
+import { isSqlOperation } from '../../model/names.js';
+import type { DatabaseServer } from '../../postgres/ports.js';
+import { ownProgramsOf } from '../../scenario/own-programs.js';
+import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
+import { type Move, type MoveAction, moveText } from '../free-run/move.js';
+import { finishAndJudge, type RunSetup, startRun } from '../free-run/setup.js';
+import { noFaultsUsed } from '../search/bound.js';
+import type { EnabledMoves } from '../search/enabled-moves.js';
+import { violatedIn } from '../search/explorer.js';
+import { withBuiltInHandlers } from './program-setup.js';
+
+/**
+ * What `moves` violate if correct built-in variants replace the own programs. Other processes keep their variants.
+ * @throws EngineRefusal
+ */
+export async function violatedByReference(
+  setup: RunSetup,
+  moves: readonly Move[],
+  enabled: EnabledMoves,
+  server: DatabaseServer,
+): Promise<readonly string[]> {
+  const programs = ownProgramsOf(setup.scenario);
+  const run = await startRun({ ...setup, scenario: withBuiltInHandlers(setup.scenario) }, server);
+  const reference = new ReferenceRun(run, enabled);
+  try {
+    for (const [index, move] of moves.entries()) {
+      const next = moves.slice(index + 1).find(({ actor }) => actor === move.actor);
+      await (programs.has(move.actor) ? reference.follow(move, next) : reference.takeIfEnabled(move));
+    }
+    await reference.takeWhile(() => true);
+    return violatedIn(await finishAndJudge(run));
+  } catch (error) {
+    if (error instanceof StepNotReady) return [];
+    throw error;
+  } finally {
+    await run.world.close();
+  }
+}
+
+/** A fault in a statement that only the own program sends hits the next operation, which must not be executed. */
+const beforeExecution: Readonly<Partial<Record<FaultKind, FaultKind>>> = {
+  'crash-after': 'crash-before',
+  'lost-reply': 'lost-request',
+  'late-reply': 'delay',
+};
+
+class ReferenceRun {
+  /** The processes whose own program has an open transaction. */
+  readonly #inTransaction = new Set<string>();
+
+  constructor(
+    readonly run: FreeRun,
+    readonly enabled: EnabledMoves,
+  ) {}
+
+  /** Matches a move of an own program. `next` is the following move of the same process. */
+  async follow(move: Move, next: Move | undefined): Promise<void> {
+    const { actor, action } = move;
+    if (action === 'fetch') await this.#advance(actor, (each) => each !== 'fetch');
+    await (isInHandler(action) ? this.#followStatement(move) : this.takeIfEnabled(move));
+    if (next && (isInHandler(next.action) || next.action === 'arrival')) return;
+    this.#inTransaction.delete(actor);
+    await this.#advance(actor, isInHandler);
+  }
+
+  async #followStatement({ actor, action, fault }: Move): Promise<void> {
+    const isAutocommit = stageOf(action) === stages.write && !this.#inTransaction.has(actor);
+    const stage = action === 'sql' ? null : isAutocommit ? stages.end : stageOf(action);
+    if (stage === stages.begin) this.#inTransaction.add(actor);
+    if (stage === stages.end) this.#inTransaction.delete(actor);
+    if (stage !== null) await this.#advance(actor, (each) => isInHandler(each) && stageOf(each) < stage);
+    const { next } = this.run.statusOf(actor);
+    if (next === null) return;
+    if (isInHandler(next) && stageOf(next) === stage) await this.takeIfEnabled({ actor, action: next, fault });
+    else if (fault) await this.takeIfEnabled({ actor, action: next, fault: beforeExecution[fault] ?? fault });
+  }
+
+  async takeIfEnabled(wanted: Move): Promise<void> {
+    const move = this.#moves().find((each) => moveText(each) === moveText(wanted));
+    if (move) await this.run.take(move);
+  }
+
+  /** Takes moves without faults while one is accepted. */
+  async takeWhile(accepts: (move: Move) => boolean): Promise<void> {
+    for (let count = 0; count < limits.explore.moves; count++) {
+      const move = this.#moves().find((each) => each.fault === null && accepts(each));
+      if (!move) return;
+      await this.run.take(move);
+    }
+  }
+
+  #advance(process: string, accepts: (action: MoveAction) => boolean): Promise<void> {
+    return this.takeWhile(({ actor, action }) => actor === process && action !== 'arrival' && accepts(action));
+  }
+
+  #moves(): Move[] {
+    const { participants, shared } = this.run;
+    const locals = participants.map(({ name }) => ({ state: this.run.localStateOf(name) }));
+    return this.enabled.of(participants, locals, shared, noFaultsUsed);
+  }
+}
+
+const stages = { begin: 0, write: 1, end: 2 } as const;
+
+function stageOf(action: MoveAction): number {
+  return action === 'begin' ? stages.begin : action === 'commit' || action === 'rollback' ? stages.end : stages.write;
+}
+
+/** False for the moves of the consumer around the handler. */
+function isInHandler(action: MoveAction): boolean {
+  return action !== 'restart' && action !== 'arrival' && (action === 'effect' || isSqlOperation(action));
+}
