@@ -1,9 +1,11 @@
 import type { LabContext } from './context.js';
+import { play } from './play.js';
 import { report } from './report.js';
 import { sourceText } from './source.js';
 
 /** What the page can ask of the simulator. Arguments, progress and results are plain data. */
 export const labMethods = {
+  play,
   report,
   sourceText,
 } satisfies Record<string, (args: never, context: LabContext<unknown>) => Promise<unknown>>;
