@@ -43,7 +43,9 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
 function Suggestions({ playback }: { playback: Playback }) {
   const { lang, words, runs, run, other, show, go } = playback;
   const branches = branchesOf(runs, run);
-  const branch = branches.slice(branches.indexOf(run) + 1).find((each) => each !== other);
+  const branch = branches
+    .slice(branches.findIndex((each) => each.branch === run.branch) + 1)
+    .find((each) => each !== other);
   return (
     <div class="end-next">
       <h3>{words.tryNext}</h3>
@@ -75,12 +77,17 @@ function Suggestions({ playback }: { playback: Playback }) {
 
 /** A link if the page or its course has the run; otherwise the command that plays it. */
 function Target({ playback, next }: { playback: Playback; next: PictureEnd['next'][number] }) {
-  const { lang, words, runs, run, course, show } = playback;
+  const { lang, words, runs, run, course, variants, show } = playback;
   const here = variantsOf(runs, run).find(({ lesson, variant }) => lesson === next.lesson && variant === next.variant);
-  if (here && here !== run) {
+  const variant = next.lesson === run.lesson && variants?.names.find((name) => name === next.variant);
+  if (here ? here !== run : variant) {
+    const compare = async () => {
+      const other = here ?? (await variants?.load(variant || ''));
+      if (other) show(run, other);
+    };
     return (
-      <button type="button" class="link" onClick={() => show(run, here)}>
-        {words.compareWith} {here.variant}
+      <button type="button" class="link" onClick={compare}>
+        {words.compareWith} {next.variant}
       </button>
     );
   }

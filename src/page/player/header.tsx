@@ -1,15 +1,17 @@
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { LANGUAGES } from '../../model/text.js';
 import { languageNames } from './labels.js';
 import type { Playback } from './use-playback.js';
 import './header.css';
 
-export function Header({ playback }: { playback: Playback }) {
+export function Header({ playback, home }: { playback: Playback; home: ComponentChildren }) {
   const { lang, words, course, run, setLanguage } = playback;
   return (
     <header class="header">
       <div class="header-title">
-        {course && (
+        {home}
+        {!home && course && (
           <a class="link" href={`${course.index}#lang=${lang}`}>
             {words.course}
           </a>

@@ -33,12 +33,14 @@ function Content({ playback, run, side }: Props) {
   // The heading sums up the whole step, so it could answer a question that is still to come.
   const asksLater = moments.slice(at).some((each) => each.step === moment.step && each.question);
   const heading = !asksLater && steps.find(({ index }) => index === moment.step)?.heading[lang];
+  const ofStep = moments.filter(({ step }) => step === moment.step);
   const addsToText = heading && !moment.text[lang].toLowerCase().includes(heading.toLowerCase());
   return (
     <>
       <div>
         <p class="narration-caption">
           {words.step(moment.step, steps.at(-1)?.index ?? moment.step)}
+          {ofStep.length > 1 && words.part(at - moments.findIndex(({ step }) => step === moment.step), ofStep.length)}
           {addsToText && ` · ${heading}`}
         </p>
         <h2>{moment.text[lang]}</h2>

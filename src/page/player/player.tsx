@@ -1,18 +1,45 @@
 import './player.css';
-import { useLayoutEffect } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { PageData } from '../../trace/page-data.js';
 import { Place } from '../place/place.js';
 import { Timeline } from '../time/timeline.js';
 import { Header } from './header.js';
 import { Narration } from './narration.js';
 import { RunChoice, SideChoice } from './run-choice.js';
-import { type Run, runName } from './runs.js';
+import { type Run, runName, runsOf } from './runs.js';
+import { useAddress } from './use-address.js';
 import { useKeys } from './use-keys.js';
 import { type Playback, usePlayback } from './use-playback.js';
 
-/** The whole page. It owns the document's title, language, keys and address. */
+/** The page that shows only its stored traces. */
 export function Player(data: PageData) {
-  const playback = usePlayback(data);
+  const [address, update] = useAddress();
+  const runs = useMemo(() => runsOf(data.traces), [data.traces]);
+  const playback = usePlayback(data, { runs, address, update });
+  if (!address.own) return <PlayerView playback={playback} />;
+  return (
+    <main class="player-refusal" lang={playback.lang}>
+      <h1>{playback.words.needsLab}</h1>
+      <button type="button" class="link" onClick={() => update({ own: '', run: '', vs: '', at: '' })}>
+        {playback.words.withoutChanges}
+      </button>
+    </main>
+  );
+}
+
+interface ViewProps {
+  readonly playback: Playback;
+  /** Replaces the link to the course. */
+  readonly home?: ComponentChildren;
+  /** Stands in one row with the choice of runs. */
+  readonly tools?: ComponentChildren;
+  /** Stands between that row and the runs. */
+  readonly children?: ComponentChildren;
+}
+
+/** Owns the document's title, language and keys. */
+export function PlayerView({ playback, home, tools, children }: ViewProps) {
   const { lang, run, runs, sides, screen } = playback;
   useKeys(playback);
   useLayoutEffect(() => {
@@ -24,12 +51,18 @@ export function Player(data: PageData) {
     const top = document.querySelector('.narration')?.getBoundingClientRect().top ?? 0;
     const covered = Math.max(0, document.querySelector('.header')?.getBoundingClientRect().bottom ?? 0);
     if (screen.kind !== 'moment' && top < covered) scrollBy(0, top - covered);
-  }, [screen]);
+  }, [screen.id, run.id]);
   return (
     <div class="player" data-sides={sides.length} data-screen={screen.id}>
-      <Header playback={playback} />
+      <Header playback={playback} home={home} />
       <main>
-        {runs.length > 1 && <RunChoice playback={playback} />}
+        {(runs.length > 1 || tools) && (
+          <div class="runs">
+            <RunChoice playback={playback} />
+            {tools}
+          </div>
+        )}
+        {children}
         <div class="sides">
           {sides.map((each, side) => (
             <Side playback={playback} run={each} side={side} />

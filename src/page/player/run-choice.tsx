@@ -1,47 +1,65 @@
-import { branchesOf, branchName, runName, variantsOf } from './runs.js';
+import { useState } from 'preact/hooks';
+import { branchesOf, branchName, type Run, runName, variantsOf } from './runs.js';
 import type { Playback } from './use-playback.js';
 import './run-choice.css';
 
+/** An entry of a list. Without `run`, `value` names a variant that must be played first. */
+interface Choice {
+  readonly value: string;
+  readonly label: string;
+  readonly run?: Run | undefined;
+}
+
 export function RunChoice({ playback }: { playback: Playback }) {
-  const { words, runs, run, other, show } = playback;
-  const partner = [...variantsOf(runs, run), ...runs].find((each) => each !== run);
+  const { lang, words, runs, run, other, variants, show } = playback;
+  const partner = [...runs.filter(({ id }) => id === run.original?.id), ...variantsOf(runs, run), ...runs].find(
+    (each) => each !== run,
+  );
+  const unplayed = variantChoices(playback).find((choice) => !choice.run);
+  const compare = async () => {
+    const second = partner ?? (unplayed && (await variants?.load(unplayed.value)));
+    if (second) show(run, second);
+  };
+  const branches = branchesOf(runs, run).map((each) => ({
+    value: each.branch,
+    label: branchName(each, lang),
+    run: each,
+  }));
   return (
-    <div class="runs">
+    <>
       {other ? (
         <Parting playback={playback} />
       ) : (
         <>
-          <Choices playback={playback} kind="branch" />
-          <Choices playback={playback} kind="variant" />
+          <Choices playback={playback} kind="branch" choices={branches} />
+          <Choices playback={playback} kind="variant" choices={variantChoices(playback)} />
         </>
       )}
-      <button type="button" class="link" data-action="compare" onClick={() => show(run, other ? undefined : partner)}>
-        {other ? words.stopComparing : words.compare}
-      </button>
-    </div>
+      {(partner || unplayed) && (
+        <button
+          type="button"
+          class="link"
+          data-action="compare"
+          onClick={other ? () => show(other.original ? other : run) : compare}
+        >
+          {other ? words.stopComparing : words.compare}
+        </button>
+      )}
+    </>
   );
 }
 
-function Choices({ playback, kind }: { playback: Playback; kind: 'branch' | 'variant' }) {
-  const { lang, words, runs, run, show } = playback;
-  const choices = (kind === 'branch' ? branchesOf : variantsOf)(runs, run);
+function variantChoices({ runs, run, variants }: Playback): Choice[] {
+  const played = variantsOf(runs, run);
+  const names = new Set([...(variants?.names ?? []), ...played.map(({ variant }) => variant)]);
+  return [...names].map((name) => ({ value: name, label: name, run: played.find(({ variant }) => variant === name) }));
+}
+
+function Choices({ playback, kind, choices }: { playback: Playback; kind: 'branch' | 'variant'; choices: Choice[] }) {
+  const { words, run, show } = playback;
   if (choices.length < 2) return null;
-  return (
-    <label class="runs-choice">
-      {words[kind]} {choices.indexOf(run) + 1}/{choices.length}
-      <select
-        name={kind}
-        value={run[kind]}
-        onChange={(event) => show(choices[event.currentTarget.selectedIndex] ?? run)}
-      >
-        {choices.map((each) => (
-          <option key={each[kind]} value={each[kind]}>
-            {kind === 'branch' ? branchName(each, lang) : each.variant}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
+  const label = `${words[kind]} ${choices.findIndex(({ value }) => value === run[kind]) + 1}/${choices.length}`;
+  return <RunList {...{ playback, label, choices }} name={kind} value={run[kind]} onChoose={show} />;
 }
 
 function Parting({ playback: { words, index, parting, jump } }: { playback: Playback }) {
@@ -63,18 +81,47 @@ function Parting({ playback: { words, index, parting, jump } }: { playback: Play
 /** Choosing the run of the other side swaps the sides. */
 export function SideChoice({ playback, side, name }: { playback: Playback; side: number; name: string }) {
   const { lang, runs, sides, show } = playback;
-  const choose = (index: number) => {
-    const chosen = runs[index];
+  const onChoose = (chosen: Run) => {
     const [first, second] = sides.map((each, at) => (at === side ? chosen : each === chosen ? sides[side] : each));
     if (first) show(first, second);
   };
+  const choices = [
+    ...runs.map((run) => ({ value: run.id, label: runName(runs, run, lang), run })),
+    ...variantChoices(playback).filter(({ run }) => !run),
+  ];
+  return <RunList {...{ playback, choices, onChoose }} name="side" label={name} value={sides[side]?.id ?? ''} />;
+}
+
+interface ListProps {
+  readonly playback: Playback;
+  readonly name: string;
+  readonly label: string;
+  readonly value: string;
+  readonly choices: readonly Choice[];
+  onChoose(run: Run): void;
+}
+
+function RunList({ playback: { words, variants, run: shown }, name, label, value, choices, onChoose }: ListProps) {
+  const [awaited, setAwaited] = useState<Choice | null>(null);
+  const choose = async (choice: Choice) => {
+    setAwaited(choice);
+    let run: Run | undefined;
+    if (name === 'variant' && shown.original) await variants?.replay(choice.value);
+    else run = choice.run ?? (await variants?.load(choice.value));
+    setAwaited((current) => (current === choice ? null : current));
+    if (run) onChoose(run);
+  };
   return (
-    <label class="runs-choice runs-side">
-      {name}
-      <select value={sides[side]?.id} onChange={(event) => choose(event.currentTarget.selectedIndex)}>
-        {runs.map((each) => (
-          <option key={each.id} value={each.id}>
-            {runName(runs, each, lang)}
+    <label class={`runs-choice runs-${name}`} aria-busy={awaited !== null}>
+      {awaited ? words.playing : label}
+      <select
+        name={name}
+        value={awaited?.value ?? value}
+        onChange={(event) => choose(choices[event.currentTarget.selectedIndex] as Choice)}
+      >
+        {choices.map((each) => (
+          <option key={each.value} value={each.value}>
+            {each.label}
           </option>
         ))}
       </select>

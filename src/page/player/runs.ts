@@ -2,6 +2,7 @@ import type { Language } from '../../model/text.js';
 import type { TraceDocument } from '../../trace/document.js';
 import type { Picture } from '../../trace/picture.js';
 import { picturesOf } from '../../trace/pictures.js';
+import { labels } from './labels.js';
 
 /** One branch of one variant. A name is empty if the scenario has no branches or no variants. */
 export interface Run {
@@ -10,6 +11,8 @@ export interface Run {
   readonly variant: string;
   readonly branch: string;
   readonly picture: Picture;
+  /** Present if the reader has changed the run by hand. */
+  readonly original?: { readonly id: string };
 }
 
 export function runsOf(traces: readonly TraceDocument[]): Run[] {
@@ -18,7 +21,7 @@ export function runsOf(traces: readonly TraceDocument[]): Run[] {
     for (const [index, picture] of picturesOf(trace).entries()) {
       const variant = trace.options.variant ?? '';
       const branch = (trace.branches[index - 1] ?? trace).branch ?? '';
-      const id = [variant, branch].filter(Boolean).join('.');
+      const id = [variant, branch].filter(Boolean).join('.') || 'main';
       if (!runs.some((run) => run.id === id)) runs.push({ id, lesson: trace.scenario.id, variant, branch, picture });
     }
   }
@@ -26,11 +29,11 @@ export function runsOf(traces: readonly TraceDocument[]): Run[] {
 }
 
 export function branchesOf(runs: readonly Run[], run: Run): Run[] {
-  return runs.filter(({ variant }) => variant === run.variant);
+  return runs.filter(({ variant, original }) => variant === run.variant && !original);
 }
 
 export function variantsOf(runs: readonly Run[], run: Run): Run[] {
-  return runs.filter(({ branch }) => branch === run.branch);
+  return runs.filter(({ branch, original }) => branch === run.branch && !original);
 }
 
 export function branchName(run: Run, lang: Language): string {
@@ -40,5 +43,7 @@ export function branchName(run: Run, lang: Language): string {
 /** Names only what sets the run apart from the others in the page. */
 export function runName(runs: readonly Run[], run: Run, lang: Language): string {
   const hasVariants = runs.some(({ variant }) => variant !== run.variant);
-  return [hasVariants && run.variant, branchName(run, lang)].filter(Boolean).join(' · ');
+  const { changed, unchanged } = labels[lang];
+  const state = run.original ? changed : runs.some(({ original }) => original?.id === run.id) && unchanged;
+  return [state, hasVariants && run.variant, branchName(run, lang)].filter(Boolean).join(' · ');
 }

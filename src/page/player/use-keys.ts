@@ -26,10 +26,13 @@ export function useKeys({ index, screens, question, go, answer }: Playback): voi
   });
 }
 
-function needsKey({ target, key }: KeyboardEvent): boolean {
+function needsKey(event: KeyboardEvent): boolean {
+  const { key } = event;
+  // The event's own target hides an editor inside a shadow root.
+  const [target] = event.composedPath();
   if (!(target instanceof HTMLElement)) return false;
   if (target.matches('[data-scrolls]')) return target.scrollWidth > target.clientWidth;
   // After choosing a branch, the reader presses the right arrow to play it. Up and down still change the choice.
-  if (target.matches('select')) return key !== 'ArrowLeft' && key !== 'ArrowRight';
-  return target.isContentEditable || target.matches('textarea, input:not([type=range])');
+  if (target.matches('.runs-choice select')) return key !== 'ArrowLeft' && key !== 'ArrowRight';
+  return target.isContentEditable || target.matches('textarea, select, input:not(.controls *)');
 }

@@ -3,18 +3,35 @@ import { LANGUAGES, type Language } from '../../model/text.js';
 import type { PageData } from '../../trace/page-data.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
-import { type Run, runsOf } from './runs.js';
+import type { Run } from './runs.js';
 import { jumpTarget, questionKey, type Screen, screensOf } from './screens.js';
-import { useAddress } from './use-address.js';
+import type { Address } from './use-address.js';
 
 export type Playback = ReturnType<typeof usePlayback>;
 
-/** The player's state and the actions that change it. `traces` must not be empty. */
-export function usePlayback({ traces, lang: defaultLang, course }: PageData) {
-  const [address, update] = useAddress();
+interface RunSource {
+  /** Must not be empty. */
+  readonly runs: readonly Run[];
+  readonly address: Address;
+  update(change: Address): void;
+  /** All variants, if the page can play those that `runs` lacks. */
+  readonly variants?: {
+    readonly names: readonly string[];
+    /** Adds a variant to `runs`, and returns its current branch. */
+    load(name: string): Promise<Run | undefined>;
+    /** Shows the reader's edits on another variant. */
+    replay(name: string): Promise<unknown>;
+  };
+}
+
+export function languageOf(address: Address, page: PageData): Language {
+  return LANGUAGES.find((each) => each === address.lang) ?? page.lang;
+}
+
+/** The player's state and the actions that change it. */
+export function usePlayback(page: PageData, { runs, address, update, variants }: RunSource) {
   const [answers, setAnswers] = useState<Readonly<Record<string, number>>>({});
-  const lang = LANGUAGES.find((each) => each === address.lang) ?? defaultLang;
-  const runs = useMemo(() => runsOf(traces), [traces]);
+  const lang = languageOf(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
   const other = runs.find(({ id }) => id === address.vs && id !== run.id);
   const sides = useMemo(() => (other ? [run, other] : [run]), [run, other]);
@@ -27,7 +44,7 @@ export function usePlayback({ traces, lang: defaultLang, course }: PageData) {
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);
   return {
-    ...{ lang, words: labels[lang], course, runs, run, other, sides },
+    ...{ lang, words: labels[lang], course: page.course, runs, variants, run, other, sides },
     ...{ screens, screen, index, reached, answers, question, go },
     /** The screen of the first difference between the sides; -1 if there is none. */
     parting: indexOf(String(shared + 1)),

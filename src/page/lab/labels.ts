@@ -1,0 +1,96 @@
+export const PANELS = ['break', 'write', 'search', 'share'] as const;
+export type PanelName = (typeof PANELS)[number];
+
+const en = {
+  laboratory: 'Laboratory',
+  panels: { break: 'Break it', write: 'Write it', search: 'Search it', share: 'Share it' },
+  purposes: {
+    break: 'Add a fault of your own',
+    write: 'Edit the text of the scenario',
+    search: 'Find the shortest way to break the program',
+    share: 'Copy a link to this run',
+  },
+  close: 'Close',
+  enlarge: 'Enlarge the panel',
+  loading: 'Loading…',
+  notLoaded: 'This panel could not be loaded. Check your connection, then reload the page.',
+  reload: 'Reload',
+  retry: 'Try again',
+  fullPage: 'Open the full page',
+  origins: {
+    page: '',
+    own: 'Your text',
+    search: 'Found by the search',
+    link: 'Text from a link, not part of the course',
+  },
+  changed: (count: number) => `Changed run: ${count} ${count === 1 ? 'edit' : 'edits'}`,
+  outdated: 'The picture shows an earlier version of the text',
+  compare: 'Compare with the original',
+  toLesson: 'Back to the lesson',
+  toFile: 'Back to the file',
+  toDraft: 'Back to your text',
+  drafts: (count: number) => `Your other texts (${count})`,
+  draft: (id: number, lines: number) => `Text ${id}, ${lines} ${lines === 1 ? 'line' : 'lines'}`,
+  remove: 'Delete',
+  confirmRemove: (id: number) => `Delete text ${id}? You cannot undo this.`,
+  notStored: 'The browser does not let this page store your text. Copy it before you close the tab.',
+  unknownRun: 'The link names a variant or branch that this scenario does not have.',
+  opening: 'Preparing the run…',
+  openingWhy: 'This run is not stored in the page, so your browser plays it now.',
+  notOpened: 'This link cannot be opened',
+  linkErrors: {
+    damaged:
+      'The link is cut short or damaged. Messengers often cut long links: ask for the whole link, or for the scenario as a file.',
+    oversized: 'The scenario is too large for a link. Ask for it as a file, and paste its text into “Write it”.',
+  },
+  openLesson: 'Open the lesson',
+  openText: 'Open the text in the editor',
+};
+
+const ru: typeof en = {
+  laboratory: 'Лаборатория',
+  panels: { break: 'Сломать', write: 'Написать', search: 'Найти сбой', share: 'Поделиться' },
+  purposes: {
+    break: 'Устроить свой сбой',
+    write: 'Изменить текст сценария',
+    search: 'Найти кратчайший способ сломать программу',
+    share: 'Скопировать ссылку на этот прогон',
+  },
+  close: 'Закрыть',
+  enlarge: 'Развернуть панель',
+  loading: 'Загрузка…',
+  notLoaded: 'Панель не загрузилась. Проверьте соединение и обновите страницу.',
+  reload: 'Обновить',
+  retry: 'Повторить',
+  fullPage: 'Открыть в новой вкладке',
+  origins: {
+    page: '',
+    own: 'Ваш текст',
+    search: 'Результат поиска',
+    link: 'Текст из ссылки, не из курса',
+  },
+  changed: (count) => `Прогон изменён, правок: ${count}`,
+  outdated: 'На схеме прежняя версия текста',
+  compare: 'Сравнить с исходным',
+  toLesson: 'Вернуться к уроку',
+  toFile: 'Вернуться к файлу',
+  toDraft: 'К вашему тексту',
+  drafts: (count) => `Другие ваши тексты (${count})`,
+  draft: (id, lines) => `Текст ${id}, строк: ${lines}`,
+  remove: 'Удалить',
+  confirmRemove: (id) => `Удалить текст ${id}? Восстановить его не получится.`,
+  notStored: 'Браузер не даёт странице сохранить ваш текст. Скопируйте его, прежде чем закрыть вкладку.',
+  unknownRun: 'В этом сценарии нет варианта или ветки из ссылки.',
+  opening: 'Готовим прогон…',
+  openingWhy: 'Готовой записи этого прогона нет, поэтому браузер выполняет его сейчас.',
+  notOpened: 'Не удалось открыть ссылку',
+  linkErrors: {
+    damaged:
+      'Ссылка обрезана или повреждена. Мессенджеры часто режут длинные ссылки: попросите прислать её целиком или отправить сценарий файлом.',
+    oversized: 'Сценарий не помещается в ссылку. Попросите прислать его файлом и вставьте текст в панель «Написать».',
+  },
+  openLesson: 'Открыть урок',
+  openText: 'Открыть текст в редакторе',
+};
+
+export const labels = { en, ru };

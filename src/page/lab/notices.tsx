@@ -1,0 +1,70 @@
+import type { Lab } from './use-lab.js';
+
+/** What the reader must know about the run in the picture. Nothing is drawn for the lesson as it is. */
+export function Notices({ lab }: { lab: Lab }) {
+  const { store, words, panel } = lab;
+  const { address, set } = store.state;
+  const isUnknown = [address.run, address.vs].some((id) => id && !set.runs.some((run) => run.id === id));
+  const notices = lab.played?.notices.map((notice) => notice[lab.lang]) ?? [];
+  const warnings = [...notices, isUnknown && words.unknownRun, !store.drafts.isStored && words.notStored].filter(
+    Boolean,
+  );
+  return (
+    <div class="lab-notices">
+      <ChangeMark lab={lab} />
+      {warnings.map((text) => (
+        <p class="lab-notice" data-kind="warning" role="alert">
+          {text}
+        </p>
+      ))}
+      {!panel && <PlayError lab={lab} />}
+    </div>
+  );
+}
+
+function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, reset } }: { lab: Lab }) {
+  const { set, isOutdated } = store.state;
+  const changed = set.runs.find(({ original }) => original);
+  const original = set.runs.find(({ id }) => id === changed?.original?.id);
+  const marks = [
+    words.origins[origin],
+    changed && words.changed(changed.spec.edits.length),
+    isOutdated && words.outdated,
+  ].filter(Boolean);
+  if (marks.length === 0) return null;
+  const lastDraft = origin === 'search' && draft === null && store.drafts.list()[0];
+  return (
+    <div
+      class="lab-notice lab-mark"
+      data-origin={origin}
+      data-kind={origin === 'link' || isOutdated ? 'warning' : undefined}
+    >
+      <b role="status">{marks.join(' · ')}</b>
+      {changed && original && !playback.other && (
+        <button type="button" class="link" data-action="original" onClick={() => playback.show(changed, original)}>
+          {words.compare}
+        </button>
+      )}
+      {lastDraft && (
+        <button type="button" class="link" data-action="draft" onClick={() => store.edit(lastDraft.text)}>
+          {words.toDraft}
+        </button>
+      )}
+      <button type="button" class="link" data-action="lesson" onClick={reset}>
+        {'lesson' in lesson ? words.toLesson : words.toFile}
+      </button>
+    </div>
+  );
+}
+
+export function PlayError({ lab: { error, words, store } }: { lab: Lab }) {
+  if (!error) return null;
+  return (
+    <p class="lab-notice lab-error" data-kind="error" role="alert">
+      {error.message}{' '}
+      <button type="button" class="link" onClick={() => store.set({ error: null })}>
+        {words.close}
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,81 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { EngineStatus } from './client/status.js';
+import { DraftList } from './draft-list.js';
+import { PANELS, type PanelName } from './labels.js';
+import { PlayError } from './notices.js';
+import { type Panel, panels } from './panels.js';
+import type { Lab } from './use-lab.js';
+
+/** A closed panel is only hidden, so that it keeps its undo history or its search. */
+export function PanelSlot({ lab }: { lab: Lab }) {
+  const { words, panel } = lab;
+  const [isLarge, setLarge] = useState(false);
+  const close = () => {
+    document.querySelector<HTMLElement>('.lab-entries [aria-expanded=true]')?.focus({ preventScroll: true });
+    lab.openPanel(null);
+  };
+  // In the editor, Escape closes the completion and frees the Tab key.
+  const onKeyDown = ({ key, target, defaultPrevented }: KeyboardEvent) => {
+    if (key === 'Escape' && !defaultPrevented && !(target as Element).shadowRoot) close();
+  };
+  return (
+    <section
+      id="lab-panel"
+      class="lab-panel"
+      hidden={!panel}
+      aria-labelledby="lab-title"
+      data-large={isLarge}
+      onKeyDown={onKeyDown}
+    >
+      <div class="lab-panel-head">
+        <h2 id="lab-title">{panel && words.panels[panel]}</h2>
+        <div class="lab-engine">{panel && <EngineStatus client={lab.client} lang={lab.lang} />}</div>
+        <button
+          type="button"
+          data-action="enlarge"
+          aria-label={words.enlarge}
+          aria-pressed={isLarge}
+          onClick={() => setLarge(!isLarge)}
+        >
+          <svg viewBox="0 0 16 16" aria-hidden="true">
+            <path d={isLarge ? 'm3 6 5 5 5-5' : 'm3 10 5-5 5 5'} />
+          </svg>
+        </button>
+        <button type="button" data-action="close" aria-label={words.close} onClick={close}>
+          <svg viewBox="0 0 16 16" aria-hidden="true">
+            <path d="m3 3 10 10M13 3 3 13" />
+          </svg>
+        </button>
+      </div>
+      {panel === 'write' ? <DraftList lab={lab} /> : panel && <PlayError lab={lab} />}
+      {PANELS.map((name) => (
+        <div key={name} class="lab-panel-body" hidden={name !== panel}>
+          <LoadedPanel lab={lab} name={name} />
+        </div>
+      ))}
+    </section>
+  );
+}
+
+function LoadedPanel({ lab, name }: { lab: Lab; name: PanelName }) {
+  const [loaded, setLoaded] = useState<{ Panel: Panel } | 'failed' | null>(null);
+  const isOpen = lab.panel === name;
+  useLayoutEffect(() => {
+    if (!isOpen) return;
+    panels[name]?.().then(
+      (Panel) => setLoaded({ Panel }),
+      () => setLoaded('failed'),
+    );
+  }, [isOpen, name]);
+  if (loaded === null) return isOpen ? <p class="lab-hint">{lab.words.loading}</p> : null;
+  if (loaded !== 'failed') return <loaded.Panel lab={lab} />;
+  // A browser remembers a failed import until the page is reloaded.
+  return (
+    <p class="lab-notice" data-kind="error" role="alert">
+      {lab.words.notLoaded}{' '}
+      <button type="button" class="link" onClick={() => location.reload()}>
+        {lab.words.reload}
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,10 @@
+import type { FunctionComponent } from 'preact';
+import type { PanelName } from './labels.js';
+import type { Lab } from './use-lab.js';
+
+export type Panel = FunctionComponent<{ lab: Lab }>;
+
+/** A panel's code is loaded when the reader first opens it. */
+export const panels: Partial<Record<PanelName, () => Promise<Panel>>> = {
+  share: async () => (await import('./share/panel.js')).SharePanel,
+};

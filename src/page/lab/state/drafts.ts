@@ -1,0 +1,54 @@
+export interface Draft {
+  readonly id: number;
+  readonly text: string;
+}
+
+const MAX_DRAFTS = 20;
+
+/** The texts that the reader has written for one lesson, the last edited first. All tabs share the list. */
+export class Drafts {
+  /** False if the browser has refused the last text, which then lives only in this tab. */
+  isStored = true;
+  private known: readonly Draft[] = [];
+
+  /** `storage` is a function, because a browser that forbids storage throws at the mere mention of it. */
+  constructor(
+    private readonly key: string,
+    private readonly storage: () => Pick<Storage, 'getItem' | 'setItem'>,
+  ) {}
+
+  list(): readonly Draft[] {
+    try {
+      const stored: Draft[] = JSON.parse(this.storage().getItem(this.key) ?? '[]');
+      if (this.isStored) this.known = stored.filter(({ id, text }) => Number.isInteger(id) && typeof text === 'string');
+    } catch {
+      // The storage is forbidden or damaged. The texts of this tab remain.
+    }
+    return this.known;
+  }
+
+  /** Replaces `previous`, unless another tab has changed it meanwhile: then both texts are kept. */
+  save(text: string, previous: Draft | null): Draft {
+    const all = this.list();
+    const replaced = all.find((each) =>
+      previous ? each.id === previous.id && each.text === previous.text : each.text === text,
+    );
+    const draft = { id: replaced?.id ?? Math.max(0, ...all.map(({ id }) => id)) + 1, text };
+    this.write([draft, ...all.filter((each) => each !== replaced)].slice(0, MAX_DRAFTS));
+    return draft;
+  }
+
+  remove(id: number): void {
+    this.write(this.list().filter((each) => each.id !== id));
+  }
+
+  private write(drafts: readonly Draft[]): void {
+    this.known = drafts;
+    try {
+      this.storage().setItem(this.key, JSON.stringify(drafts));
+      this.isStored = true;
+    } catch {
+      this.isStored = false;
+    }
+  }
+}

@@ -1,0 +1,76 @@
+import type { Played } from '../../../app/lab/play.js';
+import type { RunSpec, Source } from '../../../app/lab/run-spec.js';
+import type { TraceDocument } from '../../../trace/document.js';
+import type { PageData } from '../../../trace/page-data.js';
+import { type Run, runsOf } from '../../player/runs.js';
+
+export type Play = (spec: RunSpec) => Promise<Played>;
+export type LabData = PageData & Required<Pick<PageData, 'lab'>>;
+
+export interface LabRun extends Run {
+  readonly spec: RunSpec;
+}
+
+/** The runs of one source that the page has: whole variants, and at most one run with edits. */
+export interface RunSet {
+  readonly source: Source;
+  readonly runs: readonly LabRun[];
+  /** Also those that have not been played. */
+  readonly variants: readonly string[];
+}
+
+export const CHANGED = '.changed';
+
+export function storedRuns({ traces, lab: { source, variants, asWritten } }: LabData): RunSet {
+  const runs = traces.flatMap((trace, index) =>
+    labRuns(trace, { source, variant: index === 0 && asWritten ? null : trace.options.variant, edits: [] }),
+  );
+  return { source, variants, runs: withoutRepeats(runs) };
+}
+
+/** Plays `spec`, and adds it to `known` if that has the same source. A run with edits comes with its original. */
+export async function addRun(known: RunSet, spec: RunSpec, play: Play) {
+  const played = await play(spec);
+  const added = labRuns(played.trace, spec);
+  const { id, original } = added.find(({ branch }) => branch === spec.branch) ?? (added[0] as LabRun);
+  const kept = isSameSource(known.source, spec.source) ? (original ? withoutChange(known) : known).runs : [];
+  const plain = { ...spec, edits: [] };
+  const lacksOriginal = original && !kept.some((each) => each.id === original.id);
+  const runs = withoutRepeats([...kept, ...(lacksOriginal ? labRuns((await play(plain)).trace, plain) : []), ...added]);
+  const set: RunSet = { source: spec.source, runs, variants: played.variants.map(({ name }) => name) };
+  return { set, played, run: runOf(set, id) };
+}
+
+export function withoutChange(set: RunSet): RunSet {
+  return { ...set, runs: set.runs.filter(({ original }) => !original) };
+}
+
+/** The first run stands in for an unknown id, as in the player. */
+export function runOf({ runs }: RunSet, id?: string): LabRun {
+  return runs.find((run) => run.id === id) ?? (runs[0] as LabRun);
+}
+
+/** The variant that must be played before the set can have the run `id`. */
+export function missingVariant({ runs, variants }: RunSet, id = ''): string | undefined {
+  return variants.find((name) => `${id}.`.startsWith(`${name}.`) && !runs.some(({ variant }) => variant === name));
+}
+
+export function textOf(source: Source): string | null {
+  return 'text' in source ? source.text : null;
+}
+
+export function isSameSource(one: Source, other: Source): boolean {
+  return one === other || JSON.stringify(Object.entries(one).sort()) === JSON.stringify(Object.entries(other).sort());
+}
+
+function labRuns(trace: TraceDocument, spec: Omit<RunSpec, 'branch'>): LabRun[] {
+  return runsOf([trace]).map((run) => ({
+    ...run,
+    ...(spec.edits.length > 0 && { id: run.id + CHANGED, original: { id: run.id } }),
+    spec: { ...spec, branch: run.branch || null },
+  }));
+}
+
+function withoutRepeats(runs: readonly LabRun[]): LabRun[] {
+  return runs.filter((run) => run === runs.find(({ id }) => id === run.id));
+}

@@ -1,0 +1,261 @@
+import type { Played } from '../../../app/lab/play.js';
+import type { RunSpec, Source } from '../../../app/lab/run-spec.js';
+import { sharedLength } from '../../player/align.js';
+import type { Address } from '../../player/use-address.js';
+import { type Draft, Drafts } from './drafts.js';
+import { LinkError, packRun, TOO_LONG, unpackRun } from './link.js';
+import {
+  addRun,
+  CHANGED,
+  isSameSource,
+  type LabData,
+  type LabRun,
+  missingVariant,
+  type Play,
+  type RunSet,
+  runOf,
+  storedRuns,
+  textOf,
+  withoutChange,
+} from './run-set.js';
+import type { Origin, Tab } from './tab.js';
+
+export interface LabState {
+  readonly address: Address;
+  readonly set: RunSet;
+  readonly origin: Origin;
+  /** The text in the editor, if the reader has changed it. It may have errors. */
+  readonly draft: Draft | null;
+  /** Whether the picture shows an earlier text than the editor. */
+  readonly isOutdated: boolean;
+  /** Set while the address names a run that the page does not have. The page then shows no run at all. */
+  readonly opening: { readonly source?: Source } | null;
+  readonly isPlaying: boolean;
+  readonly error: Error | null;
+}
+
+/** A screen's id, or a function that finds it in the new run. */
+export type Target = string | ((played: Played) => string | undefined);
+
+/** Keeps the runs in the picture, the address and the reader's text in agreement. */
+export class LabStore {
+  state: LabState;
+  readonly drafts: Drafts;
+  readonly played = new WeakMap<LabRun, Played>();
+  onChange = () => {};
+  private readonly stored: RunSet;
+  private request = new AbortController();
+  /** The editor may ask to play a text that the reader has changed again since. */
+  private typed: readonly string[] = [];
+
+  constructor(
+    data: LabData,
+    private readonly tab: Tab,
+    private readonly play: (spec: RunSpec, signal: AbortSignal) => Promise<Played>,
+  ) {
+    const scenario = data.traces[0]?.scenario;
+    this.stored = storedRuns(data);
+    this.drafts = new Drafts(`inbox-sim:texts:${scenario?.id}`, tab.storage);
+    this.state = this.lessonAt({});
+  }
+
+  get run(): LabRun {
+    return runOf(this.state.set, this.state.address.run);
+  }
+
+  /** Shows what the tab's address names: at the start, after Back, and for a pasted link. */
+  async open(): Promise<void> {
+    const { address, state } = this.tab.read();
+    const draft = this.drafts.list().find(({ id }) => id === state.draft) ?? null;
+    const ids = [address.run, address.vs];
+    const needsPlay = 'own' in address || ids.some((id) => id?.endsWith(CHANGED) || missingVariant(this.stored, id));
+    this.cancel();
+    this.set({ ...this.lessonAt(address), draft, isOutdated: draft !== null, opening: needsPlay ? {} : null });
+    if (!needsPlay) return;
+    await this.attempt(async (play, signal) => {
+      const spec = address.own === undefined ? null : (state.spec ?? (await this.unpack(address.own)));
+      signal.throwIfAborted();
+      if (ids.some((id) => id?.endsWith(CHANGED)) && !spec?.edits.length) throw new LinkError('damaged');
+      if (spec) this.set({ opening: { source: spec.source } });
+      let { set, run } = spec ? await this.add(this.stored, spec, play) : { set: this.stored, run: null };
+      for (const id of ids) {
+        const variant = missingVariant(set, id);
+        if (variant) ({ set } = await this.add(set, { source: set.source, variant, branch: null, edits: [] }, play));
+      }
+      signal.throwIfAborted();
+      // A link that is cut inside `run` still names its run in `own`.
+      const isNamed = address.at !== undefined && set.runs.some(({ id }) => id === (address.run ?? ''));
+      const named = { ...this.state.address, ...(run && !isNamed && { run: run.id }) };
+      const origin = this.isLesson(set.source) ? 'page' : (state.origin ?? 'link');
+      const isOutdated = draft !== null && draft.text !== textOf(set.source);
+      this.set({ address: named, set, origin, isOutdated, opening: null });
+    });
+  }
+
+  /** Plays a run, then puts it into the picture and the address. False if it fails, or a newer call replaces it. */
+  show(change: Partial<RunSpec>, target?: Target): Promise<boolean> {
+    const before = this.run;
+    const wanted = { ...before.spec, ...change };
+    const isNewSource = !isSameSource(wanted.source, before.spec.source);
+    const keepsEdits = !isNewSource && wanted.branch === before.spec.branch;
+    const spec = { ...wanted, edits: change.edits ?? (keepsEdits ? wanted.edits : []) };
+    const isTyped = change.source !== undefined && this.typed.some((text) => text === textOf(spec.source));
+    const source = isTyped || this.state.address.panel !== 'search' ? 'own' : 'search';
+    const origin = this.isLesson(spec.source) ? 'page' : isNewSource ? source : this.state.origin;
+    return this.attempt(async (play, signal) => {
+      const known = withoutChange(isNewSource ? this.stored : this.state.set);
+      const { set, run, played } = await this.add(known, spec, play).catch((error) => {
+        // A new text may have lost the variant or the branch.
+        if (!isTyped || error.kind !== 'scenario' || (spec.variant ?? spec.branch) === null) throw error;
+        return this.add(known, { ...spec, variant: null, branch: null }, play).catch(() => Promise.reject(error));
+      });
+      const own = await this.pack(run.spec);
+      signal.throwIfAborted();
+      const at = (typeof target === 'function' ? target(played) : target) ?? this.placeIn(run);
+      const leavesDraft = isNewSource && !isTyped;
+      if (leavesDraft) this.typed = [];
+      const address = { ...this.state.address, own, run: run.id, vs: '', at };
+      this.set({
+        address,
+        set,
+        origin,
+        ...(leavesDraft && { draft: null }),
+        ...(change.source && { isOutdated: false }),
+      });
+      this.save(leavesDraft || !before.original !== !run.original);
+    });
+  }
+
+  /** The player's moves. Leaving a changed run drops it, and the browser's Back button returns to it. */
+  update(change: Address): void {
+    const address = { ...this.state.address, ...change };
+    const changed = this.state.set.runs.find(({ original }) => original);
+    if (change.run !== undefined) this.cancel();
+    if (changed && address.run !== changed.id && address.vs !== changed.id) void this.dropChange(address);
+    else {
+      this.set({ address });
+      this.save(false);
+    }
+  }
+
+  /** Plays the current branch of another variant, without showing it. */
+  async loadVariant(variant: string): Promise<LabRun | undefined> {
+    let loaded: LabRun | undefined;
+    await this.attempt(async (play, signal) => {
+      const { set, run } = await this.add(this.state.set, { ...this.run.spec, variant, edits: [] }, play);
+      signal.throwIfAborted();
+      this.set({ set });
+      loaded = run;
+    });
+    return loaded;
+  }
+
+  /** A stored trace lacks what the panels need, such as the places for a fault. */
+  async replay(): Promise<void> {
+    const { run } = this;
+    await this.attempt(async (play) => void this.played.set(run, await play(run.spec)));
+  }
+
+  /** Returns to the page's own scenario. The reader's text stays in `drafts`. */
+  reset(): void {
+    const { run, state } = this;
+    const set = state.origin === 'page' ? withoutChange(state.set) : this.stored;
+    const lesson = runOf(set, run.original?.id ?? run.id);
+    const at = state.opening ? '0' : this.placeIn(lesson);
+    this.cancel();
+    this.typed = [];
+    this.set({ ...this.lessonAt({ ...state.address, own: '', run: lesson.id, vs: '', at }), set });
+    this.save(true);
+  }
+
+  setDraft(text: string): void {
+    const previous = this.state.draft;
+    this.typed = [text, ...this.typed.slice(0, 50)];
+    const draft = this.drafts.save(text, previous);
+    this.set({ draft });
+    if (draft.id !== previous?.id) this.save(previous === null);
+  }
+
+  /** Opens a text in the editor. `source` gives the files that it may include. */
+  edit(text: string, source = this.stored.source): Promise<boolean> {
+    if (this.state.opening) this.reset();
+    this.set({ draft: null, isOutdated: true, address: { ...this.state.address, panel: 'write' } });
+    this.setDraft(text);
+    return this.show({ source: { ...('text' in source && source), text }, variant: null, branch: null }, '0');
+  }
+
+  set(change: Partial<LabState>): void {
+    this.state = { ...this.state, ...change };
+    if (change.draft && !this.typed.includes(change.draft.text)) this.typed = [change.draft.text];
+    this.onChange();
+  }
+
+  private async dropChange(address: Address): Promise<void> {
+    const set = withoutChange(this.state.set);
+    await this.attempt(async (_, signal) => {
+      const own = await this.pack(runOf(set, address.run).spec);
+      signal.throwIfAborted();
+      this.set({ set, address: { ...address, own } });
+      this.save(true);
+    });
+  }
+
+  private async attempt(work: (play: Play, signal: AbortSignal) => Promise<void>): Promise<boolean> {
+    this.cancel();
+    const { signal } = this.request;
+    this.set({ isPlaying: true });
+    try {
+      await work((spec) => (signal.aborted ? Promise.reject(signal.reason) : this.play(spec, signal)), signal);
+      return true;
+    } catch (error) {
+      if (!signal.aborted) this.set({ error: error as Error });
+      return false;
+    } finally {
+      if (!signal.aborted) this.set({ isPlaying: false });
+    }
+  }
+
+  private cancel(): void {
+    if (this.state.isPlaying) this.request.abort();
+    this.request = new AbortController();
+    this.set({ isPlaying: false, error: null });
+  }
+
+  private async add(known: RunSet, spec: RunSpec, play: Play) {
+    const added = await addRun(known, spec, play);
+    this.played.set(added.run, added.played);
+    return added;
+  }
+
+  /** The last screen up to the reader's that `run` shares with the current run. */
+  private placeIn({ picture }: LabRun): string {
+    const { at = '0' } = this.state.address;
+    const shared = sharedLength(this.run.picture.moments, picture.moments);
+    return at === 'end' ? at : String(Math.min(shared, Number.parseInt(at, 10) - Number(/\D$/.test(at)) || 0));
+  }
+
+  private async pack({ source, ...rest }: RunSpec): Promise<string> {
+    if (!this.isLesson(source)) return packRun({ source, ...rest });
+    return rest.edits.length > 0 ? packRun(rest) : '';
+  }
+
+  private async unpack(own: string): Promise<RunSpec> {
+    return { source: this.stored.source, ...(await unpackRun(own)) };
+  }
+
+  private save(isNewEntry: boolean): void {
+    const { address, origin, draft, opening, set } = this.state;
+    const spec = address.own === TOO_LONG ? (set.runs.find(({ original }) => original) ?? this.run).spec : undefined;
+    const state = { ...(origin !== 'page' && { origin }), draft: draft?.id, spec };
+    this.tab.write(address, opening ? this.tab.read().state : state, isNewEntry);
+  }
+
+  private isLesson(source: Source): boolean {
+    return isSameSource(source, this.stored.source);
+  }
+
+  private lessonAt(address: Address): LabState {
+    const idle = { opening: null, isPlaying: false, error: null };
+    return { address, set: this.stored, origin: 'page', draft: null, isOutdated: false, ...idle };
+  }
+}

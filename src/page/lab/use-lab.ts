@@ -1,0 +1,77 @@
+import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
+import type { RunSpec } from '../../app/lab/run-spec.js';
+import { languageOf, usePlayback } from '../player/use-playback.js';
+import { LabClient } from './client/client.js';
+import type { LabError } from './client/lab-error.js';
+import { labels, PANELS, type PanelName } from './labels.js';
+import type { LabData } from './state/run-set.js';
+import { LabStore, type Target } from './state/store.js';
+import { browserTab } from './state/tab.js';
+
+/** What the panels know and can do. */
+export type Lab = ReturnType<typeof useLab>;
+
+export function useLab(data: LabData) {
+  const [client] = useState(() => new LabClient(new URL(data.lab.assets, location.href)));
+  const store = useStore(data, client);
+  const { address, set, origin, draft, opening, isPlaying, error } = store.state;
+  const isEmbedded = new URLSearchParams(location.search).has('embed');
+  const playback = usePlayback(data, {
+    ...{ address, runs: set.runs, update: (change) => store.update(change) },
+    variants: {
+      names: set.variants,
+      load: (name) => store.loadVariant(name),
+      replay: (variant) => store.show({ variant }),
+    },
+  });
+  const panel = PANELS.find((name) => name === address.panel) ?? null;
+  const played = store.played.get(store.run) ?? null;
+  const needsReplay = panel !== null && panel !== 'share' && !played && !opening && !isPlaying && !error;
+  useEffect(() => {
+    if (needsReplay && !store.state.isPlaying) void store.replay();
+  });
+  // A lesson may have many frames, and each PostgreSQL takes hundreds of megabytes.
+  useEffect(() => {
+    if (!isEmbedded) client.start();
+  }, []);
+  return {
+    ...{ client, store, playback, panel, origin, isPlaying, isEmbedded },
+    lang: playback.lang,
+    words: labels[playback.lang],
+    /** The page's own scenario. */
+    lesson: data.lab.source,
+    spec: store.run.spec,
+    /** The result for `spec`; null until the simulator has played it. */
+    played,
+    error: opening ? null : (error as LabError | null),
+    /** The editor's text, if the reader has changed it. */
+    draft: draft?.text ?? null,
+    show: (change: Partial<RunSpec>, at?: Target) => store.show(change, at),
+    reset: () => store.reset(),
+    setDraft: (text: string) => store.setDraft(text),
+    setOutdated(isOutdated: boolean) {
+      if (isOutdated !== store.state.isOutdated) store.set({ isOutdated });
+    },
+    openPanel: (name: PanelName | null) => store.update({ panel: name ?? '' }),
+  };
+}
+
+function useStore(data: LabData, client: LabClient): LabStore {
+  const [, redraw] = useReducer<number, void>((count) => count + 1, 0);
+  const [store] = useState(() => {
+    const created: LabStore = new LabStore(data, browserTab, (spec, signal) =>
+      client.call('play', spec, { lang: languageOf(created.state.address, data), signal }),
+    );
+    void created.open();
+    return created;
+  });
+  useLayoutEffect(() => {
+    store.onChange = redraw;
+    const listeners = new AbortController();
+    const options = { signal: listeners.signal };
+    addEventListener('popstate', () => void store.open(), options);
+    addEventListener('beforeunload', (event) => store.drafts.isStored || event.preventDefault(), options);
+    return () => listeners.abort();
+  }, [store]);
+  return store;
+}
