@@ -17,6 +17,8 @@ export interface ScenarioFile {
   /** The path that messages show. A lesson's path is relative to the package. */
   readonly name: string;
   readonly text: string;
+  /** If present, the scenario reads these texts, by their relative paths, instead of the disk. */
+  readonly attached?: Readonly<Record<string, string>>;
 }
 
 /** Reads a lesson by its id, or any scenario by its path. @throws UsageError */

@@ -22,7 +22,8 @@ function findChromium(): string {
 
 /**
  * Starts Chromium for a test file, and returns a function that opens an address in a fresh profile. A page from the
- * disk may load nothing else. A served page may load only from its own folder.
+ * disk may load nothing else. A served page may load only from its own folder, and gets a service worker only with
+ * `serviceWorkers: 'allow'`.
  */
 export function useBrowser(): (address: string, options?: BrowserContextOptions) => Promise<Page> {
   let browser: Browser;
@@ -33,7 +34,10 @@ export function useBrowser(): (address: string, options?: BrowserContextOptions)
   afterAll(() => browser?.close());
 
   return async (address, options) => {
-    const context = await browser.newContext({ reducedMotion: 'reduce', locale: 'en-US', ...options });
+    const { serviceWorkers, ...rest } = options ?? {};
+    const context = await browser.newContext({ reducedMotion: 'reduce', locale: 'en-US', ...rest });
+    // As on a host without https. Playwright's own blocking throws in a sandboxed frame.
+    if (serviceWorkers !== 'allow') await context.addInitScript('delete Navigator.prototype.serviceWorker');
     const allowed = new URL(address.startsWith('file:') ? '' : '.', address).href;
     const errors: string[] = [];
     onTestFinished(async () => {

@@ -3,13 +3,20 @@
 import { LANGUAGES } from '../../model/text.js';
 import './course.css';
 
+// From a disk or in a sandboxed frame, the lessons have no laboratory.
+if (!origin.startsWith('http')) document.querySelector('.invitation')?.remove();
+
 const buttons = document.querySelectorAll('button');
 
 function showLanguage(lang: string): void {
   document.documentElement.lang = lang;
   document.title = `${document.querySelector(`h1 [lang=${lang}]`)?.textContent} · inbox-sim`;
   for (const button of buttons) button.setAttribute('aria-pressed', String(button.lang === lang));
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-lesson]')) link.hash = `lang=${lang}`;
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-lesson]')) {
+    const state = new URLSearchParams(link.hash.slice(1));
+    state.set('lang', lang);
+    link.hash = String(state);
+  }
 }
 
 for (const button of buttons) {

@@ -10,8 +10,19 @@ const labels = {
     ru: 'Теряется ответ, падает консьюмер, событие приходит дважды. В каждом уроке по шагам разобран один сбой, записанный на настоящем PostgreSQL и симуляторе Kafka.',
   },
   start: { en: 'Start the first lesson', ru: 'Начать с первого урока' },
+  lab: {
+    en: 'Every lesson is a laboratory: PostgreSQL runs in your browser tab, with nothing to install.',
+    ru: 'В каждом уроке можно экспериментировать: PostgreSQL работает прямо во вкладке, ничего ставить не нужно.',
+  },
   chapters: { en: 'Chapters', ru: 'Главы' },
   language: { en: 'English', ru: 'Русский' },
+} satisfies Record<string, LocalText>;
+
+/** Each opens a panel of the laboratory. */
+const invitations = {
+  break: { en: 'Cause a failure yourself', ru: 'Устроить свой сбой' },
+  write: { en: 'Edit a scenario', ru: 'Изменить сценарий' },
+  search: { en: 'Let the search find a bug', ru: 'Найти ошибку перебором' },
 } satisfies Record<string, LocalText>;
 
 export function lessonAddress(id: string): string {
@@ -34,7 +45,7 @@ export function renderCourseIndex(
 <div class="intro">
 <h1>${inBoth(labels.title)}</h1>
 <p>${inBoth(labels.about)}</p>
-${first ? `<a class="start" data-lesson href="${lessonAddress(first.id)}">${inBoth(labels.start)}</a>` : ''}
+${first ? `<a class="start" data-lesson href="${lessonAddress(first.id)}">${inBoth(labels.start)}</a>${invitation(first.id)}` : ''}
 </div>
 <nav aria-labelledby="chapters">
 <h2 id="chapters">${inBoth(labels.chapters)}</h2>
@@ -43,6 +54,13 @@ ${first ? `<a class="start" data-lesson href="${lessonAddress(first.id)}">${inBo
 <div>${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}</div>
 </main>`;
   return htmlDocument({ lang, title: labels.title[lang], body, ...code });
+}
+
+function invitation(lesson: string): string {
+  const links = Object.entries(invitations).map(
+    ([panel, text]) => `<a data-lesson href="${lessonAddress(lesson)}#panel=${panel}">${inBoth(text)}</a>`,
+  );
+  return `<div class="invitation"><p>${inBoth(labels.lab)}</p>${links.join('\n')}</div>`;
 }
 
 function chapterSection({ theme, entries }: Chapter<CatalogueEntry>, number: number): string {

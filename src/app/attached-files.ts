@@ -1,0 +1,39 @@
+// A page has no disk, so it carries the files that its scenario reads.
+
+import type { ReadFile } from '../scenario/link/read-file.js';
+import { loadScenario } from '../scenario/load.js';
+import { filesBeside, type ScenarioFile } from './scenario-files.js';
+
+type AttachedFiles = NonNullable<ScenarioFile['attached']>;
+
+/** The included and SQL files that the scenario reads from the disk, and no others. */
+export function filesToAttach({ path, text }: ScenarioFile): AttachedFiles {
+  const fromDisk = filesBeside(path);
+  const found = new Map<string, string>();
+  const read: ReadFile = (name) => {
+    const file = fromDisk(name);
+    if ('text' in file) found.set(segmentsOf(name).join('/'), file.text);
+    return file;
+  };
+  loadScenario(text, Object.assign(read, { list: fromDisk.list }));
+  return Object.fromEntries(found);
+}
+
+export function readAttached(attached: AttachedFiles): ReadFile {
+  const texts = new Map(Object.entries(attached));
+  const read: ReadFile = (name) => {
+    const text = texts.get(segmentsOf(name).join('/'));
+    return text === undefined ? { problem: 'missing' } : { text };
+  };
+  const list: ReadFile['list'] = (name) => {
+    const prefix = [...segmentsOf(name), ''].join('/');
+    const inside = [...texts.keys()].filter((path) => path.startsWith(prefix));
+    const names = new Set(inside.flatMap((path) => path.slice(prefix.length).split('/', 1)));
+    return names.size > 0 ? { names: [...names] } : null;
+  };
+  return Object.assign(read, { list });
+}
+
+function segmentsOf(path: string): string[] {
+  return path.split('/').filter((segment) => segment !== '' && segment !== '.');
+}
