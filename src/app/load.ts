@@ -4,6 +4,7 @@ import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '..
 import { loadScenario } from '../scenario/load.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { normalizeSource } from '../scenario/yaml/normalize-source.js';
+import { readAttached } from './attached-files.js';
 import { UsageError } from './errors.js';
 import { filesBeside, type ScenarioFile } from './scenario-files.js';
 
@@ -18,10 +19,10 @@ export interface LoadedScenario {
 
 /** Parses and checks a scenario and its SQL files. Returns problems as diagnostics instead of throwing. */
 export function parseFile(
-  { path, text }: Pick<ScenarioFile, 'path' | 'text'>,
+  { path, text, attached }: Pick<ScenarioFile, 'path' | 'text' | 'attached'>,
   onPath?: (path: string) => void,
 ): ReturnType<typeof loadScenario> {
-  return loadScenario(text, filesBeside(path, onPath));
+  return loadScenario(text, attached ? readAttached(attached) : filesBeside(path, onPath));
 }
 
 /**

@@ -10,7 +10,7 @@ export interface PageData {
   readonly lab?: {
     readonly source:
       | { readonly lesson: string }
-      | { readonly text: string; readonly name?: string; readonly files?: Readonly<Record<string, string>> };
+      | { readonly text: string; readonly files?: Readonly<Record<string, string>> };
     /** Every variant that the scenario accepts. */
     readonly variants: readonly string[];
     /** Whether the first trace was played without choosing a variant. */

@@ -3,8 +3,10 @@
 
 import type { Edit } from '../../explore/stepping/edit.js';
 
-/** A bundled lesson by its id, or the YAML of any scenario. */
-export type Source = { readonly lesson: string } | { readonly text: string };
+/** A bundled lesson by its id, or the YAML of any scenario with the files that it reads. */
+export type Source =
+  | { readonly lesson: string }
+  | { readonly text: string; readonly files?: Readonly<Record<string, string>> };
 
 export type { Edit };
 

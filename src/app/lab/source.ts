@@ -11,14 +11,14 @@ import type { Source } from './run-spec.js';
 
 const mebibyte = 1024 * 1024;
 
-/** A text gets the empty path, which has no files beside it. @throws UsageError */
+/** A text gets the empty path, so it can read only its own `files`. @throws UsageError */
 export function fileOf(source: Source): ScenarioFile {
   if ('lesson' in source) return readLesson(source.lesson);
   const name = 'scenario.yaml';
   const { length } = new TextEncoder().encode(source.text);
   if (length > limits.scenarioBytes)
     throw new UsageError(words().tooLarge(name, (length / mebibyte).toFixed(1), limits.scenarioBytes / mebibyte));
-  return { target: name, path: '', name, text: source.text };
+  return { target: name, path: '', name, text: source.text, ...(source.files && { attached: source.files }) };
 }
 
 /** The id may come from a link, so it must not be taken for a path. */

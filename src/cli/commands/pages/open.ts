@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import { basename } from 'node:path';
 import { filesToAttach } from '../../../app/attached-files.js';
 import { catalogue } from '../../../app/catalogue.js';
 import { bundledCourseSite } from '../../../app/course-site.js';
@@ -38,9 +37,7 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
     for (const { runs } of reports) writeStderr(renderNotes(loaded, runs));
     const scenario = {
       traces: reports.map(traceDocument),
-      source: isLesson
-        ? { lesson: target }
-        : { text: file.text, name: basename(file.name), files: filesToAttach(file) },
+      source: isLesson ? { lesson: target } : { text: file.text, files: filesToAttach(file) },
       variants: variantsOf(loaded.scenario),
       asWritten: !flags.variant,
     };
