@@ -1,3 +1,4 @@
+import { useLabStatus } from './client/status.js';
 import type { Lab } from './use-lab.js';
 
 /** What the reader must know about the run in the picture. Nothing is drawn for the lesson as it is. */
@@ -57,8 +58,10 @@ function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, rese
   );
 }
 
-export function PlayError({ lab: { error, words, store } }: { lab: Lab }) {
-  if (!error) return null;
+export function PlayError({ lab: { error, words, store, client } }: { lab: Lab }) {
+  const status = useLabStatus(client);
+  // The status line has the same sentence.
+  if (!error || (status.kind === 'ended' && status.reason === error.kind)) return null;
   return (
     <p class="lab-notice lab-error" data-kind="error" role="alert">
       {error.message}{' '}

@@ -71,7 +71,16 @@ function useStore(data: LabData, client: LabClient): LabStore {
     const options = { signal: listeners.signal };
     addEventListener('popstate', () => void store.open(), options);
     addEventListener('beforeunload', (event) => store.drafts.isStored || event.preventDefault(), options);
-    return () => listeners.abort();
+    let hasEnded = false;
+    // After "Start again", the error of the last call is out of date.
+    const unsubscribe = client.subscribe(({ kind }) => {
+      if (hasEnded && kind !== 'ended' && !store.state.opening) store.set({ error: null });
+      hasEnded = kind === 'ended';
+    });
+    return () => {
+      listeners.abort();
+      unsubscribe();
+    };
   }, [store]);
   return store;
 }

@@ -78,11 +78,10 @@ function readRun({ source, variant, branch, edits }: Fields): LinkedRun {
   };
 }
 
-function readSource({ text, name, files }: Fields): Source {
+function readSource({ text, files }: Fields): Source {
   const entries = Object.entries(files ?? {}).map(([path, content]) => [path, readText(content)]);
   return {
     text: readText(text),
-    ...(name !== undefined && { name: readText(name) }),
     ...(files !== undefined && { files: Object.fromEntries(entries) }),
   };
 }
