@@ -16,36 +16,41 @@ const pglite = dirname(createRequire(import.meta.url).resolve('@electric-sql/pgl
 const compress = promisify(gzip);
 
 export function labAssets(): LabAssets {
-  const files = new Map<string, () => Uint8Array | Promise<Uint8Array>>();
-  const hash = createHash('sha256');
-  for (const name of readdirSync(packagePath('dist/lab/assets')).sort()) {
-    const bytes = readFileSync(packagePath(`dist/lab/assets/${name}`));
-    hash.update(bytes);
-    files.set(name, () => bytes);
-  }
-  for (const name of ['index.cjs', 'contrib/pageinspect.cjs'])
-    files.set(`pglite/${name}`, () => readFileSync(join(pglite, name)));
   const archive = `dist/postgres/${readdirSync(packagePath('dist/postgres')).find((name) => name.endsWith('.tar'))}`;
-  const large = Object.entries({
-    'pglite/pglite.wasm.gz': join(pglite, 'pglite.wasm'),
-    'pglite/pglite.data.gz': join(pglite, 'pglite.data'),
-    'data.tar.gz': packagePath(archive),
-  });
+  const bundles = readdirSync(packagePath('dist/lab/assets'))
+    .sort()
+    .map((name) => [name, packagePath(`dist/lab/assets/${name}`)] as const);
+  const paths = [...bundles, ['data.tar.gz', packagePath(archive)] as const, ...pglitePaths()];
   const texts = [
     'dist/scenarios.json',
     archive.replace(/tar$/, 'json'),
     ...catalogue().map(({ id }) => `scenarios/${id}.yaml`),
   ];
-  const listing = JSON.stringify({
+  const manifest = JSON.stringify({
     pgliteVersion: platform.pgliteVersion(),
-    sizes: Object.fromEntries(large.map(([name, path]) => [name, statSync(path).size])),
+    sizes: Object.fromEntries(paths.map(([name, path]) => [name, statSync(path).size])),
     files: Object.fromEntries(texts.map((name) => [name, readFileSync(packagePath(name), 'utf8')])),
   });
-  files.set('files.json.gz', () => compress(listing));
-  // Many hosts compress only text, or nothing.
-  for (const [name, path] of large) files.set(name, () => compress(readFileSync(path)));
-  for (const name of extensionBundles.values())
-    files.set(`pglite/${name}.tar.gz`, () => readFileSync(join(pglite, `${name}.tar.gz`)));
-  files.set('pglite/licence.txt', () => readFileSync(join(pglite, '../LICENSE')));
-  return { folder: `assets/lab-${hash.update(listing).digest('hex').slice(0, 12)}/`, files };
+  // The manifest has the version of PGlite and the hash in the archive's name, so their bytes need no hashing.
+  const hash = createHash('sha256').update(manifest);
+  for (const [, path] of bundles) hash.update(readFileSync(path));
+  const files = new Map<string, () => Promise<Uint8Array>>([['files.json.gz', () => compress(manifest)]]);
+  for (const [name, path] of paths) {
+    const needsCompressing = name.endsWith('.gz') && !path.endsWith('.gz');
+    files.set(name, async () => (needsCompressing ? compress(readFileSync(path)) : readFileSync(path)));
+  }
+  return { folder: `assets/lab-${hash.digest('hex').slice(0, 12)}/`, files };
+}
+
+/** The name in the site and the path on the disk. The large files are compressed, because many hosts would not do it. */
+function pglitePaths(): (readonly [string, string])[] {
+  const file = (name: string, source = name) => [`pglite/${name}`, join(pglite, source)] as const;
+  return [
+    file('index.cjs'),
+    file('contrib/pageinspect.cjs'),
+    file('pglite.wasm.gz', 'pglite.wasm'),
+    file('pglite.data.gz', 'pglite.data'),
+    ...[...new Set(extensionBundles.values())].map((name) => file(`${name}.tar.gz`)),
+    file('licence.txt', '../LICENSE'),
+  ];
 }
