@@ -34,7 +34,11 @@ export async function writeBundles(): Promise<void> {
     // PGlite stays out of the bundles: a site gets its files from the installed package.
     bundleLab(
       { simulator: 'src/page/lab/worker/simulator.ts', postgres: 'src/page/lab/worker/postgres.ts' },
-      { format: 'iife', external: ['pg', '@electric-sql/pglite'], define: { 'import.meta.url': '"file:///"' } },
+      {
+        format: 'iife',
+        external: ['@colors/colors', 'pg', '@electric-sql/pglite'],
+        define: { 'import.meta.url': '"file:///"' },
+      },
     ),
     bundleScript('src/page/main.tsx', 'dist/page/player.js'),
     bundleScript('src/page/course/course.ts', 'dist/page/course.js'),

@@ -78,7 +78,7 @@ export class Connection {
   async #download(id: number, names: readonly string[]): Promise<void> {
     try {
       const files = await Promise.all(
-        names.map(async (name) => [name, await this.downloads.readListed(name)] as const),
+        names.map(async (name) => [name, await this.downloads.readForWorker(name)] as const),
       );
       const buffers = files.map(([, bytes]) => bytes.buffer);
       this.send({ kind: 'downloaded', id, assets: new Map(files) }, buffers);

@@ -23,7 +23,7 @@ export class Downloads {
   /** How much of PostgreSQL has arrived. */
   get percent(): number {
     const sum = (sizeOf: (name: string) => number | undefined) =>
-      postgresAssets.reduce((total, name) => total + (sizeOf(name) ?? 0), 0);
+      Object.keys(this.#sizes).reduce((total, name) => total + (sizeOf(name) ?? 0), 0);
     const expected = sum((name) => this.#sizes[name]);
     return expected && Math.min(100, Math.floor((100 * sum((name) => this.#received.get(name))) / expected));
   }
@@ -35,8 +35,8 @@ export class Downloads {
   }
 
   /** For names from a worker, which must not be able to make the page fetch another address. @throws Ended */
-  async readListed(name: string): Promise<Bytes> {
-    if (!Object.hasOwn(this.#sizes, name)) throw new Ended('download');
+  async readForWorker(name: string): Promise<Bytes> {
+    if (!postgresAssets.includes(name) && !/^pglite\/[\w-]+\.tar\.gz$/.test(name)) throw new Ended('download');
     return this.read(name);
   }
 

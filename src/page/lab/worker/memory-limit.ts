@@ -13,8 +13,9 @@ interface FileNode {
 type Resize = (file: FileNode, bytes: number) => void;
 
 export interface EmscriptenFiles {
-  readonly root: FileNode;
-  readonly filesystems: { readonly MEMFS: Record<'expandFileStorage' | 'resizeFileStorage', Resize> };
+  readonly root: FileNode & {
+    readonly mount: { readonly type: Record<'expandFileStorage' | 'resizeFileStorage', Resize> };
+  };
 }
 
 let heapBytes = 0;
@@ -57,10 +58,10 @@ export function limitHeap(): void {
 export function limitFiles(files: EmscriptenFiles): void {
   root = files.root;
   fileBytes = sizeOf(root);
-  const { MEMFS } = files.filesystems;
+  const memoryFiles = files.root.mount.type;
   for (const name of ['expandFileStorage', 'resizeFileStorage'] as const) {
-    const resize = MEMFS[name];
-    MEMFS[name] = (file, bytes) => {
+    const resize = memoryFiles[name];
+    memoryFiles[name] = (file, bytes) => {
       const before = sizeOf(file);
       allocate(bytes - before, () => resize(file, bytes));
       fileBytes += sizeOf(file) - before;

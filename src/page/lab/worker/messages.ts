@@ -10,14 +10,14 @@ export type Assets = Map<string, Bytes>;
 /** The content of `files.json.gz`. */
 export interface Manifest {
   readonly pgliteVersion: string;
-  /** The unzipped size of each asset. */
+  /** The unzipped sizes of PostgreSQL's large assets. */
   readonly sizes: Readonly<Record<string, number>>;
   /** The text files of this package, by path. */
   readonly files: Readonly<Record<string, string>>;
 }
 
 /** What PostgreSQL needs to start. Other extensions are downloaded when a scenario creates them. */
-export const postgresAssets = [
+export const postgresAssets: readonly string[] = [
   'pglite/pglite.wasm.gz',
   'pglite/pglite.data.gz',
   'data.tar.gz',
@@ -25,7 +25,7 @@ export const postgresAssets = [
   'pglite/contrib/pageinspect.cjs',
   'pglite/pageinspect.tar.gz',
   'postgres.js',
-] as const;
+];
 
 /** Why the simulator or its PostgreSQL does not run. */
 export type EndReason =
@@ -51,6 +51,8 @@ export class Ended extends Error {
 
 export function reasonOf(error: unknown): EndReason {
   if (error instanceof Ended) return error.reason;
+  // biome-ignore lint/suspicious/noConsole: the page shows only the reason, but a bug report needs the error.
+  self.console.warn(error);
   // Browsers have no common error class for this.
   return /out of memory|allocation failed|(?:not|failed to) allocate/i.test(String(error)) ? 'memory' : 'crashed';
 }

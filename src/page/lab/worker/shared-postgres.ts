@@ -74,7 +74,7 @@ export class SharedPostgres {
     this.onState('loading');
     await this.download(postgresAssets);
     const server = new BrowserServer(this.download, (error) => {
-      this.failure = error instanceof LimitExceeded ? 'time-limit' : reasonOf(error.cause);
+      this.failure = error instanceof LimitExceeded ? 'time-limit' : reasonOf(error.cause ?? error);
       this.onState(this.failure);
     });
     const timeout = new Countdown(startSeconds, () => {

@@ -1,7 +1,9 @@
 // The entry point of the simulator's worker. PostgreSQL runs in a second one, so this one can stop a runaway statement.
 
 import './older-browsers.js';
+import { enableYielding } from '../../../base/event-loop.js';
 import { assets } from './files.js';
+import { browserHost } from './host.js';
 import { type Assets, Ended, type EndReason, type FromSimulator, type ToSimulator } from './messages.js';
 import { RunningCall } from './running-call.js';
 import { removeNetwork, scope } from './sandbox.js';
@@ -26,6 +28,7 @@ async function download(wanted: readonly string[]): Promise<void> {
 }
 
 removeNetwork();
+enableYielding(browserHost);
 scope.onmessage = ({ data: message }: MessageEvent<ToSimulator>) => {
   switch (message.kind) {
     case 'call': {

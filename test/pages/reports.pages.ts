@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { catalogue } from '../../src/app/catalogue.js';
+import { loadSource } from '../../src/app/lab/source.js';
+import { variantsOf } from '../../src/suite/cases.js';
+import { cli } from '../support/cli.js';
+import { useBrowser } from './browser.js';
+import { report, serveEngine } from './engine-page.js';
+
+const open = useBrowser();
+const lessons = process.env.INBOX_SIM_LESSONS?.split(',') ?? catalogue().map(({ id }) => id);
+
+it('the browser writes the same report as the command line for every lesson and variant', async ({ annotate }) => {
+  const page = await open((await serveEngine()).address);
+  let count = 0;
+  for (const lesson of lessons) {
+    const source = { lesson };
+    const variants = [null, ...variantsOf(loadSource(source, 'en').scenario)];
+    const cases = [
+      { variant: null, lang: 'ru' as const, allBranches: false },
+      ...variants.map((variant) => ({ variant, lang: 'en' as const, allBranches: true })),
+    ];
+    for (const { variant, lang, allBranches } of cases) {
+      const args = [
+        'run',
+        lesson,
+        ...(variant ? ['--variant', variant] : []),
+        ...(allBranches ? ['--branch', 'all'] : []),
+      ];
+      // A flag for the language, or a start through npm, would show in the suggested commands.
+      const env = { INBOX_SIM_LANG: lang, npm_config_user_agent: '', INIT_CWD: '' };
+      const [actual, { out }] = await Promise.all([
+        report(page, { source, variant, allBranches }, lang),
+        cli(args, { env }),
+      ]);
+      expect(actual, `${args.join(' ')} (${lang})`).toBe(out);
+      count++;
+    }
+  }
+  await annotate(`${count} reports of ${lessons.length} lessons`);
+}, 1_800_000);
