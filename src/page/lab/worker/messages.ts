@@ -51,7 +51,7 @@ export class Ended extends Error {
 
 export function reasonOf(error: unknown): EndReason {
   if (error instanceof Ended) return error.reason;
-  // biome-ignore lint/suspicious/noConsole: the page shows only the reason, but a bug report needs the error.
+  // The page shows only the reason, but a bug report needs the error.
   self.console.warn(error);
   // Browsers have no common error class for this.
   return /out of memory|allocation failed|(?:not|failed to) allocate/i.test(String(error)) ? 'memory' : 'crashed';
