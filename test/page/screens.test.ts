@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { align, sharedLength } from '../../src/page/player/align.js';
-import { jumpTarget, screensOf } from '../../src/page/player/screens.js';
+import { jumpTarget, partingOf, screensOf } from '../../src/page/player/screens.js';
 import type { Moment } from '../../src/trace/picture.js';
 
 const both = (text: string) => ({ en: text, ru: text });
@@ -67,4 +67,17 @@ it('stops a jump at the question of an unseen moment, but only once', () => {
   expect([jumpTarget(screens, 3, 0, false), jumpTarget(screens, 3, 2, false), jumpTarget(screens, 3, 0, true)]).toEqual(
     [2, 3, 3],
   );
+});
+
+it.each([
+  ['fetch remark save commit', 'fetch save rollback', '4'],
+  ['fetch remark save', 'fetch save', undefined],
+  ['fetch?why save', 'fetch crash save', '2'],
+  ['fetch', 'fetch save', '2'],
+])('finds where "%s" and "%s" part', (one, other, id) => {
+  const sides = [one, other].map((words) =>
+    run(words).map((moment) => (moment.text.en === 'remark' ? { ...moment, actor: null } : moment)),
+  );
+  const screens = screensOf(sides);
+  expect(screens[partingOf(screens, ...sides)]?.id).toBe(id);
 });

@@ -1,5 +1,5 @@
 import type { Moment, PictureQuestion } from '../../trace/picture.js';
-import { align } from './align.js';
+import { align, sharedLength } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */
 export interface Screen {
@@ -42,6 +42,15 @@ export function screensOf(sides: readonly (readonly Moment[])[]): Screen[] {
     before = at;
   }
   return [...screens, { id: 'end', kind: 'end', at: before, acts }];
+}
+
+/** The screen of the first difference, or -1. A changed run lacks the moments in which the author only comments. */
+export function partingOf(screens: readonly Screen[], ...sides: (readonly Moment[])[]): number {
+  return screens.findIndex(({ kind, at, acts }) => {
+    const [one, other] = sides.flatMap((moments, side) => (acts[side] && moments[(at[side] ?? 0) - 1]) || []);
+    if (kind !== 'moment' || !one) return false;
+    return other ? sharedLength([one], [other]) === 0 : one.actor !== null || one.changes.length > 0;
+  });
 }
 
 /** The target of a jump to screen `index`: its next question, unless the reader has seen the result already. */

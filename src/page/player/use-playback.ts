@@ -4,7 +4,7 @@ import type { PageData } from '../../trace/page-data.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
 import type { Run } from './runs.js';
-import { jumpTarget, questionKey, type Screen, screensOf } from './screens.js';
+import { jumpTarget, partingOf, questionKey, type Screen, screensOf } from './screens.js';
 import type { Address } from './use-address.js';
 
 export type Playback = ReturnType<typeof usePlayback>;
@@ -36,10 +36,15 @@ export function usePlayback(page: PageData, { runs, address, update, variants }:
   const other = runs.find(({ id }) => id === address.vs && id !== run.id);
   const sides = useMemo(() => (other ? [run, other] : [run]), [run, other]);
   const screens = useMemo(() => screensOf(sides.map(({ picture }) => picture.moments)), [sides]);
-  const indexOf = (id?: string) => screens.findIndex((each) => each.id === id);
-  const index = Math.max(0, indexOf(address.at));
+  const index = Math.max(
+    0,
+    screens.findIndex(({ id }) => id === address.at),
+  );
   const screen = screens[index] as Screen;
-  const shared = useMemo(() => sharedMoments(run, other), [run, other]);
+  const parting = useMemo(
+    () => (other ? partingOf(screens, run.picture.moments, other.picture.moments) : -1),
+    [screens],
+  );
   const reached = useReached(sides, screen);
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);
@@ -47,7 +52,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants }:
     ...{ lang, words: labels[lang], course: page.course, runs, variants, run, other, sides },
     ...{ screens, screen, index, reached, answers, question, go },
     /** The screen of the first difference between the sides; -1 if there is none. */
-    parting: indexOf(String(shared + 1)),
+    parting,
     jump(target: number) {
       const isSeen = reached.every((count, side) => count >= (screens[target]?.at[side] ?? 0));
       go(jumpTarget(screens, target, index, isSeen));

@@ -1,0 +1,141 @@
+import { expect, it } from 'vitest';
+import type { Played } from '../../src/app/lab/play.js';
+import type { Edit, RunSpec } from '../../src/app/lab/run-spec.js';
+import { Drafts } from '../../src/page/lab/state/drafts.js';
+import { textOf } from '../../src/page/lab/state/run-set.js';
+import { LabStore } from '../../src/page/lab/state/store.js';
+import type { Tab } from '../../src/page/lab/state/tab.js';
+import type { Address } from '../../src/page/player/use-address.js';
+
+const lesson: RunSpec = { source: { lesson: 'demo' }, variant: null, branch: 'one', edits: [] };
+const edits: Edit[] = [{ kind: 'wait', at: 'end' }];
+const variants = ['good', 'bad'];
+
+/** Two variants with two branches. The text `broken` does not play, and `plain` refuses a variant. */
+function simulate({ source, variant, branch, edits }: RunSpec): Played {
+  if (textOf(source) === 'broken' || (textOf(source) === 'plain' && variant))
+    throw Object.assign(new Error('Line 1 is wrong'), { kind: 'scenario' });
+  const [first, ...branches] = (edits.length > 0 ? [branch] : ['one', 'two']).map((name) => ({
+    branch: name,
+    picture: { moments: [] },
+  }));
+  const trace = { ...first, branches, scenario: { id: 'demo' }, options: { variant: variant ?? 'good' } };
+  return { trace, variants: variants.map((name) => ({ name })) } as unknown as Played;
+}
+
+function memory(): Tab['storage'] {
+  const items = new Map<string, string>();
+  return () => ({ getItem: (key) => items.get(key) ?? null, setItem: (key, value) => items.set(key, value) });
+}
+
+function newTab(address: Address = {}) {
+  const entries = [{ address, state: {} }];
+  const tab: Tab = {
+    storage: memory(),
+    read: () => entries[0] ?? { address, state: {} },
+    write(written, state, isNew) {
+      const kept = Object.entries(written).filter(([, value]) => value);
+      entries.splice(0, isNew ? 0 : 1, { address: Object.fromEntries(kept), state });
+    },
+  };
+  const load = async () => {
+    const lab = { source: lesson.source, assets: '', variants, asWritten: true };
+    const store = new LabStore({ traces: [simulate(lesson).trace], lang: 'en', lab }, tab, async (spec) =>
+      simulate(spec),
+    );
+    await store.open();
+    return store;
+  };
+  return { load, back: () => entries.shift() };
+}
+
+function type(store: LabStore, text: string) {
+  store.setDraft(text);
+  return store.show({ source: { text } });
+}
+
+const seen = ({ run, state: { origin, draft, isOutdated } }: LabStore) => ({
+  ...run.spec,
+  origin,
+  draft: draft?.text,
+  isOutdated,
+});
+const asWritten = { ...lesson, origin: 'page', isOutdated: false };
+
+it('plays a variant that a link names and the page lacks', async () => {
+  expect(seen(await newTab({ run: 'bad.two' }).load())).toEqual({ ...asWritten, variant: 'bad', branch: 'two' });
+});
+
+it('keeps edits for another variant, and Back returns to them from the lesson', async () => {
+  const tab = newTab();
+  const store = await tab.load();
+  await store.show({ edits });
+  await store.show({ variant: 'bad' });
+  store.reset();
+  expect(seen(store)).toEqual({ ...asWritten, variant: 'bad' });
+  tab.back();
+  expect(seen(await tab.load())).toEqual({ ...asWritten, variant: 'bad', edits });
+});
+
+it('gives the same run for a link that is cut after its text, and marks the text', async () => {
+  const store = await newTab().load();
+  await type(store, 'mine');
+  await store.show({ branch: 'two', edits });
+  const opened = await newTab({ own: store.state.address.own ?? '', run: 'good.two' }).load();
+  expect(seen(opened)).toEqual({ ...asWritten, source: { text: 'mine' }, branch: 'two', edits, origin: 'link' });
+});
+
+it('lets the newest call win', async () => {
+  const store = await newTab().load();
+  expect(await Promise.all([store.show({ edits, variant: 'bad' }), store.show({ branch: 'two' })])).toEqual([
+    false,
+    true,
+  ]);
+  expect(seen(store)).toEqual({ ...asWritten, branch: 'two' });
+});
+
+it.each([10, 300_000])(
+  'keeps a text of %i characters and a broken change through a search and Back',
+  async (length) => {
+    const [tab, text] = [newTab(), 'a'.repeat(length)];
+    const store = await tab.load();
+    await type(store, text);
+    expect(await type(store, 'broken')).toBe(false);
+    store.update({ panel: 'search' });
+    await store.show({ source: { text: 'found' } });
+    expect(seen(store)).toEqual({ ...asWritten, source: { text: 'found' }, origin: 'search' });
+    await type(store, 'found and changed');
+    tab.back();
+    tab.back();
+    expect(seen(await tab.load())).toEqual({
+      ...lesson,
+      source: { text },
+      origin: 'own',
+      draft: 'broken',
+      isOutdated: true,
+    });
+  },
+);
+
+it('plays a text that has lost the chosen variant', async () => {
+  const store = await newTab({ run: 'bad.one' }).load();
+  await type(store, 'plain');
+  expect(seen(store)).toEqual({ ...asWritten, source: { text: 'plain' }, origin: 'own', draft: 'plain' });
+});
+
+it('keeps both texts when two tabs change the same one', () => {
+  const storage = memory();
+  const [one, other] = [new Drafts('key', storage), new Drafts('key', storage)];
+  const shared = one.save('shared', null);
+  one.save('first', shared);
+  other.save('second', shared);
+  expect(one.list().map(({ text }) => text)).toEqual(['second', 'first']);
+});
+
+it('keeps a text in the tab if the browser forbids storage', () => {
+  const drafts = new Drafts('key', () => {
+    throw new Error('SecurityError');
+  });
+  drafts.save('mine', null);
+  expect([drafts.list(), drafts.isStored]).toEqual([[{ id: 1, text: 'mine' }], false]);
+});

@@ -1,0 +1,60 @@
+import { createHash } from 'node:crypto';
+import { deflateSync } from 'node:zlib';
+import { expect, it } from 'vitest';
+import { frameCode, reachOf } from '../../src/page/lab/share/addresses.js';
+import { type LinkedRun, packRun, TOO_LONG, unpackRun } from '../../src/page/lab/state/link.js';
+
+const plain = { variant: null, branch: null, edits: [] };
+const run: LinkedRun = {
+  source: { text: '\ufefftitle: Привет 🙂\r\n', files: { 'a.sql': 'SELECT 1' } },
+  variant: 'inbox',
+  branch: 'late',
+  edits: [{ kind: 'wait', at: 'end' }],
+};
+const packed = (value: unknown) => deflateSync(JSON.stringify(value)).toString('base64url');
+
+it('keeps a run in characters that need no escaping', async () => {
+  const link = await packRun(run);
+  expect(link).toMatch(/^[\w-]+$/);
+  expect([await unpackRun(link), await unpackRun(packed(run))]).toEqual([run, run]);
+});
+
+it('refuses a cut or mistyped link', async () => {
+  const link = packed(run);
+  const cut = [0, 1, 40, -6, -2, -1].map((end) => link.slice(0, end));
+  for (const each of [...cut, `${link.slice(0, 60)}AA${link.slice(62)}`, `${link}).`])
+    await expect(unpackRun(each), each).rejects.toThrow('damaged');
+});
+
+it.each([
+  null,
+  { ...plain, variant: 1 },
+  { ...plain, edits: [{ kind: 'wait' }] },
+  { ...plain, source: { lesson: 'another' } },
+  { ...plain, source: { text: '', files: { a: {} } } },
+])('refuses the content %j', async (content) => {
+  await expect(unpackRun(packed(content))).rejects.toThrow('damaged');
+});
+
+it.each([
+  ['expands too far', 'a'.repeat(300_000)],
+  ['compresses badly', createHash('shake128', { outputLength: 25_000 }).digest('base64')],
+])('neither writes nor reads a text that %s', async (_, text) => {
+  const large = { ...plain, source: { text } };
+  expect(await packRun(large)).toBe(TOO_LONG);
+  await expect(unpackRun(packed(large))).rejects.toThrow('oversized');
+});
+
+it.each([
+  ['computer', ['127.0.0.1:8000', 'localhost', '[::1]']],
+  ['network', ['192.168.1.5', '172.20.0.1', 'laptop', 'laptop.local']],
+  [null, ['example.org', '10.example.org', 'localhost.example.org']],
+])('knows the hosts with the reach %s', (reach, hosts) => {
+  expect(hosts.map((host) => reachOf(new URL(`http://${host}/`)))).toEqual(hosts.map(() => reach));
+});
+
+it('keeps a title as text in the code of a frame', () => {
+  expect(frameCode(new URL('https://example.org/a.html#at=1&lang=ru'), '"><b>')).toBe(
+    '<iframe src="https://example.org/a.html?embed#at=1&amp;lang=ru" title="&#34;&#62;&#60;b&#62;" width="100%" height="720" loading="lazy"></iframe>',
+  );
+});
