@@ -1,3 +1,4 @@
+import type { Bound } from '../explore/search/bound.js';
 import { visible } from '../report/text/visible.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import { nearest } from '../scenario/yaml/nearest.js';
@@ -30,4 +31,16 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   const replica = scenario.databases.find((database) => database.replica !== null);
   if (replica) throw new UsageError(words().replicaNotExplored(scenario.id, replica.name));
   return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
+}
+
+/** Fills in the limits that the user has left open. */
+export function boundOf(wanted: Pick<Bound, 'faults'> & Partial<Bound>): Bound {
+  const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0) } = wanted;
+  return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: Math.min(crashes ?? maxFaults, maxFaults) };
+}
+
+/** The variants that run, or the scenario's id if it has none. */
+export function exploredName({ scenario, variant }: BaseScenario): string {
+  const declared = [...new Set(scenario.processes.map((process) => process.variant))].join(', ');
+  return variant ?? (declared || scenario.id);
 }

@@ -1,11 +1,11 @@
 import { Command, Option } from 'commander';
+import { defaultFaults } from '../app/explore-defaults.js';
 import { setLanguage, words } from '../app/words.js';
 import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
 import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
 import {
-  defaultFaults,
   type ExploreFlags,
   exploreBounds,
   parseBudget,

@@ -13,6 +13,7 @@ import { type Counterexample, shrink } from './counterexample/counterexample.js'
 import { ScheduleRecorder } from './counterexample/schedule-recorder.js';
 import { shortestPaths } from './counterexample/shortest-paths.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
+import type { Move } from './free-run/move.js';
 import {
   branchOf,
   finishAndJudge,
@@ -195,13 +196,8 @@ async function findCounterexample(
   server: DatabaseServer,
   signal: AbortSignal | undefined,
 ): Promise<Counterexample | null> {
-  const violated = violatedWithoutFaults(states);
   const violatedAtEnds = new Set(ends.flatMap((end) => end.violated));
-  const isTarget = (state: State) =>
-    (violated.get(state)?.size ?? 0) > 0 && (runsWrongVariant(setup) || state.edges?.length === 0);
-  let tries = 0;
-  for (const moves of shortestPaths(root, isTarget)) {
-    if (++tries > limits.explore.counterexampleCandidates || (tries > 1 && signal?.aborted)) break;
+  for (const moves of candidatePaths(setup, root, states, signal)) {
     const run = await startRun(setup, cachingServer);
     const recorder = new ScheduleRecorder(run);
     for (const move of moves) await recorder.take(move);
@@ -216,4 +212,25 @@ async function findCounterexample(
     if (found) return found;
   }
   return null;
+}
+
+/** Shortest first. After an abort only one more follows: a path to an end state, whose violation is certain. */
+function* candidatePaths(
+  setup: RunSetup,
+  root: State,
+  states: State[],
+  signal?: AbortSignal,
+): Generator<readonly Move[]> {
+  const violated = violatedWithoutFaults(states);
+  const isTarget = (state: State) =>
+    (violated.get(state)?.size ?? 0) > 0 && (runsWrongVariant(setup) || state.edges?.length === 0);
+  let tries = 0;
+  for (const moves of shortestPaths(root, isTarget)) {
+    if (++tries > limits.explore.counterexampleCandidates) return;
+    yield moves;
+    if (!signal?.aborted) continue;
+    const [toEnd] = shortestPaths(root, (state) => (state.violated?.length ?? 0) > 0);
+    if (toEnd) yield toEnd;
+    return;
+  }
 }

@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { defaultFaults } from '../../dist/cli/commands/explore/explore-flags.js';
+import { defaultFaults } from '../../dist/app/explore-defaults.js';
 import { childProgram } from '../../dist/cli/own-program/child-program.js';
 import { startRun } from '../../dist/explore/free-run/setup.js';
 import { setupWithPrograms } from '../../dist/explore/stateless/program-setup.js';

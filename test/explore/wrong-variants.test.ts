@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../src/cli/commands/explore/explore-flags.js';
+import { defaultFaults } from '../../src/app/explore-defaults.js';
 import type { Exploration } from '../../src/explore/explore.js';
 import type { Bound } from '../../src/explore/search/bound.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';

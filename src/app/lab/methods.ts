@@ -1,12 +1,14 @@
 import type { LabContext } from './context.js';
 import { play } from './play.js';
 import { report } from './report.js';
+import { search } from './search.js';
 import { sourceText } from './source.js';
 
 /** What the page can ask of the simulator. Arguments, progress and results are plain data. */
 export const labMethods = {
   play,
   report,
+  search,
   sourceText,
 } satisfies Record<string, (args: never, context: LabContext<unknown>) => Promise<unknown>>;
 

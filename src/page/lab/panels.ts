@@ -6,5 +6,6 @@ export type Panel = FunctionComponent<{ lab: Lab }>;
 
 /** A panel's code is loaded when the reader first opens it. */
 export const panels: Partial<Record<PanelName, () => Promise<Panel>>> = {
+  search: async () => (await import('./search/panel.js')).SearchPanel,
   share: async () => (await import('./share/panel.js')).SharePanel,
 };

@@ -3,7 +3,7 @@ import { logLines } from '../findings/own-program.js';
 import { visible } from '../text/visible.js';
 import { wordings } from '../wording/wordings.js';
 import { summarizeSteps, violationTexts } from './counterexample.js';
-import { matrixOf } from './matrix.js';
+import { footnotesOf, matrixOf } from './matrix.js';
 import { describeMistake } from './mistakes.js';
 import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
@@ -12,7 +12,8 @@ import type { NamedExploration } from './text.js';
 export function renderExplorationMarkdown(explorations: readonly NamedExploration[], lang: Language): string {
   const wording = wordings[lang];
   const texts = wording.exploration;
-  const { heading, rows, invariants, notes } = matrixOf(explorations, wording);
+  const matrix = matrixOf(explorations, wording);
+  const { heading, rows } = matrix;
   const parts = [
     ...explorations.flatMap(({ name, exploration, warnings = [] }) => [
       `## ${escapeMarkdown(headingOf(exploration, name, lang))}`,
@@ -43,10 +44,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
     ...(rows.length === 0
       ? []
       : [`### ${escapeMarkdown(texts.oneFault)}`, table([heading, ...rows.map(({ cells }) => cells)])]),
-    ...(invariants.length === 0
-      ? []
-      : [`✗ ${texts.violated}: ${invariants.map((name, index) => `${index + 1} ${escapeMarkdown(name)}`).join(', ')}`]),
-    ...notes.map(escapeMarkdown),
+    ...footnotesOf(matrix, wording).map(escapeMarkdown),
     ...explorations.flatMap(({ name, exploration }) => [
       `### ${escapeMarkdown(`${name}: ${texts.statistics}`)}`,
       coverageTexts(exploration, wording, lang).map(escapeMarkdown).join('\n'),

@@ -8,8 +8,13 @@ import type { Wording } from '../wording/wordings.js';
 /** The fault matrix: which invariants a single fault on each operation can violate. */
 export interface Matrix {
   readonly heading: readonly string[];
-  /** `isViolated` is null in a row that only names the program of the rows below. */
-  readonly rows: readonly { readonly cells: readonly string[]; readonly isViolated: boolean | null }[];
+  readonly rows: readonly {
+    readonly cells: readonly string[];
+    /** Null in a row that only names the program of the rows below. */
+    readonly isViolated: boolean | null;
+    /** One per fault; null where the search has not injected it. */
+    readonly verdicts: readonly (Cell['verdict'] | null)[];
+  }[];
   /** The legend: number N in a cell refers to `invariants[N - 1]`. */
   readonly invariants: readonly string[];
   /** Footnotes that explain labels in the table. */
@@ -35,7 +40,13 @@ export function matrixOf(
   const heading = [wording.operation, ...(several ? [''] : []), ...kinds];
   const programRows = (site: CallSite, place: number) =>
     sites.some((each) => ownerOf(each) !== ownerOf(site)) && ownerOf(sites[place - 1]) !== ownerOf(site)
-      ? [{ cells: heading.map((_, column) => (column === 0 ? `${site.program}:` : '')), isViolated: null }]
+      ? [
+          {
+            cells: heading.map((_, column) => (column === 0 ? `${site.program}:` : '')),
+            isViolated: null,
+            verdicts: [],
+          },
+        ]
       : [];
   const repeated = sites.find(({ occurrence, step }) => occurrence === 2 && !step);
   const lines = all.flatMap((site) => {
@@ -48,13 +59,11 @@ export function matrixOf(
       ...programRows(site, place),
       ...explorations.map(({ name, exploration }, index) => {
         const cells = exploration.callSites.filter((cell) => isSameSite(cell, site));
+        const byFault = kinds.map((kind) => cells.find(({ fault }) => fault === kind));
         return {
-          cells: [
-            index === 0 ? numberedOperation(site, sites) : '',
-            ...(several ? [name] : []),
-            ...kinds.map((kind) => text(cells.find(({ fault }) => fault === kind))),
-          ],
+          cells: [index === 0 ? numberedOperation(site, sites) : '', ...(several ? [name] : []), ...byFault.map(text)],
           isViolated: cells.some(({ verdict }) => verdict === 'violated'),
+          verdicts: byFault.map((cell) => cell?.verdict ?? null),
         };
       }),
     ]),
@@ -68,6 +77,12 @@ export function matrixOf(
       ),
     ],
   };
+}
+
+/** The legend of the numbers, then the notes. */
+export function footnotesOf({ invariants, notes }: Matrix, { exploration }: Wording): string[] {
+  const legend = invariants.map((invariant, index) => `${index + 1} ${invariant}`).join(', ');
+  return [...(legend === '' ? [] : [`✗ ${exploration.violated}: ${legend}`]), ...notes];
 }
 
 /**

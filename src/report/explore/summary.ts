@@ -18,7 +18,7 @@ export function verdictOf(exploration: Exploration): ExplorationVerdict {
 }
 
 /** The invariants violated in at least one schedule. For a correct variant, only the guaranteed ones count. */
-function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): string[] {
+export function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): string[] {
   const all = [...new Set(ends.flatMap(({ violated }) => violated))];
   return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((each) => each === name)) : all;
 }

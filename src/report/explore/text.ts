@@ -10,7 +10,7 @@ import { fits, type GridRow, grid } from '../text/table.js';
 import { visible } from '../text/visible.js';
 import { type Wording, wordings } from '../wording/wordings.js';
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
-import { fitMatrix, type Matrix, matrixOf } from './matrix.js';
+import { fitMatrix, footnotesOf, type Matrix, matrixOf } from './matrix.js';
 import { describeMistake } from './mistakes.js';
 import { coverageTexts, formatCount, headingOf, notFoundText, verdictOf, verdictText } from './summary.js';
 
@@ -112,19 +112,17 @@ function matrixLines(explorations: readonly NamedExploration[], context: Context
 }
 
 function tableLines(
-  { invariants, notes }: Matrix,
+  matrix: Matrix,
   rows: readonly GridRow[],
   name: string,
   { wording, paint, columns }: Context,
 ): string[] {
-  const { oneFault, violated } = wording.exploration;
-  const legend = invariants.map((invariant, index) => `${index + 1} ${invariant}`).join(', ');
+  const { oneFault } = wording.exploration;
   return [
     '',
     ...paragraph(name === '' ? oneFault : `${name}: ${oneFault}`, 0, columns).map(paint.heading),
     ...grid(fitMatrix(rows, 1, columns), 1, columns),
-    ...(legend === '' ? [] : paragraph(`✗ ${violated}: ${legend}`, 3, columns)),
-    ...notes.flatMap((note) => paragraph(note, 3, columns)),
+    ...footnotesOf(matrix, wording).flatMap((note) => paragraph(note, 3, columns)),
   ];
 }
 

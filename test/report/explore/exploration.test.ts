@@ -1,6 +1,6 @@
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../src/cli/commands/explore/explore-flags.js';
+import { defaultFaults } from '../../../src/app/explore-defaults.js';
 import type { DatabaseServer } from '../../../src/postgres/ports.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../src/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../src/report/explore/markdown.js';

@@ -29,17 +29,6 @@ export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, Pro
 /** When to stop an unfinished search. */
 export type Budget = { readonly schedules: number } | { readonly milliseconds: number };
 
-/** Leaves out delays: to a program that awaits each reply, a delay looks like another schedule. */
-export const defaultFaults: readonly FaultKind[] = [
-  'crash-before',
-  'crash-after',
-  'lost-request',
-  'lost-reply',
-  'error',
-];
-
-export const defaultBudget = { schedules: 10_000 } as const;
-
 /** With `--program` or `--postgres`, a schedule may take milliseconds or seconds. */
 export const defaultStatelessBudget = { milliseconds: 60_000 } as const;
 

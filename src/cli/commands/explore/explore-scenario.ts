@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { baseToExplore } from '../../../app/explore.js';
+import { baseToExplore, boundOf, exploredName } from '../../../app/explore.js';
+import { defaultBudget } from '../../../app/explore-defaults.js';
 import { words } from '../../../app/words.js';
 import { yieldIfDue } from '../../../base/event-loop.js';
 import { createSeededChooser } from '../../../choices/seeded.js';
@@ -34,7 +35,7 @@ import { displayOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
-import { defaultBudget, defaultStatelessBudget, type ExploreFlags } from './explore-flags.js';
+import { defaultStatelessBudget, type ExploreFlags } from './explore-flags.js';
 import { createProgressLine } from './progress-line.js';
 
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
@@ -99,7 +100,7 @@ async function exploreVariant(
   programs: OwnPrograms,
   server: DatabaseServer,
 ): Promise<ExplorationWithToken> {
-  const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0), sample, seed } = flags;
+  const { sample, seed } = flags;
   const signal = interruptSignal();
   const isStateless = programs.size > 0 || flags.postgres !== undefined;
   const budget =
@@ -117,11 +118,7 @@ async function exploreVariant(
       ? current.played >= budget.schedules
       : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
   };
-  const bound = {
-    faults,
-    maxFaults: faults.length === 0 ? 0 : maxFaults,
-    crashes: Math.min(crashes ?? maxFaults, maxFaults),
-  };
+  const bound = boundOf(flags);
   const chooser = sample === undefined ? undefined : createSeededChooser(seed);
   const mistakes = new Set<MistakeKind>();
   const onEnd = ({ world: { recorder } }: FreeRun) => {
@@ -134,8 +131,7 @@ async function exploreVariant(
   const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
   const replay = token && runCommand(`${shellWord(file.target)} --replay ${token}`, counterexample, flags);
   const commands = [...new Set([...programs.values()].map(({ command }) => visible(command)))].join(', ');
-  const declaredVariants = [...new Set(base.scenario.processes.map(({ variant }) => variant))].join(', ');
-  const name = commands || (base.variant ?? (declaredVariants || base.scenario.id));
+  const name = commands || exploredName(base);
   const holds = exploration.ends.every(({ violated }) => violated.length === 0);
   return { name, exploration, token, replay, warnings: holds ? [...mistakes] : [] };
 }

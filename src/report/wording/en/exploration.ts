@@ -80,6 +80,13 @@ export const exploration = {
     violated: (invariants: string) => `Violated: ${invariants}.`,
     incomplete: 'The search is not complete; a larger --budget may find more.',
   },
+  /** A page shows these instead of the sentences that name a flag. */
+  inPage: {
+    notFound: 'The search found no short example of the violation.',
+    holdsThoughWrong:
+      'Nothing is violated within the limits below, although the variant has a deliberate bug. Try more faults or processes.',
+    incomplete: 'The search is not complete.',
+  },
   /** Precedes the command that replays the schedule. */
   replay: 'Replay:',
   saved: (file: string) => `Saved as ${file}. Use it with "inbox-sim run" or "inbox-sim test".`,

@@ -71,6 +71,11 @@ export const exploration = {
     violated: (invariants) => `Нарушено: ${invariants}.`,
     incomplete: 'Перебор неполный, попробуйте увеличить --budget.',
   },
+  inPage: {
+    notFound: 'Короткий пример нарушения найти не удалось.',
+    holdsThoughWrong: 'В вариант заложен баг, но при заданных лимитах он не проявился. Добавьте сбоев или процессов.',
+    incomplete: 'Перебор неполный.',
+  },
   replay: 'Воспроизвести:',
   saved: (file) => `Сохранено в ${file}. Запуск: "inbox-sim run" или "inbox-sim test".`,
   progress: (played, states, rate, found) =>

@@ -1,0 +1,106 @@
+import { platform } from '#platform';
+import { type Exploration, explore, type Progress } from '../../explore/explore.js';
+import type { FaultKind } from '../../model/fault.js';
+import type { Language } from '../../model/text.js';
+import { programOf } from '../../programs/registry.js';
+import { violatedInvariants } from '../../report/explore/summary.js';
+import { type ExplorationView, explorationView } from '../../report/explore/view.js';
+import { expectedViolationsFor } from '../../scenario/expectation.js';
+import { ownVariants, type VariantInfo } from '../../scenario/variants.js';
+import { baseToExplore, boundOf, exploredName } from '../explore.js';
+import type { LabContext } from './context.js';
+import type { RunSpec } from './run-spec.js';
+import { loadSource } from './source.js';
+
+export type SearchTarget = Pick<RunSpec, 'source' | 'variant' | 'branch'>;
+
+/** The flags of `explore` with the same names. */
+export interface SearchOptions {
+  readonly faults: readonly FaultKind[];
+  readonly maxFaults: number;
+  readonly processes: number;
+  /** In schedules played. */
+  readonly budget: number;
+}
+
+export interface SearchProgress extends Progress {
+  readonly isShortening?: true;
+}
+
+export interface SearchResult {
+  /** `open`: nothing is violated, but the search is not complete or has missed a deliberate bug. */
+  readonly verdict: 'holds' | 'breaks' | 'open';
+  /** What cut the search or the shortening of its example short. */
+  readonly endedBy: 'stop' | 'budget' | null;
+  /** In every language, so that a switch needs no new search. */
+  readonly report: Readonly<Record<Language, ExplorationView>>;
+  /** The shortest way to break it, as the scenario that `explore --save` writes. */
+  readonly counterexample: string | null;
+  /** Worth trying next, if the program holds. */
+  readonly wrongVariant: Pick<VariantInfo, 'name' | 'summary'> | null;
+}
+
+/** Between two reports of progress. A request to stop arrives after each. */
+const progressMilliseconds = 80;
+
+/**
+ * `explore` for the page. An abort gives the result so far.
+ * @throws UsageError if the scenario cannot be explored.
+ */
+export async function search(
+  { source, variant, branch, processes, budget, faults, maxFaults }: SearchTarget & SearchOptions,
+  context: LabContext<SearchProgress>,
+): Promise<SearchResult> {
+  const { signal } = context;
+  const target = { processes, ...(variant !== null && { variant }), ...(branch !== null && { branch }) };
+  const base = baseToExplore(loadSource(source, context.lang), target);
+  const { server } = await context.engine({ withoutScenarioTimeout: true });
+  let latest: Progress = { played: 0, states: 0, foundViolation: false };
+  let reportedAt = Number.NEGATIVE_INFINITY;
+  const shouldStop = async (progress: Progress) => {
+    latest = progress;
+    if (platform.host.milliseconds() - reportedAt >= progressMilliseconds) {
+      context.onProgress(progress);
+      await platform.host.nextTurn();
+      reportedAt = platform.host.milliseconds();
+    }
+    return signal.aborted || progress.played >= budget;
+  };
+  const onShorten = () => context.onProgress({ ...latest, foundViolation: true, isShortening: true });
+  const exploration = await explore(base, server, {
+    bound: boundOf({ faults, maxFaults }),
+    shouldStop,
+    signal,
+    onShorten,
+  });
+  const { complete, counterexample } = exploration;
+  const name = exploredName(base);
+  const verdict = verdictOfSearch(exploration);
+  return {
+    verdict,
+    endedBy:
+      signal.aborted && (counterexample || verdict === 'breaks' || !complete)
+        ? 'stop'
+        : !complete && latest.played >= budget
+          ? 'budget'
+          : null,
+    report: { en: explorationView(name, exploration, 'en'), ru: explorationView(name, exploration, 'ru') },
+    counterexample: counterexample?.text ?? null,
+    wrongVariant: verdict === 'holds' ? findWrongVariant(exploration) : null,
+  };
+}
+
+function verdictOfSearch(exploration: Exploration): SearchResult['verdict'] {
+  if (violatedInvariants(exploration).length > 0) return 'breaks';
+  const { complete, ends, expected } = exploration;
+  return complete && ends.length > 0 && expected !== 'breaks' ? 'holds' : 'open';
+}
+
+/** Prefers a variant that the branch itself expects to break. */
+function findWrongVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['wrongVariant'] {
+  const wrong = [...ownVariants(scenario), ...scenario.processes.flatMap((spec) => programOf(spec).variants)].filter(
+    ({ name, correct }) => !correct && name !== variant,
+  );
+  const found = wrong.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0) ?? wrong[0];
+  return found ? { name: found.name, summary: found.summary } : null;
+}

@@ -1,0 +1,83 @@
+import type { FaultKind } from '../../../model/fault.js';
+import type { Language } from '../../../model/text.js';
+
+const en = {
+  start: 'Find a way to break it',
+  again: 'Search again',
+  stop: 'Stop',
+  intro:
+    'The search tries each fault at each operation, in every order of the participants. One such run is a schedule.',
+  ignoresEdits: 'The search chooses its own faults and leaves yours out.',
+  options: 'Options',
+  maxFaults: 'Faults in one schedule, at most',
+  processes: 'Processes doing the same work, at least',
+  budget: 'Schedules to play, at most',
+  whichFaults: 'Which faults',
+  faults: {
+    'crash-before': 'Crash before the request',
+    'crash-after': 'Crash before the reply',
+    'lost-request': 'Lost request',
+    'lost-reply': 'Lost reply',
+    error: 'Error from the server',
+    delay: 'Late request',
+    'late-reply': 'Late reply',
+  } satisfies Record<FaultKind, string>,
+  waiting: 'Waiting for PostgreSQL…',
+  searching: 'Searching. Nothing is violated so far.',
+  found: 'Found a violation. Trying the other schedules…',
+  shortening: 'Shortening the way to break it…',
+  stopping: 'Stopping…',
+  counts: (played: string, states: string) => `Schedules played: ${played}; states: ${states}.`,
+  endedBy: {
+    stop: 'The search was stopped. The result covers only what it had tried.',
+    budget: 'The search reached its limit of schedules. You can set the limit under Options.',
+  },
+  noResult: 'The search was stopped without a result.',
+  mayBeShorter: 'A shorter way may exist.',
+  otherRun: 'This result is about another scenario, variant or branch than the picture shows.',
+  show: 'Show it on the picture',
+  back: 'Back to the scenario',
+  share: 'Share this run',
+  wrongVariant: 'Try a variant with a bug',
+};
+
+const ru: typeof en = {
+  start: 'Найти, как сломать',
+  again: 'Искать снова',
+  stop: 'Остановить',
+  intro: 'Поиск перебирает прогоны: каждый сбой на каждой операции и при любом порядке действий участников.',
+  ignoresEdits: 'Поиск сам выбирает сбои, а ваши не учитывает.',
+  options: 'Настройки',
+  maxFaults: 'Сбоев за прогон, не больше',
+  processes: 'Одинаковых процессов, не меньше',
+  budget: 'Выполнить прогонов, не больше',
+  whichFaults: 'Какие сбои',
+  faults: {
+    'crash-before': 'Падение до запроса',
+    'crash-after': 'Падение до ответа',
+    'lost-request': 'Потеря запроса',
+    'lost-reply': 'Потеря ответа',
+    error: 'Ошибка сервера',
+    delay: 'Задержка запроса',
+    'late-reply': 'Задержка ответа',
+  },
+  waiting: 'Ждём PostgreSQL…',
+  searching: 'Идёт перебор. Пока нарушений нет.',
+  found: 'Нарушение найдено. Проверяем остальные прогоны…',
+  shortening: 'Сокращаем найденный пример…',
+  stopping: 'Останавливаем…',
+  counts: (played, states) => `Выполнено прогонов: ${played}; состояний: ${states}.`,
+  endedBy: {
+    stop: 'Поиск остановлен. В результате только то, что он успел проверить.',
+    budget: 'Поиск упёрся в лимит прогонов. Лимит задаётся в настройках.',
+  },
+  noResult: 'Поиск остановлен, результата нет.',
+  mayBeShorter: 'Возможно, есть пример короче.',
+  otherRun: 'На схеме уже другой сценарий, вариант или ветка. Этот результат — от прошлого поиска.',
+  show: 'Показать на схеме',
+  back: 'Вернуться к сценарию',
+  share: 'Поделиться прогоном',
+  wrongVariant: 'Проверить вариант с багом',
+};
+
+export const searchLabels: Readonly<Record<Language, typeof en>> = { en, ru };

@@ -1,0 +1,41 @@
+import { useState } from 'preact/hooks';
+import type { RunSpec } from '../../../app/lab/run-spec.js';
+import { textOf } from '../state/run-set.js';
+import type { LabState } from '../state/store.js';
+import type { Lab } from '../use-lab.js';
+
+interface Before {
+  readonly spec: RunSpec;
+  readonly state: LabState;
+}
+
+export type Example = ReturnType<typeof useExample>;
+
+/** Puts a counterexample into the picture, and remembers what the picture showed before. */
+export function useExample(lab: Lab) {
+  const [visits] = useState(() => new Map<string | null, Before>());
+  const shownText = textOf(lab.spec.source);
+  const before = visits.get(shownText);
+  const spec = before?.spec ?? lab.spec;
+  return {
+    /** Null unless the picture shows a counterexample. */
+    shownText: before ? shownText : null,
+    /** What a new search explores: the scenario that a counterexample came from, and not its few steps. */
+    target: { ...spec, variant: lab.spec.variant ?? spec.variant },
+    show(text: string): void {
+      visits.set(text, before ?? { spec, state: lab.store.state });
+      void lab.show({ source: { text }, variant: null, branch: null, edits: [] }, '0');
+    },
+    /** Shows the searched scenario again, as it was or with `change`. */
+    async leave(change?: Partial<RunSpec>): Promise<boolean> {
+      const isShown = await lab.show({ ...spec, ...change }, (!change && before?.state.address.at) || '0');
+      if (isShown && before) {
+        // Otherwise the reader's text, or one from a link, would be marked as found by the search.
+        const { origin, draft, isOutdated } = before.state;
+        lab.store.set({ origin, draft, isOutdated });
+        lab.store.update({});
+      }
+      return isShown;
+    },
+  };
+}

@@ -1,0 +1,51 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { SearchOptions, SearchProgress, SearchResult, SearchTarget } from '../../../app/lab/search.js';
+import type { LabError } from '../client/lab-error.js';
+import type { Lab } from '../use-lab.js';
+
+export interface Running {
+  readonly kind: 'running';
+  /** Null while the search waits for PostgreSQL. */
+  readonly progress: SearchProgress | null;
+  readonly isStopping: boolean;
+}
+
+type Stage =
+  | Running
+  | { readonly kind: 'done'; readonly result: SearchResult }
+  | { readonly kind: 'failed'; readonly error: LabError };
+
+export type Search = Stage & { readonly target: SearchTarget };
+
+/** The latest search. It holds PostgreSQL, so it stops when the reader leaves the panel or plays something else. */
+export function useSearch({ client, lang, panel, isPlaying }: Lab) {
+  const [search, setSearch] = useState<Search | null>(null);
+  const latest = useRef<AbortController | null>(null);
+  const stop = () => {
+    latest.current?.abort();
+    setSearch((now) => (now?.kind === 'running' ? { ...now, isStopping: true } : now));
+  };
+  const start = async ({ source, variant, branch }: SearchTarget, options: SearchOptions) => {
+    latest.current?.abort();
+    latest.current = new AbortController();
+    const { signal } = latest.current;
+    const target = { source, variant, branch };
+    const enter = (stage: Stage) => latest.current?.signal === signal && setSearch({ ...stage, target });
+    const onProgress = (progress: SearchProgress | null) =>
+      enter({ kind: 'running', progress, isStopping: signal.aborted });
+    onProgress(null);
+    try {
+      enter({
+        kind: 'done',
+        result: await client.call('search', { ...target, ...options }, { lang, signal, onProgress }),
+      });
+    } catch (error) {
+      enter({ kind: 'failed', error: error as LabError });
+    }
+  };
+  useLayoutEffect(() => {
+    if (panel !== 'search' || isPlaying) stop();
+  }, [panel, isPlaying]);
+  useLayoutEffect(() => () => latest.current?.abort(), []);
+  return { search, start, stop };
+}
