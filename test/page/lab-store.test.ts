@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Played } from '../../src/app/lab/play.js';
 import type { Edit, RunSpec } from '../../src/app/lab/run-spec.js';
-import { Drafts } from '../../src/page/lab/state/drafts.js';
+import { type Draft, Drafts } from '../../src/page/lab/state/drafts.js';
 import { textOf } from '../../src/page/lab/state/run-set.js';
 import { LabStore } from '../../src/page/lab/state/store.js';
 import type { Tab } from '../../src/page/lab/state/tab.js';
@@ -138,4 +138,10 @@ it('keeps a text in the tab if the browser forbids storage', () => {
   });
   drafts.save('mine', null);
   expect([drafts.list(), drafts.isStored]).toEqual([[{ id: 1, text: 'mine' }], false]);
+});
+
+it('keeps a text that is typed over as a whole', () => {
+  const drafts = new Drafts('key', memory());
+  ['a\nb\nc\nd', 'a\nb\nc\nde', 'x', 'xy'].reduce<Draft | null>((last, text) => drafts.save(text, last), null);
+  expect(drafts.list().map(({ text }) => text)).toEqual(['xy', 'a\nb\nc\nde']);
 });

@@ -1,6 +1,5 @@
 import { PlayerView } from '../player/player.js';
 import { addressUrl } from '../player/use-address.js';
-import { EngineStatus } from './client/status.js';
 import { Entries } from './entries.js';
 import { Notices } from './notices.js';
 import { Opening } from './opening.js';
@@ -25,12 +24,7 @@ export function Laboratory(data: LabData) {
       <PlayerView
         playback={lab.playback}
         home={lab.isEmbedded ? <FullPageLink lab={lab} /> : undefined}
-        tools={
-          <>
-            <div class="lab-engine">{!lab.panel && <EngineStatus client={lab.client} lang={lab.lang} />}</div>
-            <Entries lab={lab} />
-          </>
-        }
+        tools={<Entries lab={lab} />}
       >
         <PanelSlot lab={lab} />
         <Notices lab={lab} />

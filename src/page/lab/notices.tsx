@@ -1,4 +1,4 @@
-import { useLabStatus } from './client/status.js';
+import { EngineStatus, useLabStatus } from './client/status.js';
 import type { Lab } from './use-lab.js';
 
 /** What the reader must know about the run in the picture. Nothing is drawn for the lesson as it is. */
@@ -18,6 +18,7 @@ export function Notices({ lab }: { lab: Lab }) {
           {text}
         </p>
       ))}
+      {!panel && <EngineStatus client={lab.client} lang={lab.lang} />}
       {!panel && <PlayError lab={lab} />}
     </div>
   );

@@ -29,7 +29,6 @@ export function PanelSlot({ lab }: { lab: Lab }) {
     >
       <div class="lab-panel-head">
         <h2 id="lab-title">{panel && words.panels[panel]}</h2>
-        <div class="lab-engine">{panel && <EngineStatus client={lab.client} lang={lab.lang} />}</div>
         <button
           type="button"
           data-action="enlarge"
@@ -47,6 +46,7 @@ export function PanelSlot({ lab }: { lab: Lab }) {
           </svg>
         </button>
       </div>
+      {panel && <EngineStatus client={lab.client} lang={lab.lang} />}
       {panel === 'write' ? <DraftList lab={lab} /> : panel && <PlayError lab={lab} />}
       {PANELS.map((name) => (
         <div key={name} class="lab-panel-body" hidden={name !== panel}>

@@ -16,7 +16,15 @@ export function useLab(data: LabData) {
   const store = useStore(data, client);
   const { address, set, origin, draft, opening, isPlaying, error } = store.state;
   const isEmbedded = new URLSearchParams(location.search).has('embed');
+  const words = labels[languageOf(address, data)];
+  const openPanel = (name: PanelName | null) => store.update({ panel: name ?? '' });
+  const offered = (['break', 'search'] as const).filter((name) => name !== address.panel);
   const playback = usePlayback(data, {
+    offers: offered.map((name) => ({
+      label: words.panels[name],
+      text: `${words.purposes[name]}.`,
+      open: () => openPanel(name),
+    })),
     ...{ address, runs: set.runs, update: (change) => store.update(change) },
     variants: {
       names: set.variants,
@@ -35,9 +43,8 @@ export function useLab(data: LabData) {
     if (!isEmbedded) client.start();
   }, []);
   return {
-    ...{ client, store, playback, panel, origin, isPlaying, isEmbedded },
+    ...{ client, store, playback, panel, origin, isPlaying, isEmbedded, words, openPanel },
     lang: playback.lang,
-    words: labels[playback.lang],
     /** The page's own scenario. */
     lesson: data.lab.source,
     spec: store.run.spec,
@@ -52,7 +59,6 @@ export function useLab(data: LabData) {
     setOutdated(isOutdated: boolean) {
       if (isOutdated !== store.state.isOutdated) store.set({ isOutdated });
     },
-    openPanel: (name: PanelName | null) => store.update({ panel: name ?? '' }),
   };
 }
 

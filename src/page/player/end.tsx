@@ -41,7 +41,7 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
 }
 
 function Suggestions({ playback }: { playback: Playback }) {
-  const { lang, words, runs, run, other, show, go } = playback;
+  const { lang, words, runs, run, other, offers, show, go } = playback;
   const branches = branchesOf(runs, run);
   const branch = branches
     .slice(branches.findIndex((each) => each.branch === run.branch) + 1)
@@ -59,12 +59,21 @@ function Suggestions({ playback }: { playback: Playback }) {
         )}
         {run.picture.end.next
           .filter(({ variant }) => !other || variant !== other.variant)
+          .filter(({ lesson }) => lesson || !offers)
           .map((next) => (
             <li key={next.command}>
               <Target playback={playback} next={next} />
               <p>{next.text[lang]}</p>
             </li>
           ))}
+        {offers?.map(({ label, text, open }) => (
+          <li key={label}>
+            <button type="button" class="link" onClick={open}>
+              {label}
+            </button>
+            <p>{text}</p>
+          </li>
+        ))}
         <li>
           <button type="button" class="link" onClick={() => go(0)}>
             {words.again}

@@ -14,6 +14,8 @@ interface RunSource {
   readonly runs: readonly Run[];
   readonly address: Address;
   update(change: Address): void;
+  /** What the page offers at the end of a run instead of commands for a terminal. */
+  readonly offers?: readonly { readonly label: string; readonly text: string; open(): void }[];
   /** All variants, if the page can play those that `runs` lacks. */
   readonly variants?: {
     readonly names: readonly string[];
@@ -29,7 +31,7 @@ export function languageOf(address: Address, page: PageData): Language {
 }
 
 /** The player's state and the actions that change it. */
-export function usePlayback(page: PageData, { runs, address, update, variants }: RunSource) {
+export function usePlayback(page: PageData, { runs, address, update, variants, offers }: RunSource) {
   const [answers, setAnswers] = useState<Readonly<Record<string, number>>>({});
   const lang = languageOf(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
@@ -49,7 +51,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants }:
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);
   return {
-    ...{ lang, words: labels[lang], course: page.course, runs, variants, run, other, sides },
+    ...{ lang, words: labels[lang], course: page.course, runs, variants, offers, run, other, sides },
     ...{ screens, screen, index, reached, answers, question, go },
     /** The screen of the first difference between the sides; -1 if there is none. */
     parting,

@@ -27,11 +27,12 @@ export class Drafts {
     return this.known;
   }
 
-  /** Replaces `previous`, unless another tab has changed it meanwhile: then both texts are kept. */
+  /** Replaces `previous`, but keeps both texts if another tab has changed it, or if most of it is gone at once. */
   save(text: string, previous: Draft | null): Draft {
     const all = this.list();
+    const isSameDraft = previous !== null && !removesMost(previous.text, text);
     const replaced = all.find((each) =>
-      previous ? each.id === previous.id && each.text === previous.text : each.text === text,
+      isSameDraft ? each.id === previous.id && each.text === previous.text : each.text === text,
     );
     const draft = { id: replaced?.id ?? Math.max(0, ...all.map(({ id }) => id)) + 1, text };
     this.write([draft, ...all.filter((each) => each !== replaced)].slice(0, MAX_DRAFTS));
@@ -51,4 +52,10 @@ export class Drafts {
       this.isStored = false;
     }
   }
+}
+
+/** As after opening a file, or typing over a selection by mistake. Undo would not survive a reload. */
+function removesMost(before: string, after: string): boolean {
+  const [lines, kept] = [before.split('\n'), new Set(after.split('\n'))];
+  return lines.filter((line) => !kept.has(line)).length > Math.max(3, lines.length / 2);
 }

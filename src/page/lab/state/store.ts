@@ -100,8 +100,8 @@ export class LabStore {
     const keepsEdits = !isNewSource && wanted.branch === before.spec.branch;
     const spec = { ...wanted, edits: change.edits ?? (keepsEdits ? wanted.edits : []) };
     const isTyped = change.source !== undefined && this.typed.some((text) => text === textOf(spec.source));
-    const source = isTyped || this.state.address.panel !== 'search' ? 'own' : 'search';
-    const origin = this.isLesson(spec.source) ? 'page' : isNewSource ? source : this.state.origin;
+    const newOrigin = isTyped || this.state.address.panel !== 'search' ? 'own' : 'search';
+    const origin = this.isLesson(spec.source) ? 'page' : isNewSource ? newOrigin : this.state.origin;
     return this.attempt(async (play, signal) => {
       const known = withoutChange(isNewSource ? this.stored : this.state.set);
       const { set, run, played } = await this.add(known, spec, play).catch((error) => {
