@@ -1,4 +1,7 @@
+import { complete } from './complete.js';
 import type { LabContext } from './context.js';
+import { diagnose } from './diagnose.js';
+import { diagnoseRun } from './diagnose-run.js';
 import { play } from './play.js';
 import { report } from './report.js';
 import { search } from './search.js';
@@ -6,6 +9,9 @@ import { sourceText } from './source.js';
 
 /** What the page can ask of the simulator. Arguments, progress and results are plain data. */
 export const labMethods = {
+  complete,
+  diagnose,
+  diagnoseRun,
   play,
   report,
   search,

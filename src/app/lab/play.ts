@@ -7,6 +7,7 @@ import type { TraceDocument } from '../../trace/document.js';
 import { playVariants } from '../play-variants.js';
 import { checkVariant, findScenarioVariant } from '../variants.js';
 import type { LabContext } from './context.js';
+import { type RunMarks, runMarks } from './run-marks.js';
 import type { RunSpec } from './run-spec.js';
 import { loadSource } from './source.js';
 
@@ -16,6 +17,8 @@ export interface Played {
   readonly variants: readonly VariantInfo[];
   /** A sentence for each edit that does not fit this run and was left out. */
   readonly notices: readonly LocalText[];
+  /** For the run without the edits. */
+  readonly marks: RunMarks;
 }
 
 /** @throws UsageError or NothingPlayed */
@@ -28,5 +31,10 @@ export async function play(spec: RunSpec, context: LabContext): Promise<Played> 
     const { correct, summary } = findScenarioVariant(scenario, name);
     return { name, correct, summary };
   });
-  return { trace: traceDocument(present(report, 'report')), variants, notices: [] };
+  return {
+    trace: traceDocument(present(report, 'report')),
+    variants,
+    marks: runMarks(loaded, report?.runs ?? []),
+    notices: [],
+  };
 }

@@ -8,4 +8,5 @@ export type Panel = FunctionComponent<{ lab: Lab }>;
 export const panels: Partial<Record<PanelName, () => Promise<Panel>>> = {
   search: async () => (await import('./search/panel.js')).SearchPanel,
   share: async () => (await import('./share/panel.js')).SharePanel,
+  write: async () => (await import('./write/panel.js')).WritePanel,
 };

@@ -29,7 +29,7 @@ export function scenarioFailedText(
   ].join('\n');
 }
 
-function problemText(problem: ScenarioProblem, { failure }: Wording): string {
+export function problemText(problem: ScenarioProblem, { failure }: Wording): string {
   switch (problem.kind) {
     case 'postgres':
       return failure.postgresSays(problem.message);

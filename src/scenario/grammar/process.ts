@@ -79,7 +79,7 @@ function fieldsOf(candidates: readonly Program[]) {
   } as Readonly<Record<string, Field<unknown, boolean>>>;
 }
 
-const ruleByProgram = new Map(programs.map((program) => [program.name, mapping(fieldsOf([program]))]));
+export const ruleByProgram = new Map(programs.map((program) => [program.name, mapping(fieldsOf([program]))]));
 
 /** Allows the keys of all programs and requires only `program`. Editors get this schema. */
 const anyProgramRule = mapping({

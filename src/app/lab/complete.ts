@@ -1,0 +1,79 @@
+import { describeWord } from './completion/descriptions.js';
+import { type Cursor, ITEM, Outline, pathOf } from './completion/outline.js';
+import { placeBelow, type SchemaPlace, schemaPlace, typesOf } from './completion/schema-place.js';
+import { keysAt, type Surroundings, valuesAt, type Word } from './completion/words.js';
+import type { LabContext } from './context.js';
+
+export interface Suggestion extends Word {
+  readonly kind: 'key' | 'value';
+  readonly description: string;
+  /** The text to insert before the cursor, and after it. */
+  readonly insert: readonly [string, string];
+}
+
+export interface Completion {
+  /** The word that a suggestion replaces. The editor filters the suggestions by it. */
+  readonly from: number;
+  readonly to: number;
+  readonly suggestions: readonly Suggestion[];
+}
+
+type Candidate = Omit<Suggestion, 'description'>;
+type Style = Pick<Cursor, 'slot' | 'isInFlow' | 'hasColon'> & { readonly column: number };
+
+/** What may be written at `offset`. The text need not be valid YAML, but its line ends must be LF. */
+export async function complete(
+  { text, offset }: { readonly text: string; readonly offset: number },
+  { lang }: Pick<LabContext, 'lang'>,
+): Promise<Completion> {
+  const { root, cursor } = new Outline(text, offset);
+  if (!cursor) return { from: offset, to: offset, suggestions: [] };
+  const from = offset - cursor.before.length;
+  const column = from - text.slice(0, from).lastIndexOf('\n') - 1;
+  const place = schemaPlace(pathOf(cursor.node));
+  const suggestions = new Map<string, Suggestion>();
+  for (const each of candidates({ root, node: cursor.node, place }, { ...cursor, column })) {
+    if (suggestions.has(each.label)) continue;
+    const description = each.declaredIn ? '' : describeWord(each.label, place.keys, lang);
+    suggestions.set(each.label, { ...each, description });
+  }
+  return { from, to: offset + cursor.after.length, suggestions: [...suggestions.values()] };
+}
+
+function candidates(at: Surroundings, style: Style): Candidate[] {
+  const types = typesOf(at.place);
+  const written = new Set(at.node.children.map(({ key }) => key));
+  const isList = written.has(ITEM);
+  const isMapping = style.slot === 'key' || (written.size > 0 && !isList);
+  const values = types.has('scalar') && !isList && !isMapping ? valuesAt(at) : [];
+  const keys = types.has('object') && !isList ? keysAt(at).filter(({ label }) => !written.has(label)) : [];
+  return [
+    ...values.map((word): Candidate => ({ ...word, kind: 'value', insert: [word.label, ''] })),
+    ...keys.map((word) => keyCandidate(word, placeBelow(at.place, word.label), style)),
+    ...(types.has('array') && !isMapping ? itemCandidates(at, style) : []),
+  ];
+}
+
+/** Also opens the mapping or the list that must follow the key. */
+function keyCandidate(word: Word, below: SchemaPlace, style: Style): Candidate {
+  if (style.slot === 'value')
+    return wrap('{ ', keyCandidate(word, below, { ...style, slot: 'key', isInFlow: true }), ' }');
+  const key = (rest: string, after = ''): Candidate => ({ ...word, kind: 'key', insert: [word.label + rest, after] });
+  if (style.hasColon) return key('');
+  const types = typesOf(below);
+  if (types.size !== 1 || types.has('scalar')) return key(': ');
+  if (style.isInFlow) return types.has('array') ? key(': [', ']') : key(': { ', ' }');
+  return key(`:\n${' '.repeat(style.column + 2)}${types.has('array') ? '- ' : ''}`);
+}
+
+/** The words of a list item, with the dash or the brackets that the author has not typed. */
+function itemCandidates({ root, node: parent, place }: Surroundings, style: Style): Candidate[] {
+  const item = { root, node: { key: ITEM, parent, children: [], value: '' }, place: placeBelow(place, ITEM) };
+  return style.slot === 'value'
+    ? candidates(item, style).map((each) => wrap('[', each, ']'))
+    : candidates(item, { ...style, column: style.column + 2 }).map((each) => wrap('- ', each, ''));
+}
+
+function wrap(opening: string, candidate: Candidate, closing: string): Candidate {
+  return { ...candidate, insert: [opening + candidate.insert[0], candidate.insert[1] + closing] };
+}

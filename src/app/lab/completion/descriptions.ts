@@ -1,0 +1,34 @@
+import type { Language } from '../../../model/text.js';
+import { allMeanings } from '../../../report/explain/meanings.js';
+import type { Term } from '../../../report/explain/term.js';
+
+const termsByLanguage: Partial<Record<Language, ReadonlyMap<string, readonly Term[]>>> = {};
+
+/** What `explain` says about a word. Of several meanings, takes the one whose place is most like `keys`. */
+export function describeWord(word: string, keys: readonly string[], lang: Language): string {
+  termsByLanguage[lang] ??= termsByName(lang);
+  const path = [...keys, word];
+  const score = ({ places = [] }: Term) => Math.max(0, ...places.map((place) => likeness(place, path)));
+  const [best] = [...(termsByLanguage[lang].get(word) ?? [])].sort((a, b) => score(b) - score(a));
+  // The further paragraphs of a setting give its default. Those of other terms list what completion offers next.
+  return best?.paragraphs.slice(0, best.kind === 'setting' ? undefined : 1).join(' ') ?? '';
+}
+
+function termsByName(lang: Language): Map<string, Term[]> {
+  const terms = new Map<string, Term[]>();
+  for (const term of allMeanings(lang))
+    if (term.places?.length || term.kind === 'invariant') terms.set(term.name, [...(terms.get(term.name) ?? []), term]);
+  return terms;
+}
+
+/** Compares a place such as `steps.<actor>.produce` with a path, from the end. */
+function likeness(place: string, path: readonly string[]): number {
+  const parts = place.split(/\.|: /).reverse();
+  let score = 0;
+  for (const [index, part] of parts.entries()) {
+    if (part === path.at(-1 - index)) score += 2;
+    else if (part.startsWith('<')) score += 1;
+    else return score;
+  }
+  return score + (parts.length === path.length ? 2 : 0);
+}

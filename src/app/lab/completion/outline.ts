@@ -1,0 +1,145 @@
+// Reads the nesting of half-typed YAML. A YAML parser lets an open quote or bracket swallow the lines below it; here a
+// value always ends where its indentation ends.
+
+export const ITEM = '-';
+const CURSOR = '\0';
+
+export interface OutlineNode {
+  /** {@link ITEM} for an item of a list. */
+  readonly key: string;
+  readonly parent: OutlineNode | null;
+  readonly children: OutlineNode[];
+  value: string;
+}
+
+export interface Cursor {
+  /** The node whose value, or one of whose keys, is being typed. */
+  readonly node: OutlineNode;
+  /** `open` is a word that may still become a key or a value. */
+  readonly slot: 'key' | 'value' | 'open';
+  readonly isInFlow: boolean;
+  readonly hasColon: boolean;
+  /** The parts of the word on both sides of the cursor. */
+  readonly before: string;
+  readonly after: string;
+}
+
+const blockKey = /^("[^"]*"|'[^']*'|[^\s"'[{#][^:#]*):(?: +|$)/;
+const flowToken = /#.*|"(?:[^"\\]|\\.)*"|'[^']*'|[[\]{},:]|[^\s[\]{},:](?:[^\n[\]{},:#]|:(?![\s[\]{},]))*/g;
+const wordAtCursor = new RegExp(`^([\\p{L}\\p{N}_.-]*)${CURSOR}([\\p{L}\\p{N}_.-]*)\\s*(?:#.*)?$`, 'u');
+
+export class Outline {
+  readonly root: OutlineNode = { key: '', parent: null, children: [], value: '' };
+  /** Null in a comment, a quoted text or a text of several words. */
+  cursor: Cursor | null = null;
+  readonly #lines: readonly string[];
+  readonly #open: { readonly column: number; readonly node: OutlineNode }[] = [];
+  #next = 0;
+
+  constructor(text: string, offset: number) {
+    const parts = [text.slice(0, offset), text.slice(offset)].map((part) => part.replaceAll(CURSOR, ' '));
+    this.#lines = parts.join(CURSOR).split('\n');
+    while (this.#next < this.#lines.length) this.#readLine(this.#lines[this.#next++] ?? '');
+  }
+
+  get #current(): OutlineNode {
+    return this.#open.at(-1)?.node ?? this.root;
+  }
+
+  get #column(): number {
+    return this.#open.at(-1)?.column ?? -1;
+  }
+
+  #readLine(line: string): void {
+    let rest = line.trimStart();
+    if (rest === '' || rest.startsWith('#')) return;
+    const column = () => line.length - rest.length;
+    const dash = () => /^-(?: +|$)/.exec(rest)?.[0];
+    const enter = (key: string, written: string) => {
+      this.#open.push({ column: column(), node: addChild(this.#current, key) });
+      rest = rest.slice(written.length);
+    };
+    // The dashes of a list may stand in the column of its key.
+    const isListOfKey = () => this.#column === column() && dash() && this.#current.key !== ITEM;
+    while (this.#column >= column() && !isListOfKey()) this.#open.pop();
+    for (let written = dash(); written; written = dash()) enter(ITEM, written);
+    const [written, key] = blockKey.exec(rest) ?? [];
+    if (written && key) {
+      this.#findCursor(key, { node: this.#current, slot: 'key', isInFlow: false, hasColon: true });
+      enter(unquote(key), written);
+    }
+    if (rest === '' || rest.startsWith('#')) return;
+    if (/^[[{]/.test(rest)) this.#readFlow(`${rest}\n${this.#takeIndentedLines()}`);
+    else {
+      this.#readScalar(rest, this.#current, key ? 'value' : 'open', false);
+      if (key || /^[|>"']/.test(rest)) this.#current.value += this.#takeIndentedLines().trimEnd();
+    }
+  }
+
+  #takeIndentedLines(): string {
+    const start = this.#next;
+    for (; this.#next < this.#lines.length; this.#next++) {
+      const column = this.#lines[this.#next]?.search(/[^\s\]}]/) ?? -1;
+      if (column >= 0 && column <= this.#column) break;
+    }
+    return this.#lines.slice(start, this.#next).join('\n');
+  }
+
+  #readFlow(text: string): void {
+    const tokens = (text.match(flowToken) ?? []).filter((token) => !token.startsWith('#'));
+    const open: { readonly node: OutlineNode; readonly isList: boolean }[] = [];
+    /** The key that waits for its value. */
+    let waiting: OutlineNode | null = this.#current;
+    for (const [index, token] of tokens.entries()) {
+      if (token === ':') continue;
+      const [inner, owner]: [(typeof open)[number] | undefined, OutlineNode | null] = [open.at(-1), waiting];
+      waiting = null;
+      if (token === '}' || token === ']') open.pop();
+      if (/^[\]},]/.test(token)) continue;
+      const node: OutlineNode | undefined = owner ?? (inner?.isList ? addChild(inner.node, ITEM) : inner?.node);
+      if (!node) return;
+      const hasColon = tokens[index + 1] === ':';
+      if (token === '{' || token === '[') open.push({ node, isList: token === '[' });
+      else if (owner || (inner?.isList && !hasColon)) this.#readScalar(token, node, 'value', true);
+      else {
+        this.#findCursor(token, { node, slot: 'key', isInFlow: true, hasColon });
+        waiting = addChild(node, unquote(token));
+      }
+    }
+  }
+
+  #readScalar(text: string, node: OutlineNode, slot: Cursor['slot'], isInFlow: boolean): void {
+    this.#findCursor(text, { node, slot, isInFlow, hasColon: false });
+    node.value = unquote(text.replace(/ #.*/, ''));
+  }
+
+  #findCursor(text: string, place: Omit<Cursor, 'before' | 'after'>): void {
+    const [found, before = '', after = ''] = wordAtCursor.exec(text) ?? [];
+    if (found) this.cursor = { ...place, before, after };
+  }
+}
+
+function addChild(parent: OutlineNode, key: string): OutlineNode {
+  const child = { key, parent, children: [], value: '' };
+  parent.children.push(child);
+  return child;
+}
+
+/** The word at the cursor is unfinished, so it counts as empty. */
+function unquote(text: string): string {
+  return text.includes(CURSOR) ? '' : text.trim().replace(/^(["'])(.*)\1$/, '$2');
+}
+
+export function pathOf(node: OutlineNode): string[] {
+  const path: string[] = [];
+  for (let each = node; each.parent; each = each.parent) path.push(each.key);
+  return path.reverse();
+}
+
+/** The nodes at a path below `node`. `*` matches any key. */
+export function nodesAt(node: OutlineNode, ...path: string[]): OutlineNode[] {
+  return path.reduce(
+    (nodes, part) => nodes.flatMap(({ children }) => children.filter(({ key }) => part === '*' || key === part)),
+    [node],
+  );
+}

@@ -1,0 +1,54 @@
+import { scenario } from '../../../scenario/grammar/scenario.js';
+import type { JsonSchema } from '../../../scenario/yaml/rules.js';
+import { ITEM } from './outline.js';
+
+/** What the scenario's JSON Schema allows at a path. */
+export interface SchemaPlace {
+  /** The alternatives; empty if the schema says nothing about the path. */
+  readonly forms: readonly JsonSchema[];
+  /** The keys from the top of the file, without list items. */
+  readonly keys: readonly string[];
+  /** The same keys, each after a slash, with `*` for one that the author chooses. Any step is under `/steps`. */
+  readonly shape: string;
+}
+
+export function schemaPlace(path: readonly string[]): SchemaPlace {
+  return path.reduce(placeBelow, { forms: formsOf(scenario.schema), keys: [], shape: '' });
+}
+
+export function placeBelow(place: SchemaPlace, key: string): SchemaPlace {
+  const { forms, keys, shape } = place;
+  if (forms.length === 0) return place;
+  if (key === ITEM) return { ...place, forms: forms.flatMap((form) => formsOf(form.items)) };
+  const isListed = keysOf(place).includes(key);
+  const below = `${shape}/${isListed ? key : '*'}`;
+  const isSteps = ['/branches/*/steps', '/define/*', '/variants/*/*'].includes(below);
+  return {
+    forms: forms.flatMap((form) => formsOf(isListed ? propertiesOf(form)[key] : form.additionalProperties)),
+    keys: isSteps ? ['steps'] : [...keys, key],
+    shape: isSteps ? '/steps' : below,
+  };
+}
+
+export function keysOf({ forms }: Pick<SchemaPlace, 'forms'>): string[] {
+  return forms.flatMap((form) => Object.keys(propertiesOf(form)));
+}
+
+export function valuesOf({ forms }: SchemaPlace): string[] {
+  return forms.flatMap((form) => form.enum ?? form.const ?? (form.type === 'boolean' ? [true, false] : [])).map(String);
+}
+
+export function typesOf({ forms }: SchemaPlace): ReadonlySet<'object' | 'array' | 'scalar'> {
+  const types = forms.flatMap((form) => form.type ?? (form.enum || form.const ? 'string' : []));
+  return new Set(types.map((type) => (type === 'object' || type === 'array' ? type : 'scalar')));
+}
+
+function propertiesOf(form: JsonSchema): JsonSchema {
+  return (form.properties ?? {}) as JsonSchema;
+}
+
+function formsOf(schema: unknown): JsonSchema[] {
+  if (typeof schema !== 'object' || schema === null) return [];
+  const form = schema as JsonSchema;
+  return [form, ...[form.oneOf, form.anyOf, form.allOf, form.else].flat().flatMap(formsOf)];
+}

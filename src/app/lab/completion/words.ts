@@ -1,0 +1,173 @@
+// The words that fit a place: those of the JSON Schema, and the names that only the linker checks.
+
+import { limits } from '../../../base/limits.js';
+import { brokerSettings, topicSettings } from '../../../kafka/config/broker-config.js';
+import { consumerSettings, producerSettings } from '../../../kafka/config/client-config.js';
+import type { Settings } from '../../../kafka/config/settings.js';
+import { INVARIANTS, RESET_POLICIES } from '../../../model/names.js';
+import { allOperations, operationsOf } from '../../../programs/operations.js';
+import { programs } from '../../../programs/registry.js';
+import { builtInSchemas } from '../../../programs/schemas.js';
+import { ruleByProgram } from '../../../scenario/grammar/process.js';
+import { nodesAt, type OutlineNode } from './outline.js';
+import { keysOf, type SchemaPlace, valuesOf } from './schema-place.js';
+
+export interface Word {
+  readonly label: string;
+  /** The key under which the scenario declares this name; absent for a word of the language. */
+  readonly declaredIn?: string;
+}
+
+export interface Surroundings {
+  readonly root: OutlineNode;
+  readonly node: OutlineNode;
+  readonly place: SchemaPlace;
+}
+
+type FindWords = (at: Surroundings) => readonly (Word | string)[];
+/** A pattern for the `shape` of a place, and the sources of its words. */
+type WordRule = readonly [RegExp, ...FindWords[]];
+
+function declared(...sections: string[]): FindWords {
+  return ({ root }) =>
+    sections.flatMap((declaredIn) => nodesAt(root, declaredIn, '*').map(({ key }) => ({ label: key, declaredIn })));
+}
+
+/** The values of one key in all steps. */
+function declaredInSteps(declaredIn: string): FindWords {
+  return ({ root }) =>
+    [['steps'], ['branches', '*', 'steps'], ['define'], ['define', '*']]
+      .flatMap((list) => nodesAt(root, ...list, '*', declaredIn))
+      .map(({ value }) => ({ label: value, declaredIn }));
+}
+
+const participants = declared('processes', 'actors');
+
+const sessions: FindWords = ({ root }) =>
+  nodesAt(root, 'actors', '*').flatMap((actor) =>
+    nodesAt(actor, 'sessions', '*').map(({ key }) => ({ label: `${actor.key}.${key}`, declaredIn: 'sessions' })),
+  );
+
+const ownInvariants: FindWords = ({ root }) =>
+  [...nodesAt(root, 'invariants', '*', 'name'), ...nodesAt(root, 'invariants', '*', '*', 'name')].map(({ value }) => ({
+    label: value,
+    declaredIn: 'invariants',
+  }));
+
+const tables: FindWords = ({ root }) =>
+  nodesAt(root, 'databases', '*')
+    .slice(0, limits.databases)
+    .flatMap((database) => {
+      const primary = nodesAt(database, 'replica-of')[0]?.value ?? database.key;
+      const schema = nodesAt(root, 'databases', primary, 'schema')[0]?.value ?? '';
+      const builtIn = Object.entries(builtInSchemas).find(([name]) => name === schema)?.[1].tables;
+      const created = [...schema.matchAll(/create table (?:if not exists )?(\w+)/gi)].map(([, name]) => name);
+      const added = nodesAt(root, 'processes', '*')
+        .filter((process) => nodesAt(process, 'database')[0]?.value === primary)
+        .flatMap((process) => programOf(process)?.variants ?? [])
+        .flatMap(({ addition }) => addition?.tables ?? []);
+      return [...(builtIn ?? created), ...added].map((name) => ({
+        label: `${database.key}.${name}`,
+        declaredIn: 'databases',
+      }));
+    });
+
+/** The program of the process that is declared or run around the cursor. Undefined if there is none. */
+function programAround({ root, node, place }: Surroundings) {
+  let process = place.keys[0] === 'processes' ? place.keys[1] : undefined;
+  for (let each: OutlineNode | null = node; each && !process; each = each.parent)
+    process = [...nodesAt(each, 'run', 'process'), ...nodesAt(each, 'run')][0]?.value;
+  return nodesAt(root, 'processes', process ?? '').map(programOf)[0];
+}
+
+function programOf(process: OutlineNode) {
+  const [written] = nodesAt(process, 'program');
+  return programs.find(({ name }) => name === written?.value);
+}
+
+const variants: FindWords = (at) => {
+  const program = programAround(at);
+  const used = nodesAt(at.root, 'processes', '*', 'program').map(({ value }) => value);
+  const fitting = program ? [program] : programs.filter(({ name }) => used.includes(name));
+  return fitting.flatMap((each) => each.variants.map(({ name }) => name));
+};
+
+function operations(at: Surroundings): readonly string[] {
+  const program = programAround(at);
+  return program ? operationsOf(program) : allOperations;
+}
+
+const settings: readonly (readonly [string, Settings])[] = [
+  ['/config', topicSettings],
+  ['^/broker', brokerSettings],
+  ['/consumer', consumerSettings],
+  ['/producer', producerSettings],
+];
+
+function settingValues({ known }: Settings): FindWords {
+  return ({ node }) => {
+    const setting = known[node.key];
+    if (setting?.type === 'bool') return ['true', 'false'];
+    return setting?.type === 'enum' ? setting.values : [];
+  };
+}
+
+const keyRules: readonly WordRule[] = [
+  [/^\/steps$/, declared('actors', 'processes'), sessions, () => [{ label: 'publisher', declaredIn: 'actors' }]],
+  [/\/(expect|check|end)\/(offsets|lag|assignment)$|^\/branches\/\*\/groups$/, declared('groups')],
+  [/\/(offsets\/\*|lag\/\*|log)$/, declared('topics')],
+  [/\/(assignment\/\*|resumed)$/, participants],
+  [/\/lsn$/, declared('databases')],
+  [/\/tables$/, tables],
+  [/\/violates$/, declared('variants'), variants],
+  [/^\/variants\/\*$/, declared('define')],
+  [/\/request$/, (at) => (programAround(at)?.request ?? []).map((label) => ({ label, declaredIn: 'program' }))],
+  ...settings.map(([shape, { known }]): WordRule => [new RegExp(`${shape}$`), () => Object.keys(known)]),
+];
+
+const valueRules: readonly WordRule[] = [
+  [/\/(run|process|recreate-slot)$/, declared('processes')],
+  [/\/(crash|restart|freeze|thaw|without)$/, participants],
+  [/\/(kill-session|blocked|resumed)$/, participants, sessions],
+  [/\/(topic|pause-replication|resume-replication|fail-over)$/, declared('topics')],
+  [/\/(group|rebalance)$/, declared('groups')],
+  [/\/(database|replica-of|replay|replica|sessions\/\*)$/, declared('databases')],
+  [/(?<!\/fault)\/(produce|enqueue|records|log\/\*\/\*)$|^(?!\/databases).*\/event$/, declared('events')],
+  [/\/(copy-matches-source\/(copy|source)|once-per-fact\/table)$/, tables],
+  [/\/do$/, declared('define')],
+  [/\/each$/, declaredInSteps('as')],
+  [/\/(delay|late-reply|noticed)$/, declaredInSteps('label'), () => ['later']],
+  [/\/violates(\/\*)?$/, ownInvariants, () => INVARIANTS],
+  [/\/program$/, () => programs.map(({ name }) => name)],
+  [/\/variant$/, variants],
+  [/\/schema$/, () => Object.keys(builtInSchemas)],
+  [/\/reset$/, () => RESET_POLICIES],
+  [/\/before$/, () => ['end']],
+  [/\/run\/until$/, () => ['idle'], operations],
+  [/\/operation$/, operations],
+  ...settings.map(([shape, each]): WordRule => [new RegExp(`${shape}/\\*$`), settingValues(each)]),
+];
+
+export function keysAt(at: Surroundings): Word[] {
+  return wordsAt(at, keyRules, schemaKeysAt(at));
+}
+
+export function valuesAt(at: Surroundings): Word[] {
+  return wordsAt(at, valueRules, valuesOf(at.place));
+}
+
+/** The schema allows the keys and operations of all programs, and the loader only those of the chosen one. */
+function schemaKeysAt(at: Surroundings): string[] {
+  const { place } = at;
+  const rule = place.shape === '/processes/*' && ruleByProgram.get(programAround(at)?.name ?? '');
+  if (rule) return keysOf({ forms: [rule.schema] });
+  if (place.shape !== '/steps/fault') return keysOf(place);
+  return [...operations(at), ...keysOf(place).filter((key) => !allOperations.includes(key))];
+}
+
+function wordsAt(at: Surroundings, rules: readonly WordRule[], ofSchema: readonly string[]): Word[] {
+  const found = rules.flatMap(([shape, ...sources]) => (shape.test(at.place.shape) ? sources : []));
+  return [...found.flatMap((find) => find(at)), ...ofSchema]
+    .map((word) => (typeof word === 'string' ? { label: word } : word))
+    .filter(({ label }) => label !== '');
+}

@@ -1,0 +1,40 @@
+import { StepRefused } from '../../engine/player.js';
+import { ScenarioFailed, SetupStopped } from '../../engine/scenario-failed.js';
+import { LimitExceeded } from '../../postgres/ports.js';
+import { limitText, problemText, refusalSentence } from '../../report/errors/failures.js';
+import { visible } from '../../report/text/visible.js';
+import type { Wording } from '../../report/wording/wordings.js';
+import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { variantsOf } from '../../suite/cases.js';
+import { playScenario } from '../../suite/play.js';
+import type { LabContext } from './context.js';
+import type { RunSpec } from './run-spec.js';
+import { loadSource } from './source.js';
+import { inBothLanguages, spanOfFailure, type TextProblem } from './text-problem.js';
+
+/** Plays a valid text for which `play` has failed, to find the place of the cause. Empty if it can be played. */
+export async function diagnoseRun(
+  { source, variant }: Pick<RunSpec, 'source' | 'variant'>,
+  context: Pick<LabContext, 'lang' | 'engine'>,
+): Promise<TextProblem[]> {
+  const { scenario, file } = loadSource(source, context.lang);
+  const { server } = await context.engine();
+  try {
+    await playScenario(scenario, server, { variant: variantsOf(scenario).find((name) => name === variant) });
+    return [];
+  } catch (error) {
+    if (!(error instanceof StepRefused || error instanceof ScenarioFailed || error instanceof SetupStopped))
+      throw error;
+    const message = inBothLanguages((wording) => sentence(error, wording));
+    return [{ severity: 'error', message, span: spanOfFailure(normalizeSource(file.text), error) }];
+  }
+}
+
+function sentence(error: StepRefused | ScenarioFailed | SetupStopped, wording: Wording): string {
+  if (error instanceof StepRefused) return refusalSentence(error, wording);
+  const why =
+    error instanceof ScenarioFailed
+      ? problemText(error.problem, wording)
+      : limitText(error.reason instanceof LimitExceeded ? error.reason : null, wording);
+  return visible(`${error.subject}: ${why}`);
+}

@@ -1,0 +1,74 @@
+import { limits } from '../../base/limits.js';
+import type { Run } from '../../engine/run.js';
+import type { Language } from '../../model/text.js';
+import { runFindings } from '../../report/findings/run-findings.js';
+import { visible } from '../../report/text/visible.js';
+import { wordings } from '../../report/wording/wordings.js';
+import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { eventsOf } from '../../trace/steps.js';
+import type { LoadedScenario } from '../load.js';
+import { type FailurePlace, inBothLanguages, spanOfFailure, type TextProblem } from './text-problem.js';
+
+/** What the editor marks in the text of a scenario that was played. */
+export interface RunMarks {
+  /** The line of each step in each branch. The extra step at the end has none. */
+  readonly steps: readonly { readonly branch: string | null; readonly lines: readonly (number | null)[] }[];
+  readonly problems: readonly TextProblem[];
+}
+
+type Finding = FailurePlace & Omit<TextProblem, 'span'>;
+
+export function runMarks({ file }: Pick<LoadedScenario, 'file'>, runs: readonly Run[]): RunMarks {
+  const text = normalizeSource(file.text);
+  return {
+    steps: runs.map(({ branch, trace }) => ({
+      branch: branch.name,
+      lines: eventsOf(trace, 'step-began').map(({ line }) => line),
+    })),
+    problems: findingsOfAll(runs)
+      .slice(0, limits.diagnostics)
+      .map(({ severity, message, ...place }) => ({ severity, message, span: spanOfFailure(text, place) })),
+  };
+}
+
+/** A shared step fails in every branch and is listed once. Other findings name their branch. */
+function findingsOfAll(runs: readonly Run[]): Finding[] {
+  const keyOf = ({ line, message }: Finding) => `${line} ${message.en}`;
+  const byBranch = runs.map(
+    (run) => new Map([...sqlErrors(run), ...surprises(run)].map((each) => [keyOf(each), each])),
+  );
+  return byBranch.flatMap((findings, index) =>
+    [...findings].flatMap(([key, finding]) => {
+      if (byBranch.every((other) => other.has(key))) return index === 0 ? [finding] : [];
+      const named = (lang: Language) =>
+        wordings[lang].atEnd.inBranch(runs[index]?.branch.name ?? '', finding.message[lang]);
+      return [{ ...finding, message: { en: named('en'), ru: named('ru') } }];
+    }),
+  );
+}
+
+function sqlErrors({ notes }: Run): Finding[] {
+  return notes.map(({ line, message, statement, position }) => {
+    const sentence = (lang: Language) => visible(wordings[lang].failure.postgresSays(message));
+    return {
+      severity: 'error',
+      message: { en: sentence('en'), ru: sentence('ru') },
+      line,
+      statement: statement === null ? null : { text: statement, position },
+    };
+  });
+}
+
+function surprises(run: Run): Finding[] {
+  const unnamed = { ...run, branch: { ...run.branch, name: null } };
+  const findings = inBothLanguages((wording) => runFindings([unnamed], wording));
+  return findings.en.flatMap(({ code, line }, index) => {
+    // PostgreSQL's message says more than "no error expected".
+    if (code === 'expectation' && run.notes.some((note) => note.line === line)) return [];
+    // The editor shows the line itself.
+    const sentence = (lang: Language) =>
+      findings[lang][index]?.text.replace(wordings[lang].line(line ?? 0, ''), '') ?? '';
+    const isError = code === 'expectation' || code === 'invariant' || code === 'stopped';
+    return { severity: isError ? 'error' : 'warning', message: { en: sentence('en'), ru: sentence('ru') }, line };
+  });
+}

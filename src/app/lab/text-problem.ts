@@ -1,0 +1,52 @@
+import type { FailedStatement } from '../../engine/scenario-failed.js';
+import type { Span } from '../../model/diagnostic.js';
+import { textOffset } from '../../model/sql.js';
+import type { LocalText } from '../../model/text.js';
+import { type Wording, wordings } from '../../report/wording/wordings.js';
+
+/** A message about a scenario's text. */
+export interface TextProblem {
+  readonly severity: 'error' | 'warning';
+  readonly message: LocalText;
+  /** In UTF-16 code units of the text without a BOM and with LF line ends; null if no place applies. */
+  readonly span: Span | null;
+}
+
+/** Leaves out the flags that raise a limit, because the page has none. */
+export function inBothLanguages<T>(write: (wording: Wording) => T): { readonly en: T; readonly ru: T } {
+  const forPage = (wording: Wording) => write({ ...wording, failure: { ...wording.failure, raise: () => '' } });
+  return { en: forPage(wordings.en), ru: forPage(wordings.ru) };
+}
+
+/** Where a run went wrong. */
+export interface FailurePlace {
+  readonly line: number | null;
+  readonly statement?: FailedStatement | null;
+}
+
+/** The word at which PostgreSQL points, if the text has the statement from the line on. Otherwise the line. */
+export function spanOfFailure(text: string, { line, statement }: FailurePlace): Span | null {
+  if (line === null) return null;
+  const lines = text.split('\n', line);
+  const last = lines.at(-1) ?? '';
+  const start = lines.join('\n').length - last.length;
+  const word = statement && findWord(text, start, statement);
+  return word ?? { start: start + Math.max(0, last.search(/[^\s-]/)), end: start + last.trimEnd().length };
+}
+
+/** YAML folds lines and escapes quotes, so the search skips these characters on both sides. */
+const skipped = /[\s'"\\]/g;
+
+function findWord(text: string, from: number, { text: sql, position }: FailedStatement): Span | null {
+  if (position === null) return null;
+  const squeezed = sql.replace(skipped, '');
+  const found = text.slice(from).replace(skipped, '').indexOf(squeezed);
+  if (found < 0) return null;
+  const before = sql.slice(0, textOffset(sql, position)).replace(skipped, '').length;
+  let left = found + Math.min(before, squeezed.length - 1);
+  for (let start = from; start < text.length; start++) {
+    if (text.charAt(start).search(skipped) === 0 || left-- > 0) continue;
+    return { start, end: start + (/^(?:[\p{L}\p{N}_]+|.)/u.exec(text.slice(start))?.[0].length ?? 0) };
+  }
+  return null;
+}

@@ -1,0 +1,156 @@
+import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
+import { yamlLanguage } from '@codemirror/lang-yaml';
+import { indentService } from '@codemirror/language';
+import { setDiagnostics } from '@codemirror/lint';
+import { Compartment, EditorState, type Extension, type Text, Transaction } from '@codemirror/state';
+import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
+import type { TextProblem } from '../../../app/lab/text-problem.js';
+import { limits } from '../../../base/limits.js';
+import type { Language } from '../../../model/text.js';
+import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
+import { hangingIndent } from './hanging-indent.js';
+import { labels, type Notice } from './labels.js';
+import { restoreHistory, saveHistory } from './saved-history.js';
+import { markStep, shownStep } from './shown-step.js';
+import { type Complete, suggestions } from './suggestions.js';
+import { tabKey } from './tab-key.js';
+import { changedPart, indentAfter } from './text-edits.js';
+import { theme } from './theme.js';
+
+export interface EditorOptions {
+  readonly complete: Complete;
+  /** Called for the reader's changes only. */
+  onChange(text: string): void;
+  onNotice(notice: Notice): void;
+  onFile(file: File): void;
+}
+
+const language = new Compartment();
+
+/** CodeMirror for a scenario. Its text never has a BOM or CR, so the loader's offsets fit it. */
+export class Editor {
+  readonly view: EditorView;
+  readonly #save = () => saveHistory(this.view.state);
+
+  constructor(host: HTMLElement, text: string, options: EditorOptions) {
+    // In a shadow root, CodeMirror uses a constructed style sheet. The page's policy forbids a <style> element.
+    const root = host.attachShadow({ mode: 'open' });
+    const extensions = extensionsFor(options);
+    const state = restoreHistory(extensions) ?? EditorState.create({ doc: normalizeSource(text), extensions });
+    this.view = new EditorView({ state, root, parent: root });
+    this.replace(text, 'page');
+    document.addEventListener('visibilitychange', this.#save);
+    addEventListener('pagehide', this.#save);
+  }
+
+  get text(): string {
+    return this.view.state.doc.toString();
+  }
+
+  /** Where the marked step is after the reader's changes. */
+  get markedLine(): number | null {
+    const offset = this.view.state.field(shownStep);
+    return offset === null ? null : this.lineAt(offset);
+  }
+
+  lineAt(offset: number): number {
+    return this.view.state.doc.lineAt(this.#clamp(offset)).number;
+  }
+
+  /** One Undo brings the old text back. */
+  replace(text: string, by: 'reader' | 'page'): void {
+    const changes = changedPart(this.text, normalizeSource(text));
+    if (!changes) return;
+    const annotations = [isolateHistory.of('full'), Transaction.remote.of(by === 'page')];
+    this.view.dispatch({ changes, annotations });
+  }
+
+  setLanguage(lang: Language): void {
+    const { editor, keys, phrases } = labels[lang];
+    const attributes = EditorView.contentAttributes.of({ 'aria-label': `${editor}. ${keys}`, tabindex: '0' });
+    this.view.dispatch({ effects: language.reconfigure([attributes, EditorState.phrases.of(phrases)]) });
+  }
+
+  underline(problems: readonly TextProblem[], lang: Language): void {
+    const diagnostics = problems.flatMap(({ span, severity, message }) =>
+      span ? [{ from: this.#clamp(span.start), to: this.#clamp(span.end), severity, message: message[lang] }] : [],
+    );
+    this.view.dispatch(setDiagnostics(this.view.state, diagnostics));
+  }
+
+  markStep(line: number | null): void {
+    const { doc } = this.view.state;
+    this.view.dispatch({ effects: markStep.of(line === null || line > doc.lines ? null : doc.line(line).from) });
+  }
+
+  /** Scrolls to a line, unless the lines that follow it are in sight already. */
+  reveal(line: number): void {
+    const { view } = this;
+    const { from } = view.state.doc.line(Math.min(line, view.state.doc.lines));
+    const top = view.lineBlockAt(from).top - view.scrollDOM.scrollTop;
+    if (top >= 0 && top < view.scrollDOM.clientHeight * 0.7) return;
+    view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 30 }) });
+  }
+
+  /** For a change of the editor's height while the reader types. */
+  keepCursorInSight(): void {
+    if (this.view.hasFocus) this.view.dispatch({ scrollIntoView: true });
+  }
+
+  goTo(offset: number): void {
+    const anchor = this.#clamp(offset);
+    this.view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
+    this.view.focus();
+  }
+
+  destroy(): void {
+    this.#save();
+    document.removeEventListener('visibilitychange', this.#save);
+    removeEventListener('pagehide', this.#save);
+    this.view.destroy();
+  }
+
+  #clamp(offset: number): number {
+    return Math.min(offset, this.view.state.doc.length);
+  }
+}
+
+function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions): Extension {
+  return [
+    [yamlLanguage, theme, hangingIndent, shownStep, language.of([])],
+    [lineNumbers(), history(), closeBrackets(), highlightSpecialChars({ addSpecialChars: /\u00a0/ })],
+    suggestions(complete, () => onNotice('noSuggestions')),
+    indentService.of((context, offset) =>
+      context.simulatedBreak === null ? null : indentAfter(context.lineAt(offset, -1).text),
+    ),
+    tabKey(),
+    keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
+    EditorState.transactionFilter.of((change) => {
+      if (!change.docChanged) return change;
+      if (isTooLarge(change.newDoc)) {
+        onNotice('tooLarge');
+        return [];
+      }
+      const hasBom = change.newDoc.sliceString(0, 1) === '\ufeff';
+      return hasBom ? [change, { changes: { from: 0, to: 1 }, sequential: true }] : change;
+    }),
+    EditorView.updateListener.of(({ transactions, state }) => {
+      if (transactions.some((each) => each.docChanged && !each.annotation(Transaction.remote)))
+        onChange(state.doc.toString());
+    }),
+    EditorView.domEventHandlers({
+      drop({ dataTransfer }) {
+        const file = dataTransfer?.files[0];
+        if (file) onFile(file);
+        return Boolean(file);
+      },
+    }),
+  ];
+}
+
+function isTooLarge(doc: Text): boolean {
+  // A UTF-16 code unit takes one to three bytes.
+  if (doc.length * 3 <= limits.scenarioBytes) return false;
+  return doc.length > limits.scenarioBytes || new TextEncoder().encode(doc.toString()).length > limits.scenarioBytes;
+}

@@ -1,0 +1,24 @@
+import { limits } from '../../../base/limits.js';
+import type { Notice } from './labels.js';
+
+export async function readScenarioFile(file: Blob): Promise<{ readonly text: string } | Notice> {
+  if (file.size > limits.scenarioBytes) return 'tooLarge';
+  const bytes = await file.arrayBuffer().catch(() => null);
+  if (!bytes) return 'unreadable';
+  try {
+    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return text.includes('\0') ? 'notText' : { text };
+  } catch {
+    return 'notText';
+  }
+}
+
+/** Names the file after the scenario's id. */
+export function downloadScenario(text: string): void {
+  const link = document.createElement('a');
+  link.download = `${/^id: *["']?([a-z0-9][a-z0-9-]{0,63})/m.exec(text)?.[1] ?? 'scenario'}.yaml`;
+  link.href = URL.createObjectURL(new Blob([text], { type: 'application/yaml' }));
+  link.click();
+  // Safari reads the address only after the reader confirms the download.
+  window.setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}

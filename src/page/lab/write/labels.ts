@@ -1,0 +1,73 @@
+import { limits } from '../../../base/limits.js';
+
+const mebibytes = limits.scenarioBytes / 1024 / 1024;
+
+const en = {
+  editor: 'Scenario in YAML',
+  keys: 'Ctrl+Space suggests. Esc, then Tab leaves the editor.',
+  suggest: 'Suggest',
+  undo: 'Undo',
+  redo: 'Redo',
+  open: 'Open',
+  download: 'Download',
+  reset: 'Back to the original text',
+  problems: 'Problems',
+  line: (line: number) => `Line ${line}`,
+  severity: { error: 'Error', warning: 'Warning' },
+  more: (count: number) => `And ${count} more.`,
+  status: {
+    untouched: 'Change the text, and the picture follows.',
+    playing: 'Playing…',
+    played: 'The picture shows this text.',
+    surprised: 'The run differs from what the text expects.',
+    failed: 'Cannot play this text. The picture is outdated.',
+  },
+  retry: 'Try again',
+  notices: {
+    tooLarge: `A scenario can have at most ${mebibytes} MiB. Your text has not changed.`,
+    notText: 'This file is not UTF-8 text. Choose a .yaml file.',
+    unreadable: 'Cannot read this file.',
+    noSuggestions: 'No suggestions here. Try after "key: " or on a new line.',
+  },
+  /** CodeMirror's own texts, by their English wording. */
+  phrases: {} as Readonly<Record<string, string>>,
+};
+
+export type WriteLabels = typeof en;
+export type Notice = keyof WriteLabels['notices'];
+
+const ru: WriteLabels = {
+  editor: 'Сценарий в YAML',
+  keys: 'Ctrl+Пробел — подсказки. Esc, затем Tab — выйти из редактора.',
+  suggest: 'Подсказать',
+  undo: 'Отменить',
+  redo: 'Повторить',
+  open: 'Открыть',
+  download: 'Скачать',
+  reset: 'Вернуть исходный текст',
+  problems: 'Проблемы',
+  line: (line) => `Строка ${line}`,
+  severity: { error: 'Ошибка', warning: 'Предупреждение' },
+  more: (count) => `И ещё ${count}.`,
+  status: {
+    untouched: 'Измените текст, и схема обновится.',
+    playing: 'Сценарий выполняется…',
+    played: 'Схема соответствует тексту.',
+    surprised: 'Результат не совпал с ожидаемым.',
+    failed: 'Сценарий не выполнен, схема устарела.',
+  },
+  retry: 'Попробовать снова',
+  notices: {
+    tooLarge: `Сценарий не может быть больше ${mebibytes} МиБ. Ваш текст не изменился.`,
+    notText: 'Это не текст в UTF-8. Выберите файл .yaml.',
+    unreadable: 'Не удалось прочитать файл.',
+    noSuggestions: 'Здесь подсказок нет. Попробуйте после «ключ: » или на новой строке.',
+  },
+  phrases: {
+    Completions: 'Подсказки',
+    'Control character': 'Управляющий символ',
+    'Selection deleted': 'Выделенный текст удалён',
+  },
+};
+
+export const labels = { en, ru };

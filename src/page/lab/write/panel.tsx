@@ -1,0 +1,105 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Played } from '../../../app/lab/play.js';
+import { picturesOf } from '../../../trace/pictures.js';
+import type { Lab } from '../use-lab.js';
+import { Editor } from './editor.js';
+import { readScenarioFile } from './files.js';
+import { labels, type Notice } from './labels.js';
+import { type RunWithLines, samePlace, shownLine } from './place.js';
+import { ProblemList } from './problem-list.js';
+import { Toolbar } from './toolbar.js';
+import { useLiveRun } from './use-live-run.js';
+import { type Texts, useTexts } from './use-texts.js';
+import './write.css';
+
+export function WritePanel({ lab }: { lab: Lab }) {
+  const texts = useTexts(lab);
+  return texts ? <Workspace lab={lab} texts={texts} /> : <p class="lab-hint">{lab.words.loading}</p>;
+}
+
+function Workspace({ lab, texts }: { lab: Lab; texts: Texts }) {
+  const { lang, playback, played, spec } = lab;
+  const words = labels[lang];
+  const { host, editor, notice, openFile } = useEditor(lab, texts.inEditor);
+  // A run that was changed by hand has other steps than the text.
+  const lines = played && spec.edits.length === 0 ? branchOf(played, spec.branch).lines : [];
+  const shown = { moments: playback.run.picture.moments, lines };
+  const { status, problems, retry } = useLiveRun(lab, texts, (next) =>
+    samePlace(playback.screen, shown, branchOf(next, spec.branch), editor?.markedLine ?? null),
+  );
+  useStepMark(editor, shownLine(shown, playback.screen), texts, lab.panel === 'write');
+  return (
+    <div class="write" data-status={status} data-checked={problems !== null}>
+      {editor && <Toolbar lab={lab} editor={editor} onFile={openFile} />}
+      {notice && (
+        <p class="lab-notice" data-kind="warning" role="alert">
+          {words.notices[notice]}
+        </p>
+      )}
+      <div class="write-text" ref={host} />
+      {editor && <ProblemList editor={editor} problems={problems} lang={lang} />}
+      <p class="write-status lab-hint">
+        <span role="status">{words.status[status]}</span>{' '}
+        {retry && (
+          <button type="button" class="link" onClick={retry}>
+            {words.retry}
+          </button>
+        )}
+        <span class="write-keys">{words.keys}</span>
+      </p>
+    </div>
+  );
+}
+
+function useEditor(lab: Lab, text: string) {
+  const host = useRef<HTMLDivElement>(null);
+  const [editor, setEditor] = useState<Editor | null>(null);
+  const [notice, setNotice] = useState<Notice | null>(null);
+  const latest = useRef({ lab, editor });
+  latest.current = { lab, editor };
+  const openFile = async (file: File) => {
+    const read = await readScenarioFile(file);
+    setNotice(typeof read === 'string' ? read : null);
+    if (typeof read !== 'string') latest.current.editor?.replace(read.text, 'reader');
+  };
+  useLayoutEffect(() => {
+    const created = new Editor(host.current as HTMLElement, text, {
+      complete: (typed, offset) =>
+        lab.client.call('complete', { text: typed, offset }, { lang: latest.current.lab.lang }),
+      onChange: (typed) => latest.current.lab.setDraft(typed),
+      onNotice: setNotice,
+      onFile: openFile,
+    });
+    setEditor(created);
+    return () => created.destroy();
+  }, []);
+  useLayoutEffect(() => {
+    editor?.replace(text, 'page');
+    setNotice(null);
+  }, [editor, text]);
+  useLayoutEffect(() => editor?.setLanguage(lab.lang), [editor, lab.lang]);
+  return { host, editor, notice, openFile };
+}
+
+/** `line` is a line of the picture's text. While the editor's text differs, the mark only moves with the changes. */
+function useStepMark(editor: Editor | null, line: number | null, texts: Texts, isOpen: boolean): void {
+  const isCurrent = texts.inEditor === texts.inPicture;
+  const last = useRef({ line, text: texts.inPicture });
+  useLayoutEffect(() => {
+    if (isCurrent) editor?.markStep(line);
+    else if (line !== last.current.line && texts.inPicture === last.current.text) editor?.markStep(null);
+    last.current = { line, text: texts.inPicture };
+  }, [editor, line, isCurrent, texts.inPicture]);
+  useLayoutEffect(() => {
+    if (line !== null && isCurrent && isOpen && !editor?.view.hasFocus) editor?.reveal(line);
+  }, [editor, line, isOpen]);
+}
+
+/** The first branch stands in for one that the text no longer has. */
+function branchOf({ trace, marks }: Played, name: string | null): RunWithLines {
+  const index = Math.max(
+    0,
+    marks.steps.findIndex(({ branch }) => branch === name),
+  );
+  return { moments: picturesOf(trace)[index]?.moments ?? [], lines: marks.steps[index]?.lines ?? [] };
+}

@@ -1,0 +1,41 @@
+import type { Moment } from '../../../trace/picture.js';
+import type { Screen } from '../../player/screens.js';
+
+export interface RunWithLines {
+  readonly moments: readonly Pick<Moment, 'step' | 'question'>[];
+  /** The line of each step. */
+  readonly lines: readonly (number | null)[];
+}
+
+type Place = Pick<Screen, 'kind' | 'at'>;
+
+/** The index of the moment that a screen shows or asks about. */
+function momentAt({ kind, at: [count = 0] }: Place): number {
+  return kind === 'question' ? count : count - 1;
+}
+
+export function shownLine({ moments, lines }: RunWithLines, screen: Place): number | null {
+  const moment = screen.kind === 'end' ? undefined : moments[momentAt(screen)];
+  return (moment && lines[moment.step - 1]) ?? null;
+}
+
+/**
+ * The screen of a new run that shows the same moment of the same step. `line` is that step's line in the new text,
+ * so steps may be added or removed above it.
+ */
+export function samePlace(screen: Place, before: RunWithLines, after: RunWithLines, line: number | null): string {
+  if (screen.kind === 'end') return 'end';
+  const index = momentAt(screen);
+  const step = before.moments[index]?.step;
+  if (step === undefined) return '0';
+  const find = ({ moments }: RunWithLines, fits: (step: number) => boolean) =>
+    moments.flatMap((moment, at) => (fits(moment.step) ? [at] : []));
+  const atLine = (run: RunWithLines, wanted?: number | null) => find(run, (each) => run.lines[each - 1] === wanted);
+  const moved = before.lines.length > 0 ? atLine(after, line) : [];
+  const [old, now] =
+    moved.length > 0
+      ? [atLine(before, before.lines[step - 1]), moved]
+      : [find(before, (each) => each === step), find(after, (each) => each === step)];
+  const target = now[old.indexOf(index)] ?? now.at(-1) ?? after.moments.length - 1;
+  return `${target + 1}${screen.kind === 'question' && after.moments[target]?.question ? 'a' : ''}`;
+}

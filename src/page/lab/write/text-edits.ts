@@ -1,0 +1,17 @@
+/** The smallest single replacement that turns one text into the other; null if they are equal. */
+export function changedPart(before: string, after: string): { from: number; to: number; insert: string } | null {
+  if (before === after) return null;
+  const shorter = Math.min(before.length, after.length);
+  let [from, tail] = [0, 0];
+  while (from < shorter && before[from] === after[from]) from++;
+  while (tail < shorter - from && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  return { from, to: before.length - tail, insert: after.slice(from, after.length - tail) };
+}
+
+/** The indentation of a new line after this one. It does not depend on a parser, because the text is half-typed. */
+export function indentAfter(line: string): number {
+  const [, blanks = '', dashes = '', rest = ''] = /^( *)((?:- +)*)(.*)/.exec(line) ?? [];
+  const column = blanks.length + dashes.length;
+  if (/^[^#]*(?::|: [|>][+-]?|[[{])$/.test(rest.trimEnd())) return column + 2;
+  return /^[^[{"'#][^:]*: /.test(rest) ? column : blanks.length;
+}

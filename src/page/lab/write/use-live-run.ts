@@ -1,0 +1,112 @@
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { Played } from '../../../app/lab/play.js';
+import type { TextProblem } from '../../../app/lab/text-problem.js';
+import { LabError } from '../client/lab-error.js';
+import type { Lab } from '../use-lab.js';
+import type { WriteLabels } from './labels.js';
+import type { Texts } from './use-texts.js';
+
+const TYPING_PAUSE_MS = 350;
+
+interface Check {
+  readonly text: string;
+  readonly problems: readonly TextProblem[];
+  /** `broken` means that the simulator failed, and `displaced` that the reader asked for another run meanwhile. */
+  readonly result: 'played' | 'wrong' | 'broken' | 'displaced';
+}
+
+interface Latest {
+  readonly lab: Lab;
+  readonly texts: Texts;
+  placeIn(played: Played): string;
+}
+
+export interface LiveRun {
+  readonly status: keyof WriteLabels['status'];
+  /** Null while the editor's text is being checked. */
+  readonly problems: readonly TextProblem[] | null;
+  readonly retry: (() => void) | null;
+}
+
+/** Checks and plays the editor's text whenever the reader pauses. */
+export function useLiveRun(lab: Lab, texts: Texts, placeIn: Latest['placeIn']): LiveRun {
+  const latest = useRef({ lab, texts, placeIn });
+  latest.current = { lab, texts, placeIn };
+  const [lastCheck, setCheck] = useState<Check | null>(null);
+  const [attempt, setAttempt] = useState(0);
+  const retry = () => {
+    setCheck(null);
+    setAttempt(attempt + 1);
+  };
+  useLayoutEffect(() => {
+    const request = new AbortController();
+    const timer = window.setTimeout(async () => {
+      const check = await checkAndPlay(latest, request.signal);
+      if (!request.signal.aborted) setCheck(check);
+    }, TYPING_PAUSE_MS);
+    return () => {
+      clearTimeout(timer);
+      request.abort();
+      setCheck(null);
+    };
+  }, [texts.inEditor, attempt]);
+
+  const check = lastCheck?.text === texts.inEditor ? lastCheck : null;
+  const isShown = texts.inEditor === texts.inPicture;
+  const isOvertaken = check?.result === 'displaced' || (check?.result === 'played' && !isShown);
+  useEffect(() => {
+    if (isOvertaken && !lab.isPlaying) retry();
+    else if (check || isShown) lab.setOutdated(!isShown);
+  });
+  useEffect(() => {
+    if (check?.result === 'broken') return lab.client.subscribe(({ kind }) => kind === 'ready' && retry());
+    return undefined;
+  }, [check]);
+
+  const ofRun = isShown ? lab.played?.marks.problems : undefined;
+  // For example, the reader has chosen a variant that cannot be played.
+  const error = check?.result === 'played' && lab.error?.kind === 'scenario' ? lab.error : null;
+  const problems = useMemo(
+    () => check && [...(error ? [problemOf(error)] : []), ...check.problems, ...(ofRun ?? [])],
+    [check, ofRun, error],
+  );
+  const statusNow = (): LiveRun['status'] => {
+    if (!isShown) return check && !isOvertaken ? 'failed' : 'playing';
+    if (ofRun?.some(({ severity }) => severity === 'error')) return 'surprised';
+    return lab.draft === null ? 'untouched' : 'played';
+  };
+  return { status: statusNow(), problems, retry: check?.result === 'broken' ? retry : null };
+}
+
+async function checkAndPlay(latest: { readonly current: Latest }, signal: AbortSignal): Promise<Check> {
+  const { client, lang, spec, store } = latest.current.lab;
+  const text = latest.current.texts.inEditor;
+  const source = { ...('text' in spec.source && spec.source), text };
+  try {
+    const problems = await client.call('diagnose', { source }, { lang, signal });
+    signal.throwIfAborted();
+    if (problems.some(({ severity }) => severity === 'error')) return { text, problems, result: 'wrong' };
+    const { lab, texts } = latest.current;
+    // After Undo the picture may have this text already, while the undone one is still playing or has failed.
+    if (lab.draft === null || (text === texts.inPicture && !lab.isPlaying && !lab.error))
+      return { text, problems, result: 'played' };
+    // A draft from a link may have CRLF, and the laboratory knows a draft by its text.
+    if (lab.draft !== text) lab.setDraft(text);
+    if (await lab.show({ source }, (played) => latest.current.placeIn(played)))
+      return { text, problems, result: 'played' };
+    const { error } = store.state;
+    if (!error) return { text, problems, result: 'displaced' };
+    if (!(error instanceof LabError && error.kind === 'scenario')) throw error;
+    const causes = await client
+      .call('diagnoseRun', { source, variant: spec.variant }, { lang, signal })
+      .catch(() => []);
+    return { text, problems: [...(causes.length > 0 ? causes : [problemOf(error)]), ...problems], result: 'wrong' };
+  } catch (error) {
+    const isInStatus = client.status.kind === 'ended';
+    return { text, problems: isInStatus ? [] : [problemOf(error as Error)], result: 'broken' };
+  }
+}
+
+function problemOf({ message }: Error): TextProblem {
+  return { severity: 'error', message: { en: message, ru: message }, span: null };
+}

@@ -1,0 +1,27 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
+import { useLabStatus } from '../client/status.js';
+import type { Lab } from '../use-lab.js';
+
+export interface Texts {
+  readonly inEditor: string;
+  readonly inPicture: string;
+}
+
+/** Null while a lesson's text is on its way from the worker. */
+export function useTexts({ client, lang, lesson, spec: { source }, draft }: Lab): Texts | null {
+  const [lessonText, setLessonText] = useState<string | null>(null);
+  const hasEnded = useLabStatus(client).kind === 'ended';
+  const [tried] = useState({ once: false });
+  useEffect(() => {
+    if (lessonText !== null || (hasEnded && tried.once)) return;
+    tried.once = true;
+    // After a failure, the engine's status says why and offers to start again.
+    client.call('sourceText', { source: lesson }, { lang }).then(setLessonText, () => {});
+  }, [hasEnded]);
+  const played = 'text' in source ? source.text : lessonText;
+  return useMemo(
+    () => (played === null ? null : { inEditor: normalizeSource(draft ?? played), inPicture: normalizeSource(played) }),
+    [draft, played],
+  );
+}
