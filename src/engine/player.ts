@@ -70,6 +70,7 @@ export class Player {
     });
     const firstEvent = recorder.events.length;
     const plan = new FaultPlan(step.faults);
+    recorder.sessions?.history.operationsByStep.push(plan.operationIds);
     await this.#runGuarded(step.line, async () => {
       await world.inFlight.deliverAtStep(step.label);
       await this.#executor.execute(step, plan);

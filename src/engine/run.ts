@@ -54,6 +54,8 @@ export interface Run {
 export interface RunOptions {
   /** Overrides the variant of the scenario's processes. */
   readonly variant?: string | undefined;
+  /** Called before the first step. */
+  readonly onStart?: (world: World) => void;
   /** Called after the last step, before the messages still in flight are delivered. */
   readonly visit?: ((world: World) => void) | undefined;
   /** Also records what a picture needs, so that the run's JSON trace has one. */
@@ -73,7 +75,7 @@ export async function runBranch(
   scenario: Scenario,
   written: BranchSpec,
   server: DatabaseServer,
-  { variant, visit, onEvent, onStatement, withPicture }: RunOptions = {},
+  { variant, onStart, visit, onEvent, onStatement, withPicture }: RunOptions = {},
 ): Promise<Run> {
   const branch = branchInVariant(written, variant);
   const sessions = withPicture
@@ -81,6 +83,7 @@ export async function runBranch(
     : null;
   const recorder = new Recorder(branch, onEvent, onStatement, sessions);
   const world = await World.create({ scenario, branch, variant, server, recorder });
+  onStart?.(world);
   const defaultVariant = writtenVariant(scenario, variant);
   const player = new Player(
     world,

@@ -23,6 +23,7 @@ const sensitiveSql = /xid|snapshot|\boid|serializable/i;
 export class SessionLog {
   readonly history = {
     targets: new Map<number, { readonly database: string; readonly session: string }>(),
+    operationsByStep: [] as ReadonlySet<number>[],
     transactions: new Map<TraceEvent, readonly TransactionChange[]>(),
   } satisfies SessionHistory;
   readonly #rows = new Map<LoggedConnection, readonly RowChange[]>();

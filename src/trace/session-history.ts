@@ -8,6 +8,8 @@ export const maxUncommittedRows = 50;
 export interface SessionHistory {
   /** Where each SQL operation went, by operation id. */
   readonly targets: ReadonlyMap<number, { readonly database: string; readonly session: string }>;
+  /** For each step, the ids of the operations that its faults can hit, also those sent after a wait. */
+  readonly operationsByStep: readonly ReadonlySet<number>[];
   /** The transactions that changed between the previous event and this one. */
   readonly transactions: ReadonlyMap<TraceEvent, readonly TransactionChange[]>;
 }

@@ -2,7 +2,9 @@ import { complete } from './complete.js';
 import type { LabContext } from './context.js';
 import { diagnose } from './diagnose.js';
 import { diagnoseRun } from './diagnose-run.js';
+import { keep } from './keep.js';
 import { play } from './play.js';
+import { query } from './query.js';
 import { report } from './report.js';
 import { search } from './search.js';
 import { sourceText } from './source.js';
@@ -13,6 +15,8 @@ export const labMethods = {
   diagnose,
   diagnoseRun,
   play,
+  query,
+  keep,
   report,
   search,
   sourceText,

@@ -1,19 +1,24 @@
 import { present } from '../../base/assert.js';
+import { uneditedRun } from '../../explore/stepping/edited-run.js';
 import type { LocalText } from '../../model/text.js';
 import { traceDocument } from '../../report/stored/json-trace.js';
 import type { VariantInfo } from '../../scenario/variants.js';
 import { variantsOf } from '../../suite/cases.js';
 import type { TraceDocument } from '../../trace/document.js';
-import { playVariants } from '../play-variants.js';
-import { checkVariant, findScenarioVariant } from '../variants.js';
+import { findScenarioVariant } from '../variants.js';
+import { type Choices, choicesOf } from './choices.js';
 import type { LabContext } from './context.js';
+import { leftOutNotices } from './edit-texts.js';
+import { shownPicture, shownRun } from './edited-picture.js';
+import { type PlayedSpec, playSpec } from './played-spec.js';
 import { type RunMarks, runMarks } from './run-marks.js';
 import type { RunSpec } from './run-spec.js';
-import { loadSource } from './source.js';
 
 export interface Played {
   /** Every branch, or only the edited one. */
   readonly trace: TraceDocument;
+  /** One for each branch of the trace. */
+  readonly choices: readonly Choices[];
   readonly variants: readonly VariantInfo[];
   /** A sentence for each edit that does not fit this run and was left out. */
   readonly notices: readonly LocalText[];
@@ -23,18 +28,31 @@ export interface Played {
 
 /** @throws UsageError or NothingPlayed */
 export async function play(spec: RunSpec, context: LabContext): Promise<Played> {
-  const loaded = loadSource(spec.source, context.lang);
+  const played = await playSpec(spec, context);
+  const { loaded, edited } = played;
   const { scenario } = loaded;
-  checkVariant(scenario, spec.variant ?? undefined);
-  const [report] = await playVariants(loaded, await context.engine(), [spec.variant]);
   const variants = [...new Set(variantsOf(scenario))].map((name) => {
     const { correct, summary } = findScenarioVariant(scenario, name);
     return { name, correct, summary };
   });
+  const shown = spec.edits.length === 0 ? everyBranch(played) : editedBranch(played);
+  return { ...shown, variants, marks: runMarks(loaded, played.report.runs), notices: leftOutNotices(edited) };
+}
+
+function everyBranch(played: PlayedSpec): Pick<Played, 'trace' | 'choices'> {
+  const trace = traceDocument(played.report);
+  const choices = played.report.runs.map((original, index) => {
+    const edited = uneditedRun({ ...played.edited.base, branch: original.branch.name }, original);
+    return choicesOf({ ...played, original, edited }, present((trace.branches[index - 1] ?? trace).picture, 'picture'));
+  });
+  return { trace, choices };
+}
+
+function editedBranch(played: PlayedSpec): Pick<Played, 'trace' | 'choices'> {
+  const { sessions, ...run } = shownRun(played);
+  const picture = shownPicture(played);
   return {
-    trace: traceDocument(present(report, 'report')),
-    variants,
-    marks: runMarks(loaded, report?.runs ?? []),
-    notices: [],
+    trace: { ...traceDocument({ ...played.report, runs: [run] }), picture },
+    choices: [choicesOf(played, picture)],
   };
 }

@@ -8,16 +8,18 @@ import type { Statement } from '../../engine/recorder.js';
 import { type Run, runBranch } from '../../engine/run.js';
 import type { World } from '../../engine/world/world.js';
 import { type Diagnostic, isWarning } from '../../model/diagnostic.js';
-import type { Fault } from '../../model/fault.js';
+import { FAULT_KINDS, type Fault, type FaultKind } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
-import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import { type BaseScenario, guestName } from '../../scenario/generate/scenario-yaml.js';
 import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
+import { whyImpossible } from '../../scenario/grammar/fault.js';
 import { loadScenario } from '../../scenario/load.js';
 import { ownProgramsOf, withOwnPrograms } from '../../scenario/own-programs.js';
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { type Counterexample, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
+import { faultOf } from '../free-run/move.js';
 import { branchOf } from '../free-run/setup.js';
 import type { Stop } from './stops.js';
 
@@ -27,7 +29,7 @@ export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
 }
 
 /** Expands a reference to an author's `run` step into its fields. Returns any other step unchanged. */
-function toEditable(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
+export function toEditable(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
   const written = 'step' in step ? steps[step.step] : undefined;
   if (!('step' in step) || written?.action !== 'run') return step;
   return { ...toScheduledRun(written), ...(step.faults ? { faults: step.faults } : {}) };
@@ -48,19 +50,23 @@ function withoutLine({ operation, occurrence, fault }: Step['faults'][number]): 
   return { operation, occurrence, fault };
 }
 
-/** Injects a fault into the next operation at `stop`, replacing any fault already there. */
+export function possibleFaults(operation: Operation): FaultKind[] {
+  return FAULT_KINDS.filter((kind) => whyImpossible(operation, faultOf(kind, operation)) === null);
+}
+
+/** Replaces the fault of the next operation at `stop`. Null leaves it without one. */
 export function withFault(
   steps: readonly ScheduledStep[],
   { steps: written }: BranchSpec,
-  { step: index, next }: Stop,
-  fault: Fault,
+  { step: index, next }: Pick<Stop, 'step' | 'next'>,
+  fault: Fault | null,
 ): ScheduledStep[] {
   const target = present(next, 'next operation');
   const step = present(steps[index], 'step');
   if (!('run' in step || 'step' in step)) return [...steps];
   const writtenFaults = 'step' in step ? (written[step.step]?.faults ?? []).map(withoutLine) : [];
   const others = (step.faults ?? writtenFaults).filter((each) => !isAt(each, target));
-  return steps.toSpliced(index, 1, { ...step, faults: [...others, { ...target, fault }] });
+  return steps.toSpliced(index, 1, { ...step, faults: fault ? [...others, { ...target, fault }] : others });
 }
 
 function isAt({ operation, occurrence }: OperationOccurrence, target: OperationOccurrence): boolean {
@@ -74,7 +80,7 @@ function isAt({ operation, occurrence }: OperationOccurrence, target: OperationO
 export function insertBefore(
   steps: readonly ScheduledStep[],
   branch: BranchSpec,
-  stop: Stop,
+  stop: Omit<Stop, 'at' | 'actor'>,
   other: ScheduledStep,
 ): ScheduledStep[] | null {
   const { step: index, next, done } = stop;
@@ -82,8 +88,8 @@ export function insertBefore(
   if (done.length === 0 || !next) return steps.toSpliced(index, 0, other);
   if (!('run' in step) || step.until === 'idle') return null;
   const count = (operation: Operation) => done.filter((name) => name === operation).length;
-  const isDone = ({ operation, occurrence }: OperationOccurrence) => occurrence <= count(operation);
   const { run, until, faults = [] } = step;
+  const [earlier, later] = splitFaults(faults, done);
   // When a step resumes a paused unit of work, `until` does not count the step's first operation.
   const seen = (operation: Operation) => count(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
   const pause = { operation: next.operation, occurrence: seen(next.operation) + 1 };
@@ -91,11 +97,20 @@ export function insertBefore(
   const rest: ScheduledStep = {
     run,
     ...(until && remaining ? { until: { ...until, occurrence: remaining } } : {}),
-    faults: faults
-      .filter((fault) => !isDone(fault))
-      .map((fault) => ({ ...fault, occurrence: fault.occurrence - count(fault.operation) })),
+    faults: later,
   };
-  return steps.toSpliced(index, 1, { ...step, until: pause, faults: faults.filter(isDone) }, other, rest);
+  return steps.toSpliced(index, 1, { ...step, until: pause, faults: earlier }, other, rest);
+}
+
+/** The faults of the operations in `done`, and the others, renumbered for a step that starts after `done`. */
+export function splitFaults(
+  faults: readonly ScheduledFault[],
+  done: readonly Operation[],
+): [ScheduledFault[], ScheduledFault[]] {
+  const remaining = ({ operation, occurrence }: ScheduledFault) =>
+    occurrence - done.filter((name) => name === operation).length;
+  const renumbered = faults.map((fault) => ({ ...fault, occurrence: remaining(fault) }));
+  return [faults.filter((fault) => remaining(fault) <= 0), renumbered.filter(({ occurrence }) => occurrence > 0)];
 }
 
 /** The steps before `stop`; all steps if it is undefined. Null if it is inside a step that cannot be split. */
@@ -185,18 +200,27 @@ export interface PlayFailure {
   readonly refused: StepRefused | null;
 }
 
+/** The step in which the actor `guest` sends the user's SQL. */
+export function guestStep(sql: string): ScheduledStep {
+  return { yaml: JSON.stringify({ [guestName]: sql }) };
+}
+
+export function loadByHand(base: BaseScenario, steps: readonly ScheduledStep[]): Scenario | PlayFailure {
+  const loaded = loadScenario(scheduleToYaml({ ...base, asWritten: true }, { steps, without: {} }, {}));
+  if (loaded.kind === 'scenario') return withOwnPrograms(loaded.scenario, ownProgramsOf(base.scenario));
+  return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
+}
+
 /** Plays an edited schedule. `visit` receives the world after the last step. */
 export async function playByHand(
   base: BaseScenario,
   steps: readonly ScheduledStep[],
   server: DatabaseServer,
   visit?: (world: World) => void,
+  withPicture = false,
 ): Promise<ManualRun | PlayFailure> {
-  const loaded = loadScenario(scheduleToYaml({ ...base, asWritten: true }, { steps, without: {} }, {}));
-  if (loaded.kind !== 'scenario') {
-    return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
-  }
-  const scenario = withOwnPrograms(loaded.scenario, ownProgramsOf(base.scenario));
+  const scenario = loadByHand(base, steps);
+  if ('problems' in scenario) return scenario;
   const statements: SentStatement[] = [];
   let at = 0;
   const onEvent = ({ kind }: TraceEvent) => {
@@ -210,12 +234,24 @@ export async function playByHand(
     visit?.(played);
   };
   try {
-    const run = await runBranch(scenario, branch, server, { visit: atEnd, onEvent, onStatement });
-    // A manual run has no expectations, not even the implicit one that steps succeed.
-    const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
-    return { scenario, run: { ...run, trace }, statements, messages };
+    const run = await runBranch(scenario, branch, server, { visit: atEnd, onEvent, onStatement, withPicture });
+    return { scenario, run: withoutExpectations(run), statements, messages };
   } catch (error) {
     if (error instanceof StepRefused) return { problems: [], refused: error };
     throw error;
   }
+}
+
+/** A manual run has no expectations, not even the implicit one that steps succeed. */
+function withoutExpectations(run: Run): Run {
+  const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
+  if (!run.sessions) return { ...run, trace };
+  // The picture still needs the transactions that ended just before a removed event.
+  const transactions = new Map(run.sessions.transactions);
+  for (const [index, event] of run.trace.entries()) {
+    const changes = event.kind === 'expectation' && transactions.get(event);
+    const next = run.trace[index + 1];
+    if (changes && next) transactions.set(next, [...changes, ...(transactions.get(next) ?? [])]);
+  }
+  return { ...run, trace, sessions: { ...run.sessions, transactions } };
 }

@@ -4,9 +4,11 @@ import { assert, present } from '../../../base/assert.js';
 import { faultOf } from '../../../explore/free-run/move.js';
 import { branchOf } from '../../../explore/free-run/setup.js';
 import {
+  guestStep,
   insertBefore,
   type ManualRun,
   playByHand,
+  possibleFaults,
   scenarioToSave,
   stepsAsWritten,
   stepsUpTo,
@@ -14,14 +16,13 @@ import {
   withoutNarration,
 } from '../../../explore/stepping/by-hand.js';
 import { type Stop, stopsOf } from '../../../explore/stepping/stops.js';
-import { FAULT_KINDS, faultTexts } from '../../../model/fault.js';
+import { faultTexts } from '../../../model/fault.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { stepText } from '../../../report/show/step-text.js';
 import { visible } from '../../../report/text/visible.js';
-import { type BaseScenario, guestName } from '../../../scenario/generate/scenario-yaml.js';
+import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
-import { whyImpossible } from '../../../scenario/grammar/fault.js';
 import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import type { BranchSpec, Scenario, Step } from '../../../scenario/scenario.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
@@ -199,8 +200,7 @@ export class Stepper {
     if (!only) return;
     const guest = others.length === 0 ? only.value : await this.prompter.choose(whichDatabase, [only, ...others]);
     const text = await this.prompter.input(query);
-    const step = { yaml: JSON.stringify({ [guestName]: text }) };
-    const result = await playByHand({ ...this.base, guest }, [...upTo, step], this.server);
+    const result = await playByHand({ ...this.base, guest }, [...upTo, guestStep(text)], this.server);
     if ('problems' in result) writeStderr(`${whyNotPlayed(result, this.screen.lang)}\n`);
     else this.screen.showStep(result, upTo.length + 1);
   }
@@ -208,7 +208,7 @@ export class Stepper {
   async #injectFault(stop: Stop): Promise<undefined> {
     const { whichFault } = words().stepping;
     const { operation } = present(stop.next, 'next operation');
-    const possible = FAULT_KINDS.filter((kind) => whyImpossible(operation, faultOf(kind, operation)) === null);
+    const possible = possibleFaults(operation);
     const kind = await this.prompter.choose(
       whichFault(operation),
       this.#withCancel(

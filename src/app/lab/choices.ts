@@ -1,0 +1,108 @@
+// What the reader can change in a run, by the moments of its picture. Moments count from 1, as in the page's address.
+
+import { possibleFaults } from '../../explore/stepping/by-hand.js';
+import { type Action, type Point, pointKey } from '../../explore/stepping/edit.js';
+import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../explore/stepping/edited-run.js';
+import type { FaultKind } from '../../model/fault.js';
+import type { LocalText } from '../../model/text.js';
+import { operationName } from '../../report/story/operation.js';
+import type { OperationDone } from '../../trace/event.js';
+import type { Picture } from '../../trace/picture.js';
+import { describeEdit, whyLeftOut } from './edit-texts.js';
+import { type EditVerdict, namesOf, scriptNotes, verdictOf } from './edited-picture.js';
+import type { PlayedSpec } from './played-spec.js';
+
+/** An operation that a fault can hit. */
+export interface Target {
+  readonly at: Point;
+  readonly moment: number;
+  readonly name: string;
+  readonly fault: FaultKind | null;
+  readonly possible: readonly FaultKind[];
+}
+
+/** A place where a step can be inserted, before `moment`. */
+export interface Gap {
+  readonly at: Point | 'end';
+  readonly moment: number;
+  readonly actions: readonly Action[];
+}
+
+export interface Choices {
+  readonly branch: string | null;
+  readonly targets: readonly Target[];
+  /** The last one is the end of the steps. */
+  readonly gaps: readonly Gap[];
+  /** One for each edit. `moment` is null if the picture does not show the edit, as when a later one replaces it. */
+  readonly changes: readonly {
+    readonly text: LocalText;
+    readonly moment: number | null;
+    /** The fault that the operation had before. */
+    readonly replaces: FaultKind | null;
+    readonly leftOut: LocalText | null;
+  }[];
+  /** Null if nothing is changed. */
+  readonly verdict: EditVerdict | null;
+  /** The first violation, a new one if there is any. */
+  readonly violation: LocalText | null;
+  /** What limits the meaning of the verdict. */
+  readonly notes: readonly LocalText[];
+}
+
+export function choicesOf(played: PlayedSpec, picture: Picture): Choices {
+  const { edited } = played;
+  const moments = momentsOf(picture);
+  const targets: Target[] = [];
+  const gaps: Gap[] = [];
+  for (const { at, step, operation, actions } of edited.points) {
+    const moment = operation ? moments.ofOperation(operation) : moments.ofStep(step);
+    if (moment === null) continue;
+    if (actions.length > 0) gaps.push({ at, moment, actions });
+    if (!operation || at === 'end') continue;
+    const name = `${operation.actor} · ${operationName(operation)}`;
+    targets.push({ at, moment, name, fault: operation.fault?.kind ?? null, possible: possibleFaults(operation.name) });
+  }
+  const changes = edited.edits.map((each, index) => {
+    const step = edited.steps.findIndex(({ edit }) => edit === index);
+    const moment = step < 0 ? moments.ofOperation(changedOperation(edited, each)) : moments.ofStep(step);
+    return {
+      text: describeEdit(each),
+      moment,
+      replaces: each.operation?.fault?.kind ?? null,
+      leftOut: whyLeftOut(each),
+    };
+  });
+  const violated = picture.end.invariants.filter((each) => each.verdict === 'violated');
+  const earlier = namesOf(played.original, 'violated');
+  const violation = (violated.find(({ name }) => !earlier.includes(name)) ?? violated[0])?.text ?? null;
+  const verdict = isChanged(edited) ? verdictOf(played) : null;
+  return { branch: edited.base.branch, targets, gaps, changes, verdict, violation, notes: scriptNotes(played) };
+}
+
+function momentsOf({ moments }: Picture) {
+  const operations = new Map<number | undefined, number>();
+  const steps = new Map<number, number>();
+  for (const [index, { step, message }] of moments.entries()) {
+    if (!steps.has(step)) steps.set(step, index + 1);
+    if (message && !message.late) operations.set(message.id, index + 1);
+  }
+  return {
+    /** Null for an empty poll, which the picture may omit. */
+    ofOperation: (operation?: OperationDone | null) => operations.get(operation?.id) ?? null,
+    ofStep: (index: number) => steps.get(index + 1) ?? moments.length + 1,
+  };
+}
+
+/** The operation on which a fault edit shows after all later edits. */
+function changedOperation(edited: EditedRun, { edit, fault, leftOut }: AppliedEdit): OperationDone | null | undefined {
+  if (leftOut || edit.kind !== 'fault') return null;
+  if (!fault)
+    return edited.points.find(({ at, operation }) => pointKey(at) === pointKey(edit.at) && !operation?.fault)
+      ?.operation;
+  for (const [index, step] of edited.steps.entries()) {
+    const planned = 'faults' in step && step.faults?.find((each) => each.fault === fault);
+    if (planned)
+      return operationsIn(edited, index).filter(({ name }) => name === planned.operation)[planned.occurrence - 1];
+  }
+  return null;
+}

@@ -1,0 +1,37 @@
+import type { AppliedEdit, EditedRun } from '../../explore/stepping/edited-run.js';
+import type { Language, LocalText } from '../../model/text.js';
+import { operationName } from '../../report/story/operation.js';
+import { edits as en } from '../../report/wording/en/edits.js';
+import { stepping as steppingEn } from '../../report/wording/en/stepping.js';
+import { edits as ru } from '../../report/wording/ru/edits.js';
+import { stepping as steppingRu } from '../../report/wording/ru/stepping.js';
+import { whyNotPlayed } from '../error-texts.js';
+
+export const editWords = { en: { ...en, stepping: steppingEn }, ru: { ...ru, stepping: steppingRu } };
+
+export function editText(write: (words: typeof editWords.en, lang: Language) => string): LocalText {
+  return { en: write(editWords.en, 'en'), ru: write(editWords.ru, 'ru') };
+}
+
+export function describeEdit({ edit, operation }: AppliedEdit): LocalText {
+  const { at } = edit;
+  const name = at === 'end' ? '' : `${at.actor} · ${operation ? operationName(operation) : at.operation}`;
+  return editText((words) => {
+    if (edit.kind === 'fault') return edit.fault ? words.fault(edit.fault, name) : words.noFault(name);
+    const place = at === 'end' ? words.atEnd : at.operation ? words.before(name) : words.beforeStep(at.step);
+    return `${edit.kind === 'wait' ? words.wait : words.stepping.actions[edit.kind](edit.process)} ${place}`;
+  });
+}
+
+export function whyLeftOut({ leftOut }: AppliedEdit): LocalText | null {
+  return (
+    leftOut && editText(({ why }, lang) => (typeof leftOut === 'string' ? why[leftOut] : whyNotPlayed(leftOut, lang)))
+  );
+}
+
+export function leftOutNotices({ edits }: EditedRun): LocalText[] {
+  return edits.flatMap((each) => {
+    const why = whyLeftOut(each);
+    return why ? editText(({ leftOut }, lang) => leftOut(describeEdit(each)[lang], why[lang])) : [];
+  });
+}

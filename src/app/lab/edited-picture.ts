@@ -1,0 +1,73 @@
+// The picture of a changed run. Only the invariants judge it: the author's expectations describe other steps.
+
+import { present } from '../../base/assert.js';
+import type { Run } from '../../engine/run.js';
+import { type EditedRun, isChanged } from '../../explore/stepping/edited-run.js';
+import type { LocalText } from '../../model/text.js';
+import { failureNotes } from '../../report/picture/event-texts.js';
+import { sentences } from '../../report/picture/local-text.js';
+import { pictureOf } from '../../report/picture/picture.js';
+import type { Picture } from '../../trace/picture.js';
+import { eventsOf, stepsOf } from '../../trace/steps.js';
+import { editText, type editWords } from './edit-texts.js';
+import { isStopped, type PlayedSpec } from './played-spec.js';
+
+export type EditVerdict = keyof typeof editWords.en.summary;
+
+/** The edited run under the name of its branch. */
+export function shownRun({ original, edited: { run } }: PlayedSpec): Run {
+  const { name, title } = original.branch;
+  return { ...run, variant: original.variant, branch: { ...run.branch, name, title } };
+}
+
+export function shownPicture(played: PlayedSpec): Picture {
+  const { report, edited } = played;
+  const run = shownRun(played);
+  const picture = pictureOf(report, run, present(run.sessions, 'session history'));
+  if (!isChanged(edited)) return picture;
+  const summary = editText((words) => words.summary[verdictOf(played)]);
+  const problems = [...scriptNotes(played), ...problemsOf(run)];
+  return { ...picture, end: { ...picture.end, summary, problems, teaches: null, next: [] } };
+}
+
+export function verdictOf({ original, edited: { run } }: PlayedSpec): EditVerdict {
+  const [before, violated, held] = [namesOf(original, 'violated'), namesOf(run, 'violated'), namesOf(run, 'holds')];
+  if (violated.length > 0) return violated.every((name) => before.includes(name)) ? 'still-violated' : 'violated';
+  if (isStopped(run)) return 'stopped';
+  if (held.length === 0) return 'unchecked';
+  return before.length > 0 && before.every((name) => held.includes(name)) ? 'mended' : 'holds';
+}
+
+export function namesOf({ invariants }: Run, wanted: 'holds' | 'violated'): string[] {
+  return invariants.filter(({ applies, verdict }) => applies && verdict === wanted).map(({ name }) => name);
+}
+
+/** A new violation may be the fault of a script that goes on regardless, and not of the design that it shows. */
+export function scriptNotes(played: PlayedSpec): LocalText[] {
+  const actors = verdictOf(played) === 'violated' ? scriptedActors(played.edited).join(', ') : '';
+  return actors ? [editText(({ scripted }) => scripted(actors))] : [];
+}
+
+/** An actor that only produces matters only if an edit names it. */
+function scriptedActors({ scenario, run, edits }: EditedRun): string[] {
+  const named = edits.map(({ edit }) => (edit.kind === 'fault' ? edit.at.actor : 'process' in edit && edit.process));
+  const active = eventsOf(run.trace, 'operation').flatMap(({ name, actor }) => (name === 'produce' ? [] : actor));
+  return scenario.actors.map(({ name }) => name).filter((name) => named.includes(name) || active.includes(name));
+}
+
+function problemsOf({ trace }: Run): LocalText[] {
+  const skipped = stepsOf(trace).flatMap(({ began, events }) =>
+    eventsOf(events, 'step-skipped').map(({ of }) => (of ?? began).step),
+  );
+  const blocked = eventsOf(trace, 'run-ended')
+    .flatMap((ended) => ended.blocked)
+    .join(', ');
+  return [
+    ...(skipped.length > 0 ? [editText((words) => words.skipped([...new Set(skipped)].join(', ')))] : []),
+    ...eventsOf(trace, 'fault-unfired').map(({ fault, operation, step }) =>
+      editText(({ stepping }) => stepping.unfired(fault, operation, step)),
+    ),
+    ...eventsOf(trace, 'run-stopped').flatMap(failureNotes),
+    ...sentences((_, { wording }) => [blocked && wording.atEnd.stillBlocked(blocked)]),
+  ];
+}

@@ -1,0 +1,37 @@
+import type { Run } from '../../engine/run.js';
+import { scheduleToYaml } from '../../explore/counterexample/counterexample.js';
+import { describeRun } from '../../explore/counterexample/description.js';
+import { scenarioToSave } from '../../explore/stepping/by-hand.js';
+import { eventsOf } from '../../trace/steps.js';
+import type { LabContext } from './context.js';
+import { editWords } from './edit-texts.js';
+import { namesOf } from './edited-picture.js';
+import { explained, playSpec } from './played-spec.js';
+import type { RunSpec } from './run-spec.js';
+
+/**
+ * The edited run as the text of a scenario that expects what happened. Skipped steps stay only if the run would differ
+ * without them.
+ * @throws UsageError or NothingPlayed
+ */
+export async function keep(spec: RunSpec, context: LabContext): Promise<string> {
+  const { loaded, edited, server } = await playSpec(spec, context);
+  const { steps, scenario, run } = edited;
+  const base = { ...edited.base, asWritten: true };
+  const saved = await explained(scenarioToSave(base, steps, server), loaded);
+  if (saved && outlineOf(saved.run) === outlineOf(run)) return saved.text;
+  const text = scheduleToYaml(
+    base,
+    { steps, without: {} },
+    { violates: namesOf(run, 'violated') },
+    describeRun(base, scenario, run),
+  );
+  return `# ${editWords[context.lang].keptAsIs}\n${text}`;
+}
+
+/** Omits the drain: a saved scenario has none if `drained` had nothing to judge. */
+function outlineOf(run: Run): string {
+  const drain = run.trace.findIndex(({ kind }) => kind === 'drain-began');
+  const operations = eventsOf(drain < 0 ? run.trace : run.trace.slice(0, drain), 'operation');
+  return JSON.stringify([namesOf(run, 'violated'), operations.map(({ actor, name, client }) => [actor, name, client])]);
+}

@@ -1,0 +1,75 @@
+import { present } from '../../base/assert.js';
+import type { Run } from '../../engine/run.js';
+import { maxEdits, readEdits } from '../../explore/stepping/edit.js';
+import { type EditedRun, uneditedRun, withEdit } from '../../explore/stepping/edited-run.js';
+import type { DatabaseServer } from '../../postgres/ports.js';
+import type { Report } from '../../report/report.js';
+import { visible } from '../../report/text/visible.js';
+import { explainError } from '../error-texts.js';
+import { UsageError } from '../errors.js';
+import type { LoadedScenario } from '../load.js';
+import { playLoaded } from '../play.js';
+import { checkVariant } from '../variants.js';
+import type { LabContext } from './context.js';
+import { editWords } from './edit-texts.js';
+import type { RunSpec } from './run-spec.js';
+import { loadSource } from './source.js';
+
+export interface PlayedSpec {
+  readonly loaded: LoadedScenario;
+  /** Every branch without the edits. */
+  readonly report: Report;
+  /** The chosen branch without the edits. */
+  readonly original: Run;
+  readonly edited: EditedRun;
+  readonly server: DatabaseServer;
+}
+
+/** The latest spec with the run after each of its edits, so that one more edit costs one run and an undo none. */
+let cache: { readonly key: string; readonly runs: readonly Run[]; readonly chain: readonly EditedRun[] } | null = null;
+
+/** @throws UsageError or NothingPlayed */
+export async function playSpec(spec: RunSpec, context: LabContext): Promise<PlayedSpec> {
+  const { source, variant } = spec;
+  const { lang, signal } = context;
+  const words = editWords[lang];
+  const edits = readEdits(spec.edits);
+  if (!edits) throw new UsageError(words.invalid(maxEdits));
+  const loaded = loadSource(source, lang);
+  const { scenario, file } = loaded;
+  checkVariant(scenario, variant ?? undefined);
+  const index = spec.branch === null ? 0 : scenario.branches.findIndex(({ name }) => name === spec.branch);
+  // Without edits the result has every branch anyway.
+  if (index < 0 && edits.length > 0) throw new UsageError(words.noBranch(visible(String(spec.branch))));
+  const { server, about } = await context.engine();
+  const key = JSON.stringify([scenario.hash, variant]);
+  const known = cache?.key === key ? cache : null;
+  const runs = known?.runs ?? (await playLoaded(loaded, server, { variant: variant ?? undefined, withPicture: true }));
+  const original = present(runs[Math.max(0, index)], 'run');
+  const base = { source: file.text, scenario, branch: original.branch.name, variant, processes: 1 };
+  let edited = uneditedRun(base, original);
+  const chain: EditedRun[] = [];
+  let isKnown = known?.chain[0]?.base.branch === base.branch;
+  for (const [number, edit] of edits.entries()) {
+    if (signal.aborted) throw new UsageError(words.cancelled);
+    const cached = known?.chain[number];
+    isKnown &&= JSON.stringify(cached?.edits[number]?.edit) === JSON.stringify(edit);
+    edited = (isKnown && cached) || (await explained(withEdit(edited, edit, server), loaded));
+    chain.push(edited);
+  }
+  // A limit of time or memory may not be reached the next time.
+  if (!isKnown && ![...runs, ...chain.map(({ run }) => run)].some(isStopped)) cache = { key, runs, chain };
+  const report = { scenario, runs, options: { target: file.target, variant, lang, server: about } };
+  return { loaded, report, original, edited, server };
+}
+
+export function isStopped({ trace }: Run): boolean {
+  return trace.some(({ kind }) => kind === 'run-stopped');
+}
+
+/** Turns the engine's errors into messages for the user. */
+export function explained<T>(work: Promise<T>, { file, lang }: LoadedScenario): Promise<T> {
+  return work.catch((error) => {
+    throw explainError(error, file.name, lang);
+  });
+}

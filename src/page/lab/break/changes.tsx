@@ -1,0 +1,91 @@
+import { downloadScenario } from '../write/files.js';
+import type { Editing } from './editing.js';
+import { useRequest } from './use-request.js';
+
+const noticeKinds = {
+  holds: 'done',
+  mended: 'done',
+  violated: 'error',
+  'still-violated': 'error',
+  unchecked: 'warning',
+  stopped: 'warning',
+};
+
+export function Verdict({
+  lab: { playback },
+  lang,
+  words,
+  choices: { verdict, violation },
+  picture: { end },
+  undoFrom,
+}: Editing) {
+  if (!verdict) return null;
+  return (
+    <div class="lab-notice" data-kind={noticeKinds[verdict]} data-result={verdict}>
+      <p>
+        <strong>{end.summary[lang]}</strong> {violation?.[lang]}
+      </p>
+      <div class="lab-row">
+        <button type="button" class="link" onClick={() => playback.go(playback.screens.length - 1)}>
+          {words.seeEnd}
+        </button>
+        <button type="button" class="link" onClick={() => undoFrom(-1)}>
+          {words.undo}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+export function Changes({ lab, lang, words, choices, goTo, undoFrom }: Editing) {
+  const { isBusy, error, start } = useRequest(lab.spec);
+  const keep = (use: (text: string) => unknown) => start(() => lab.client.call('keep', lab.spec, { lang }).then(use));
+  return (
+    <div class="lab-stack break-changes">
+      <h3 class="lab-heading">{words.changes}</h3>
+      <ol>
+        {choices.changes.map(({ text, moment, leftOut }) => (
+          <li>
+            {moment === null ? (
+              <s>{text[lang]}</s>
+            ) : (
+              <button type="button" class="link" onClick={() => goTo(moment)}>
+                {text[lang]}
+              </button>
+            )}
+            {moment === null && <p class="lab-hint">{leftOut?.[lang] ?? words.noEffect}</p>}
+          </li>
+        ))}
+      </ol>
+      <div class="lab-row">
+        <button type="button" class="lab-button" onClick={() => undoFrom(-1)}>
+          {words.undoLast}
+        </button>
+        {choices.changes.length > 1 && (
+          <button type="button" class="lab-button" onClick={() => undoFrom(0)}>
+            {words.undoAll}
+          </button>
+        )}
+      </div>
+      <h3 class="lab-heading">{words.keep}</h3>
+      <div class="lab-row">
+        <button type="button" class="lab-button" aria-disabled={isBusy} onClick={() => keep(downloadScenario)}>
+          {words.download}
+        </button>
+        <button
+          type="button"
+          class="lab-button"
+          aria-disabled={isBusy}
+          onClick={() => keep((text) => lab.store.edit(text))}
+        >
+          {words.edit}
+        </button>
+      </div>
+      {error && (
+        <p class="lab-notice" data-kind="error" role="alert">
+          {error}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+import type { Choices } from '../../../app/lab/choices.js';
+import type { Played } from '../../../app/lab/play.js';
+import { type Edit, maxEdits, pointKey } from '../../../explore/stepping/edit.js';
+import type { Lab } from '../use-lab.js';
+import { labels } from './labels.js';
+import { addEdit } from './selection.js';
+
+export type Editing = ReturnType<typeof editingOf>;
+
+export function choicesIn(played: Played | null, { spec }: Lab): Choices | undefined {
+  return played?.choices.find(({ branch }) => branch === spec.branch) ?? played?.choices[0];
+}
+
+/** What the parts of the panel share. */
+export function editingOf(lab: Lab, choices: Choices) {
+  const { playback, spec, lang } = lab;
+  /** Goes to the moment of `edit`, or to its point if it is gone. */
+  const show = (edits: readonly Edit[], edit: Edit | undefined) => {
+    // The points in the panel belong to the run that is about to be replaced.
+    if (lab.isPlaying || !edit || edits.length > maxEdits) return;
+    void lab.show({ edits }, (played) => {
+      const { changes, targets, gaps } = choicesIn(played, lab) ?? choices;
+      const isHere = ({ at }: Pick<Edit, 'at'>) => pointKey(at) === pointKey(edit.at);
+      const gap = gaps.find(isHere);
+      const place = edit.kind === 'fault' ? targets.find(isHere)?.moment : gap && gap.moment - 1;
+      return (changes[edits.indexOf(edit)]?.moment ?? place)?.toString();
+    });
+  };
+  return {
+    ...{ lab, lang, choices, words: labels[lang], picture: playback.run.picture },
+    /** The number of moments played. */
+    at: playback.screen.at[0] ?? 0,
+    goTo: (moment: number) => playback.go(playback.screens.findIndex(({ at }) => at[0] === moment)),
+    add: (edit: Edit) => show(addEdit(spec.edits, edit, choices), edit),
+    undoFrom: (index: number) => show(spec.edits.slice(0, index), spec.edits.at(index)),
+  };
+}

@@ -1,0 +1,38 @@
+// Which request and which gap the panel offers on a screen.
+
+import type { Choices, Gap, Target } from '../../../app/lab/choices.js';
+import { type Edit, pointKey } from '../../../explore/stepping/edit.js';
+import type { Moment } from '../../../trace/picture.js';
+import type { Screen } from '../../player/screens.js';
+
+/** A failure of these leaves the client in doubt, which makes the best first fault. */
+const suggested = ['commit', 'effect', 'commit-offset', 'produce'];
+
+/** The request in the picture, or else the next one. The start and the end get a suggestion. */
+export function targetOn(
+  { kind, at: [at = 0] }: Screen,
+  { targets }: Choices,
+  moments: readonly Moment[],
+): Target | undefined {
+  if (kind === 'start' || kind === 'end')
+    return suggested.flatMap((name) => targets.find((each) => each.at.operation === name) ?? [])[0] ?? targets[0];
+  const shown = kind === 'question' ? at + 1 : at;
+  const id = moments[shown - 1]?.message?.id;
+  return (
+    targets.find(({ moment }) => moments[moment - 1]?.message?.id === id) ??
+    targets.find(({ moment }) => moment >= shown) ??
+    targets.at(-1)
+  );
+}
+
+export function gapAfter(at: number, { gaps }: Choices): Gap | undefined {
+  return gaps.find(({ moment }) => moment > at) ?? gaps.at(-1);
+}
+
+/** Trying one fault after another on a request is one change, and none if the request gets its earlier fault back. */
+export function addEdit(edits: readonly Edit[], edit: Edit, { changes }: Choices): Edit[] {
+  const last = edits.at(-1);
+  if (edit.kind !== 'fault' || last?.kind !== 'fault' || pointKey(last.at) !== pointKey(edit.at))
+    return [...edits, edit];
+  return edit.fault === changes.at(-1)?.replaces ? edits.slice(0, -1) : edits.with(-1, edit);
+}

@@ -1,0 +1,28 @@
+import { useState } from 'preact/hooks';
+
+interface Finished<T> {
+  readonly key: unknown;
+  readonly value?: T;
+  readonly error?: string;
+}
+
+/** One call to the simulator at a time. Its result becomes outdated when `key` changes. */
+export function useRequest<T>(key: unknown) {
+  const [isBusy, setBusy] = useState(false);
+  const [finished, setFinished] = useState<Finished<T>>();
+  return {
+    ...{ isBusy, value: finished?.value, error: finished?.key === key ? finished?.error : undefined },
+    isOutdated: finished?.key !== key,
+    async start(work: () => Promise<T>) {
+      if (isBusy) return;
+      setBusy(true);
+      setFinished(
+        await work().then(
+          (value) => ({ key, value }),
+          ({ message }: Error) => ({ key, error: message }),
+        ),
+      );
+      setBusy(false);
+    },
+  };
+}

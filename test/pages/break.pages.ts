@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
+import { serveLab } from './files.js';
+import { Player } from './player.js';
+
+const open = useBrowser();
+
+const press = (page: Page, name: string) => page.locator('.break').getByRole('button', { name, exact: true }).click();
+const changes = (page: Page) => page.locator('.break-changes li');
+
+it('takes a newcomer on a phone from the start to a fault and its verdict in two taps', async () => {
+  const page = await open(await serveLab('duplicate-900'), { viewport: phone, colorScheme: 'dark', hasTouch: true });
+  await page.getByRole('button', { name: 'Break it' }).first().tap();
+  await press(page, 'The reply is lost');
+  const verdict = await page.locator('[data-result=holds]').boundingBox();
+  expect(verdict && verdict.y + verdict.height).toBeLessThanOrEqual(phone.height);
+  expect(await new Player(page).at()).toBe(9);
+  expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
+
+  await press(page, 'Crash before the reply');
+  await press(page, 'Restart');
+  await changes(page).nth(1).waitFor();
+  await page.reload();
+  await changes(page).nth(1).waitFor();
+  expect(await changes(page).allTextContents()).toEqual([
+    'crash-after at history · commit',
+    'restart history before step 6 of the original',
+  ]);
+  await press(page, 'Undo all');
+  await page.locator('.break-changes').waitFor({ state: 'detached' });
+  expect(await page.locator('.break:focus-within [aria-pressed=true]').textContent()).toBe('No fault');
+});
+
+it('answers SQL, goes on after the end, and keeps the run as a scenario', async () => {
+  const page = await open(`${await serveLab('duplicate-900')}#at=end&panel=break`);
+  await page.locator('[data-part=sql] summary').click();
+  const statement = page.getByLabel('SQL statement');
+  await statement.fill('SELECT * FROM inbx');
+  await press(page, 'Ask');
+  await page.getByText('relation "inbx" does not exist').waitFor();
+  await statement.fill("SELECT event_id, '<b>', NULL FROM inbox");
+  await statement.press('Control+Enter');
+  await page.locator('.break-rows').waitFor();
+  expect(await page.locator('.break-rows td').allTextContents()).toEqual(['event-ticket-900', '<b>', 'NULL']);
+
+  await page.locator('[data-part=processes] summary').click();
+  await press(page, 'Crash history');
+  await page.getByText('This answer is for another moment').waitFor();
+  expect(await changes(page).allTextContents()).toEqual(['crash history after the last step']);
+  expect(await axeFindings(page)).toEqual([]);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);
+  expect(download.suggestedFilename()).toBe('duplicate-900-by-hand.yaml');
+  expect(readFileSync(await download.path(), 'utf8')).toContain('- crash: history');
+  await press(page, 'Open in the editor');
+  await page.getByRole('heading', { name: 'duplicate-900, played by hand' }).waitFor();
+});
