@@ -3,7 +3,8 @@ import { pictureDefinitions } from './picture-schema.js';
 import { count, countOrNull, list, map, object, ref, text, textOrNull } from './schema-parts.js';
 
 const partitionNumber = { pattern: '^[0-9]+$' };
-const recordRef = { topic: text, partition: count, offset: count, event: textOrNull };
+/** With acks=0 a producer reports offset -1. */
+const recordRef = { topic: text, partition: count, offset: { ...count, minimum: -1 }, event: textOrNull };
 const verdict = { enum: ['as-announced', 'not-as-announced', 'inconclusive'] };
 
 const branch = {

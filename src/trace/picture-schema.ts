@@ -74,7 +74,7 @@ export const pictureDefinitions = {
       serverHas: local,
       differs: flag,
     },
-    { blockedBy: list(text) },
+    { blockedBy: list(text), oneWay: flag },
   ),
   pictureChange: byKind({
     row: { database: text, ...rowChange },
@@ -86,6 +86,7 @@ export const pictureDefinitions = {
     committed: { ...atPartition, group: text, offset: countOrNull },
     position: { ...atPartition, consumer: text, offset: countOrNull },
     assignment: { consumer: text, partitions: list(count) },
+    eviction: { consumer: text, isEvicted: flag },
     participant: { name: text, state: { enum: ['running', 'crashed', 'stopped', 'frozen'] } },
     broker: { isUp: flag },
     effect: { effect: text, event: textOrNull, actor: text },

@@ -88,6 +88,8 @@ export interface Message {
   /** Whether the client lacks or misjudges what happened at the server. */
   readonly differs: boolean;
   readonly blockedBy?: readonly string[];
+  /** The server sends no reply, as with `acks=0`. */
+  readonly oneWay?: boolean;
 }
 
 interface AtPartition {
@@ -115,6 +117,8 @@ export type Change =
   | ({ readonly kind: 'position'; readonly consumer: string; readonly offset: number | null } & AtPartition)
   /** The partitions that a consumer believes it has. */
   | { readonly kind: 'assignment'; readonly consumer: string; readonly partitions: readonly number[] }
+  /** The group has removed a live consumer that did not ask to leave. False once it rejoins or ends. */
+  | { readonly kind: 'eviction'; readonly consumer: string; readonly isEvicted: boolean }
   | { readonly kind: 'participant'; readonly name: string; readonly state: ParticipantState }
   | { readonly kind: 'broker'; readonly isUp: boolean }
   | { readonly kind: 'effect'; readonly effect: string; readonly event: string | null; readonly actor: string }

@@ -55,6 +55,7 @@ export interface Scene {
   /** The open transactions, oldest first. */
   readonly transactions: SceneTransaction[];
   readonly assignments: Map<string, readonly number[]>;
+  readonly evicted: Set<string>;
   /** A participant without an entry is running. */
   readonly states: Map<string, ParticipantState>;
   readonly effects: (Extract<Change, { kind: 'effect' }> & { readonly at: number })[];
@@ -74,6 +75,7 @@ export function sceneAt(picture: Picture, at: number): Scene {
     partitions: [],
     transactions: [],
     assignments: new Map(),
+    evicted: new Set(),
     states: new Map(),
     effects: [],
     inFlight: new Map(),
@@ -137,6 +139,10 @@ function applyChange(scene: Scene, change: Change): void {
       break;
     case 'assignment':
       scene.assignments.set(change.consumer, change.partitions);
+      break;
+    case 'eviction':
+      if (change.isEvicted) scene.evicted.add(change.consumer);
+      else scene.evicted.delete(change.consumer);
       break;
     case 'participant':
       scene.states.set(change.name, change.state);

@@ -82,6 +82,16 @@ test('a narrow table keeps the event and the updated column', () => {
   expect(fitColumns(columns, 110).map(({ name }) => name)).toEqual(['event_id', 'sent']);
 });
 
+test('UUIDs that differ only at the end look different in a table', () => {
+  const ids = [1, 2].map((last) => `00000000-0000-4000-8000-00000000000${last}`);
+  const [column] = describeColumns(
+    ['id'],
+    ids.map((id) => [id]),
+    new Set(),
+  );
+  expect(ids.map((id) => column?.shorten(id))).toEqual(['0000…0001', '0000…0002']);
+});
+
 test('a long log shows the records around the pin that moved', () => {
   const picture = pictureOf(records(20), [{ kind: 'position', ...log, consumer: 'C1', offset: 7 }]);
   const [room] = roomOf(picture).logs;
@@ -100,6 +110,7 @@ test('a log loses records at both ends', () => {
 
 test.each([
   ['ok', 'done', null, 'arrived', 'arrived'],
+  ['ok', 'nothing', 'lost-request', 'lost', 'none'],
   ['error', 'refused', 'error', 'arrived', 'arrived'],
   ['no-reply', 'done', 'lost-reply', 'arrived', 'lost'],
   ['no-reply', 'nothing', 'lost-request', 'lost', 'none'],

@@ -3,6 +3,7 @@ import { present } from '../../src/base/assert.js';
 import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { playScenario } from '../../src/suite/play.js';
 import type { Picture } from '../../src/trace/picture.js';
+import { readTraceDocument } from '../../src/trace/read-document.js';
 import { sceneAt } from '../../src/trace/scene.js';
 import { bundledText } from '../support/bundled.js';
 import { expectPicturesToFit } from '../support/picture.js';
@@ -21,6 +22,7 @@ async function pictureOf(text: string, variant?: string): Promise<Picture> {
     options: { target: scenario.id, variant: variant ?? null, lang: 'en' },
   });
   expectPicturesToFit(document);
+  expect(readTraceDocument(JSON.stringify(document))).not.toHaveProperty('problem');
   return present(document.picture, 'a picture');
 }
 
@@ -64,7 +66,7 @@ test('asks before the operation that answers, and suggests what to try', async (
     ['commit', 2],
     ['tryInbox', 0],
   ]);
-  expect(moments.filter(({ say }) => say).map(({ label }) => label.en)).toEqual(['state', 'restart']);
+  expect(moments.filter(({ say }) => say).map(({ label }) => label.en)).toEqual(['what is stored', 'restart']);
   expect(end.next.map(({ lesson, variant }) => variant ?? lesson)).toEqual([
     'unknown-advances',
     'commit-never-arrived',
@@ -85,6 +87,26 @@ test('a run records sessions only on request, and its trace stays the same', asy
   const plain = await play(server, text);
   expect(plain).not.toHaveProperty('sessions');
   expect((await play(server, text, { withPicture: true })).trace).toEqual(plain.trace);
+});
+
+test('with acks=0 the producer gets no reply, whatever becomes of the record', async () => {
+  const steps = '  [{w: {produce: e1}}, {w: {produce: e2}, fault: {produce: {error: NOT_LEADER_OR_FOLLOWER}}}]';
+  const { moments } = await pictureOf(smallWorld(steps, 'actors: {w: {producer: {acks: "0"}}}'));
+  expect(moments.map(({ message }) => [message?.oneWay, message?.clientKnows.en, message?.serverHas.en])).toEqual([
+    [true, 'Sent, with no ack to confirm it', 'The record is stored'],
+    [true, 'Sent, with no ack to confirm it', 'Refused the request'],
+  ]);
+});
+
+test.each([
+  ['{freeze: p}, {advance: 1min}, {thaw: p}, {run: p}, {advance: 9s}', [true, false]],
+  ['{run: {process: p, until: commit}}, {advance: 6min}, {crash: p}', [true, false]],
+  ['{crash: p}, {restart: p}, {advance: 1min}', []],
+])('only a live consumer is marked as evicted: %s', async (script, expected) => {
+  const world = smallWorld(`  [{w: {produce: e1}}, {advance: 9s}, ${script}]`);
+  const { moments } = await pictureOf(world.replace('group: g,', 'group: g, subscribe: true,'));
+  const changes = moments.flatMap(({ changes }) => changes).filter((change) => change.kind === 'eviction');
+  expect(changes.map(({ isEvicted }) => isEvicted)).toEqual(expected);
 });
 
 test('a long transaction repeats only its first rows', async () => {

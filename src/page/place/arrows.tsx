@@ -23,13 +23,15 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
     <div class="place-arrows" data-current={isCurrent} data-request={request} data-reply={reply}>
       <svg aria-hidden="true">
         <Arrow kind="request" leg={request} was={was?.request} route={parallel(route, -spread)} />
-        <Arrow
-          kind="reply"
-          isHeld={message.server === 'blocked'}
-          leg={reply}
-          was={was?.reply}
-          route={parallel(route, spread).reverse()}
-        />
+        {!message.oneWay && (
+          <Arrow
+            kind="reply"
+            isHeld={message.server === 'blocked'}
+            leg={reply}
+            was={was?.reply}
+            route={parallel(route, spread).reverse()}
+          />
+        )}
       </svg>
       {isCurrent && route.length <= 4 && (
         <span class="place-over" data-leg={request} style={label(Math.min(startY, turnY) - spread)}>
@@ -56,6 +58,21 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
           <path d="M2 8h20M2 16h20M16 2L8 22" />
         </svg>
       )}
+    </div>
+  );
+}
+
+/** A commit on its way from a primary to its replica. */
+export function ReplicationArrow({ view, route }: { view: View; route: Point[] }) {
+  const [x, y] = firstHalf(route).at(-1) ?? [0, 0];
+  return (
+    <div class="place-arrows place-replication" data-current="true">
+      <svg aria-hidden="true">
+        <Arrow kind="request" leg="arrived" was={undefined} route={route} />
+      </svg>
+      <span class="place-over" style={{ left: `${x}px`, top: `${y}px` }}>
+        {view.words.replication}
+      </span>
     </div>
   );
 }

@@ -8,17 +8,25 @@ interface CardProps {
   readonly member: CastMember;
 }
 
-export function Card({ view, member }: CardProps) {
-  const { scene, moment, words } = view;
-  const state = member.kind === 'broker' && !scene.isBrokerUp ? 'down' : (scene.states.get(member.id) ?? 'running');
+function stateOf({ scene }: View, { kind, id }: CastMember) {
+  return kind === 'broker' && !scene.isBrokerUp ? 'down' : (scene.states.get(id) ?? 'running');
+}
+
+export function Card({ view, member, isInFocus }: CardProps & { readonly isInFocus?: boolean }) {
+  const { moment } = view;
   const title = titleOf(view, member);
   const isActive = moment?.actor === member.id || moment?.message?.to === member.id;
   const group = { role: 'group', 'aria-label': title } as const;
   return (
-    <div class="place-card" {...group} data-member={member.id} data-state={state} data-active={isActive}>
-      <div class="place-badge">
-        {state !== 'running' ? <b>{words.states[state]}</b> : <Waiting view={view} member={member} />}
-      </div>
+    <div
+      class="place-card"
+      {...group}
+      data-member={member.id}
+      data-state={stateOf(view, member)}
+      data-active={isActive}
+      data-focus={isInFocus}
+    >
+      <Badge view={view} member={member} />
       <div class="place-title">
         <div class="place-name">{title}</div>
         <div class="place-role">{roleOf(view, member)}</div>
@@ -33,15 +41,24 @@ export function Card({ view, member }: CardProps) {
 
 function roleOf(view: View, member: CastMember): string {
   const { words, picture } = view;
-  if (member.kind === 'database') return member.replicaOf ? words.replica(member.replicaOf) : words.database;
+  if (member.kind === 'database' && member.replicaOf) return words.replica(member.replicaOf);
+  if (member.kind === 'database')
+    return titleOf(view, member) === member.name ? words.database : `${words.database}: ${member.name}`;
   if (member.kind !== 'participant') return member.kind === 'broker' ? words.broker : words.noRollback;
   const consumers = picture.cast.filter((other) => other.kind === 'participant' && other.group !== null);
   return words.roles[member.role] + (member.group && consumers.length > 1 ? `, ${words.group(member.group)}` : '');
 }
 
-function Waiting({ view: { scene, words }, member }: CardProps) {
-  const message = scene.memory.get(member.id)?.message;
-  return message?.client === 'waiting' ? <b>{words.waits}</b> : null;
+export function Badge({ view, member }: CardProps) {
+  const { scene, words } = view;
+  const state = stateOf(view, member);
+  const isWaiting = scene.memory.get(member.id)?.message?.client === 'waiting';
+  return (
+    <div class="place-badge">
+      {state !== 'running' ? <b data-badge={state}>{words.states[state]}</b> : isWaiting && <b>{words.waits}</b>}
+      {scene.evicted.has(member.id) && <b data-badge="evicted">{words.evicted}</b>}
+    </div>
+  );
 }
 
 function volumeOf({ moment }: View, source: Moment | undefined) {
@@ -49,18 +66,22 @@ function volumeOf({ moment }: View, source: Moment | undefined) {
   return moment?.message?.differs ? 'loud' : 'now';
 }
 
-function Memory({ view, member: { id } }: CardProps) {
+function Memory({ view, member: { id, group } }: { view: View; member: CastMember & { kind: 'participant' } }) {
   const { picture, scene, moment, room, words } = view;
   const source = moment?.actor === id && moment.message ? moment : scene.memory.get(id);
   const lost: Fact = { tone: 'lost', text: words.memoryLost };
   const fact = clientFact(view, source) ?? (scene.states.get(id) === 'crashed' ? lost : undefined);
   const facts = picture.moments.filter(({ actor }) => actor === id).map((each) => clientFact(view, each));
   if (room.last.states.has(id)) facts.push(lost);
+  const sharesGroup = view.cast.some(
+    (other) => other.kind === 'participant' && other.id !== id && other.group === group,
+  );
+  const partitions = scene.evicted.has(id) ? [] : (scene.assignments.get(id) ?? []);
   return (
     <>
       <Slot label={words.knows} fact={fact} facts={facts} volume={source ? volumeOf(view, source) : 'past'} />
-      {room.last.assignments.has(id) && room.last.assignments.size > 1 && (
-        <div class="place-note">{words.assigned(scene.assignments.get(id)?.join(', ') ?? '')}</div>
+      {room.last.assignments.has(id) && sharesGroup && (
+        <div class="place-note">{words.assigned(partitions.join(', '))}</div>
       )}
     </>
   );

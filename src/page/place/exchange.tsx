@@ -1,52 +1,75 @@
-import { Arrows } from './arrows.js';
+import type { ComponentChildren } from 'preact';
+import { durationText } from '../../report/picture/duration.js';
+import { replicationOf } from '../../trace/picture-cast.js';
+import { Arrows, ReplicationArrow } from './arrows.js';
+import { Badge } from './card.js';
 import { Steady, scrollable } from './parts.js';
+import type { Point } from './route.js';
 import { clientFact, Slot, serverFact } from './slot.js';
 import { titleOf, type View } from './view.js';
 
 const gap = 64;
+const replicationGap = 88;
 const port = 58;
+const across = (width: number, y: number): Point[] => [
+  [0, y],
+  [width, y],
+];
 
 function nameOf(view: View, id: string | null | undefined): string | undefined {
   const member = view.picture.cast.find((other) => other.id === id);
-  return member && titleOf(view, member);
+  const title = member && titleOf(view, member);
+  // A service and its database often share a name.
+  const isShared = member?.kind === 'database' && view.cast.some((other) => other.id === title);
+  return isShared ? view.words.databaseOf(member.name) : title;
 }
 
 /** The two that talk, side by side. It replaces the wires where the cards do not fit in one row. */
 export function Exchange({ view }: { view: View }) {
   const { picture, moment, scene, words } = view;
-  const message = moment?.message;
-  const volume = message?.differs ? 'loud' : 'now';
-  const side = (name: string, label: string, factOf: typeof clientFact) => (
-    <div class="place-card" data-active={factOf(view, moment) !== undefined}>
+  const replication = replicationOf(picture, moment);
+  if (replication)
+    return (
+      <div class="place-exchange">
+        <Side view={view} id={replication.from}>
+          <div class="place-role">{words.database}</div>
+        </Side>
+        <div class="place-gap" style={{ width: `${replicationGap}px` }}>
+          <ReplicationArrow key={scene.at} view={view} route={across(replicationGap, 36)} />
+        </div>
+        <Side view={view} id={replication.to}>
+          <div class="place-role">{words.replica(nameOf(view, replication.from) ?? '')}</div>
+        </Side>
+      </div>
+    );
+  if (!moment?.message) return null;
+  const { actor, message } = moment;
+  const volume = message.differs ? 'loud' : 'now';
+  return (
+    <div class="place-exchange">
+      <Side view={view} id={actor}>
+        <Slot label={words.knows} fact={clientFact(view, moment)} facts={[]} volume={volume} />
+      </Side>
+      <div class="place-gap" style={{ width: `${gap}px`, minHeight: `${2 * port}px` }}>
+        <Arrows key={scene.at} view={view} message={message} gap={gap} route={across(gap, port)} />
+      </div>
+      <Side view={view} id={message.to}>
+        <Slot label={words.has} fact={serverFact(view, moment)} facts={[]} volume={volume} />
+      </Side>
+    </div>
+  );
+}
+
+function Side({ view, id, children }: { view: View; id: string | null; children: ComponentChildren }) {
+  const member = view.cast.find((other) => other.id === id);
+  const name = nameOf(view, id);
+  return (
+    <div class="place-card" data-active="true">
+      {member && <Badge view={view} member={member} />}
       <div class="place-name" title={name}>
         {name}
       </div>
-      <Slot
-        label={label}
-        fact={factOf(view, moment)}
-        facts={picture.moments.map((each) => factOf(view, each))}
-        volume={volume}
-      />
-    </div>
-  );
-  return (
-    <div class="place-exchange">
-      {side(nameOf(view, clientFact(view, moment) && moment?.actor) ?? words.client, words.knows, clientFact)}
-      <div class="place-gap" style={{ width: `${gap}px`, minHeight: `${2 * port}px` }}>
-        {message && (
-          <Arrows
-            key={scene.at}
-            view={view}
-            message={message}
-            gap={gap}
-            route={[
-              [0, port],
-              [gap, port],
-            ]}
-          />
-        )}
-      </div>
-      {side(nameOf(view, message?.to) ?? words.server, words.has, serverFact)}
+      {children}
     </div>
   );
 }
@@ -61,25 +84,20 @@ export function Request({ view }: { view: View }) {
   );
   return (
     <div class="place-request">
-      <div {...scrollable(words.request.arrived)}>
+      <div {...scrollable(words.request.arrived)} data-empty={!message}>
         <Steady class="place-statement" texts={texts}>
           <span>{message ? route(moment.actor, message.to) : words.noRequest}</span>
           {message && <code>{message.request}</code>}
         </Steady>
       </div>
       {room.last.elapsed > 0 && (
-        <div class="place-note place-clock" data-new={moment?.changes.some(({ kind }) => kind === 'clock')}>
-          {words.clock}: {durationOf(scene.elapsed, words.units)}
+        <div
+          class="place-note place-clock"
+          data-new={moment?.actor === null && moment.changes.some(({ kind }) => kind === 'clock')}
+        >
+          {scene.elapsed > 0 && `${words.clock}: ${durationText(scene.elapsed, view.lang)}`}
         </div>
       )}
     </div>
   );
-}
-
-function durationOf(milliseconds: number, units: readonly string[]): string {
-  const parts = [86_400_000, 3_600_000, 60_000, 1000, 1].flatMap((size, index, sizes) => {
-    const count = Math.floor((milliseconds % (sizes[index - 1] ?? Infinity)) / size);
-    return count > 0 ? `${count} ${units[index]}` : [];
-  });
-  return parts.join(' ') || `0 ${units[3]}`;
 }

@@ -4,9 +4,11 @@ import type { Labels } from './labels.js';
 /** How far a request or a reply has come. */
 export type Leg = 'arrived' | 'lost' | 'hanging' | 'none';
 
-export function legsOf({ client, server, fault }: Message): { request: Leg; reply: Leg } {
+export function legsOf({ client, server, fault, oneWay }: Message): { request: Leg; reply: Leg } {
   if (client === 'not-sent' || fault === 'crash-before') return { request: 'none', reply: 'none' };
   if (server === 'pending') return { request: 'hanging', reply: 'none' };
+  if (client === 'ok' && (oneWay || server !== 'done'))
+    return { request: server === 'nothing' ? 'lost' : 'arrived', reply: 'none' };
   if (client === 'ok' || client === 'error') return { request: 'arrived', reply: 'arrived' };
   if (server === 'nothing') return { request: 'lost', reply: 'none' };
   return { request: 'arrived', reply: client !== 'waiting' ? 'lost' : 'hanging' };
@@ -14,6 +16,7 @@ export function legsOf({ client, server, fault }: Message): { request: Leg; repl
 
 export function replyLabel(message: Message, words: Labels): string {
   const { reply } = legsOf(message);
+  if (message.oneWay) return words.oneWay;
   if (message.client === 'error') return words.error;
   if (reply === 'hanging' && message.server === 'blocked') return words.blocked;
   return reply === 'lost' && message.client === 'crashed' ? words.unread : words.reply[reply];

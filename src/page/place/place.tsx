@@ -3,14 +3,18 @@ import type { Language } from '../../model/text.js';
 import type { Picture } from '../../trace/picture.js';
 import { sceneAt } from '../../trace/scene.js';
 import { Card } from './card.js';
-import { areNeighbours, columnsOf, gridOf } from './columns.js';
+import { columnsOf, needsLane } from './columns.js';
 import { Exchange, Request } from './exchange.js';
+import { serverInFocus } from './focus.js';
+import { gridOf } from './grid.js';
+import { IdleDatabases } from './idle.js';
 import { labels } from './labels.js';
 import { roomOf } from './room.js';
 import type { View } from './view.js';
 import { Wires } from './wires.js';
 import './card.css';
 import './place.css';
+import './narrow.css';
 
 /** The participants and servers after `at` moments, with the request of the last one. */
 export function Place({ picture, at, lang }: { picture: Picture; at: number; lang: Language }) {
@@ -20,9 +24,18 @@ export function Place({ picture, at, lang }: { picture: Picture; at: number; lan
   // Only a step forward is animated: after a jump or a step back, nothing has travelled.
   const last = useRef({ at, isForward: false });
   if (last.current.at !== at) last.current = { at, isForward: at === last.current.at + 1 };
-  const view: View = { picture, scene, room, moment: picture.moments[scene.at - 1], lang, words: labels[lang] };
-  const { tracks, least, most } = gridOf(columns);
-  const hasLane = picture.moments.some(({ actor, message }) => message && !areNeighbours(columns, actor, message.to));
+  const view: View = {
+    picture,
+    cast: columns.flat(),
+    scene,
+    room,
+    moment: picture.moments[scene.at - 1],
+    lang,
+    words: labels[lang],
+  };
+  const { tracks, least, most } = useMemo(() => gridOf(columns, room), [columns, room]);
+  const hasLane = useMemo(() => needsLane(picture, columns), [picture, columns]);
+  const focus = serverInFocus(picture.moments, scene.at);
   return (
     <div
       class="place"
@@ -43,12 +56,13 @@ export function Place({ picture, at, lang }: { picture: Picture; at: number; lan
               style={{ '--column': String(2 * index + 1) }}
             >
               {members.map((member) => (
-                <Card key={member.id} view={view} member={member} />
+                <Card key={member.id} view={view} member={member} isInFocus={member.id === focus} />
               ))}
             </div>
           ))}
           <Wires view={view} columns={columns} />
         </div>
+        <IdleDatabases view={view} />
       </div>
     </div>
   );

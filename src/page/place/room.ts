@@ -3,6 +3,7 @@
 import type { Row } from '../../model/sql.js';
 import type { Picture } from '../../trace/picture.js';
 import { advance, type Scene, type ScenePartition, type SceneTable, sceneAt } from '../../trace/scene.js';
+import { shortenIds } from './short-id.js';
 import { heightOf, linesOf } from './table-lines.js';
 
 export interface TableRoom {
@@ -18,6 +19,8 @@ export interface LogRoom {
   /** The lowest and the highest offset that get a cell. */
   first: number;
   last: number;
+  /** The length of the longest text in a cell. */
+  characters: number;
   readonly consumers: Set<string>;
   readonly groups: Set<string>;
 }
@@ -58,12 +61,31 @@ function growTable(scene: Scene, table: SceneTable, room = emptyTableRoom()): Ta
 
 function growLog(log: ScenePartition, known: LogRoom | undefined): LogRoom {
   const { topic, partition, start, end, positions, committed } = log;
-  const room = known ?? { topic, partition, first: start, last: end, consumers: new Set(), groups: new Set() };
+  const room = known ?? {
+    topic,
+    partition,
+    first: start,
+    last: end,
+    characters: 0,
+    consumers: new Set(),
+    groups: new Set(),
+  };
   room.first = Math.min(room.first, start);
   room.last = Math.max(room.last, end);
+  for (const { event, key } of log.records)
+    room.characters = Math.max(room.characters, shortenIds(event ?? key ?? '').length);
   for (const consumer of positions.keys()) room.consumers.add(consumer);
   for (const group of committed.keys()) room.groups.add(group);
   return room;
+}
+
+export function cellsOf({ first, last }: LogRoom): number {
+  return last - first + 1;
+}
+
+/** The pixels that the log needs to stand in one row, with two lines of text in a cell. */
+export function logWidth(room: LogRoom): number {
+  return cellsOf(room) * Math.max(66, 15 + 4 * room.characters);
 }
 
 /** The first offset of `size` cells around the latest change of the log. */

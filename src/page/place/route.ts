@@ -27,6 +27,17 @@ export function routeOf(client: Box, server: Box, gap: number, lane: number | nu
   return [...leave, ...at(height, start + turn, end)];
 }
 
+/** The route between two cards of one column, through the gap that faces the other columns. */
+export function loopOf(from: Box, to: Box, gap: number): Point[] {
+  const [edge, turn] = from.left < gap ? [from.right, gap / 2] : [from.left, -gap / 2];
+  return [
+    [edge, from.port],
+    [edge + turn, from.port],
+    [edge + turn, to.port],
+    [edge, to.port],
+  ];
+}
+
 /** A parallel to a route of right angles. It starts `distance` below the route. */
 export function parallel(route: readonly Point[], distance: number): Point[] {
   const shift = distance * Math.sign((route[1]?.[0] ?? 0) - (route[0]?.[0] ?? 0));

@@ -2,6 +2,7 @@
 
 import type { Moment } from '../../trace/picture.js';
 import { Steady } from './parts.js';
+import { shortenIds } from './short-id.js';
 import type { View } from './view.js';
 
 type Tone = 'done' | 'lost' | 'unknown' | 'waiting';
@@ -24,14 +25,21 @@ const serverTones = { done: 'done', nothing: 'lost', refused: 'lost', pending: '
 
 export function clientFact({ lang, words }: View, moment: Moment | undefined): Fact | undefined {
   const { message, outcome } = moment ?? {};
-  if (message) return { tone: clientTones[message.client], text: message.clientKnows[lang] };
+  if (message)
+    return {
+      tone: message.oneWay ? 'unknown' : clientTones[message.client],
+      text: shortenIds(message.clientKnows[lang]),
+    };
   return outcome && { tone: outcome === 'unknown' ? 'unknown' : 'done', text: words.outcomes[outcome] };
 }
 
 export function serverFact({ lang }: View, moment: Moment | undefined): Fact | undefined {
   const message = moment?.message;
-  return message && { tone: serverTones[message.server], text: message.serverHas[lang] };
+  return message && { tone: serverTones[message.server], text: shortenIds(message.serverHas[lang]) };
 }
+
+/** Where a long name such as `unique_violation` or `TimeoutException` may break. */
+const partsOf = (text: string) => text.split(/(?<=_)|(?<=[a-z]{4})(?=[A-Z])/);
 
 interface SlotProps {
   readonly label: string;
@@ -45,8 +53,12 @@ export function Slot({ label, fact, facts, volume }: SlotProps) {
   return (
     <div class="place-slot" data-tone={fact?.tone} data-volume={fact ? volume : 'past'}>
       <div class="place-note">{label}</div>
-      <Steady class="place-fact" texts={facts.flatMap((each) => (each ? `${signs[each.tone]} ${each.text}` : []))}>
-        <span aria-hidden="true">{fact ? signs[fact.tone] : '—'}</span> {fact?.text}
+      <Steady
+        class="place-fact"
+        texts={facts.flatMap((each) => (each ? `${signs[each.tone]} ${partsOf(each.text).join('\u200b')}` : []))}
+      >
+        <span aria-hidden="true">{fact ? signs[fact.tone] : '—'}</span>{' '}
+        {partsOf(fact?.text ?? '').flatMap((part) => [part, <wbr />])}
       </Steady>
     </div>
   );

@@ -2,7 +2,6 @@
 
 import type { CastMember } from '../../trace/picture.js';
 import type { Scene } from '../../trace/scene.js';
-import { isUnused } from './columns.js';
 import { emptyTableRoom } from './room.js';
 import { Table } from './table.js';
 import { heightOf, type Line, linesOf } from './table-lines.js';
@@ -12,39 +11,43 @@ import type { View } from './view.js';
 export function Broker({ view, member }: { view: View; member: CastMember & { kind: 'broker' } }) {
   const groupsOf = (topic: string) => member.groups.filter((group) => group.topic === topic).map(({ name }) => name);
   return (
-    <>
+    <div class="place-topics">
       {[...new Set(view.room.logs.map(({ topic }) => topic))].map((topic) => (
         <Topic key={topic} view={view} name={topic} groups={groupsOf(topic)} />
       ))}
-    </>
+    </div>
   );
 }
 
 export function Database({ view, member }: { view: View; member: CastMember & { kind: 'database' } }) {
   const { scene, room, words } = view;
   const sessions = scene.transactions.filter(({ database }) => database === member.name).map(({ session }) => session);
-  const isFolded = isUnused(view.picture.moments, member);
+  const hasTransactions = view.picture.moments.some(({ changes }) =>
+    changes.some((change) => change.kind === 'transaction' && change.database === member.name),
+  );
+  // A replica shows the same columns as its primary, so that the two can be compared.
+  const sourceOf = (table: string) =>
+    scene.tables.findIndex(({ database, name }) => name === table && database === (member.replicaOf ?? member.name));
   const open = sessions.length > 0 ? words.open(sessions.join(', ')) : '';
   return (
     <>
       <div class="place-tables">
         {scene.tables.map(
-          (table, index) =>
+          (table) =>
             table.database === member.name && (
               <Table
                 key={table.name}
                 name={table.name}
                 database={member.name}
-                isFolded={isFolded}
                 columns={member.tables.find(({ name }) => name === table.name)?.columns ?? []}
                 lines={linesOf(scene, table)}
-                room={room.tables[index] ?? emptyTableRoom()}
+                room={room.tables[sourceOf(table.name)] ?? emptyTableRoom()}
                 words={words}
               />
             ),
         )}
       </div>
-      {!isFolded && (
+      {hasTransactions && (
         <div class="place-note place-open" title={open}>
           {open}
         </div>

@@ -1,4 +1,5 @@
 import type { Row, SqlValue } from '../../model/sql.js';
+import { shortenIds } from './short-id.js';
 
 export interface Column {
   readonly index: number;
@@ -12,6 +13,9 @@ export interface Column {
 }
 
 const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\+00|Z)?$/;
+export const signWidth = 18;
+/** Columns up to this rank name a row, change, or differ between rows. */
+const lastTellingRank = 3;
 const maxCharacters = 24;
 const pixels = { value: 7.3, heading: 6.7, padding: 10 };
 
@@ -22,13 +26,13 @@ export function describeColumns(names: readonly string[], rows: readonly Row[], 
     const days = new Set(values.flatMap((value) => timestamp.exec(value ?? '')?.[1] ?? []));
     const isFolded = (value: SqlValue) => value !== null && value.length > maxCharacters && value.startsWith('{');
     const shorten = (value: SqlValue) =>
-      isFolded(value) ? '{…}' : (value ?? 'NULL').replace(timestamp, days.size > 1 ? '$1 $2' : '$2');
+      isFolded(value) ? '{…}' : shortenIds(value ?? 'NULL').replace(timestamp, days.size > 1 ? '$1 $2' : '$2');
     const longest = values.reduce((most, value) => Math.max(most, shorten(value).length), 0);
     const text = Math.max(Math.min(longest, maxCharacters) * pixels.value, name.length * pixels.heading);
     const reasons = [
       index === Math.max(0, names.indexOf('event_id')),
       updated.has(index),
-      index === 0,
+      index === 0 || name === 'id',
       values.length > 1 && days.size === 0 && !values.some(isFolded),
       !values.some(isFolded),
       true,
@@ -36,6 +40,13 @@ export function describeColumns(names: readonly string[], rows: readonly Row[], 
     const isWhole = (value: SqlValue) => value === null || (value.length <= maxCharacters && shorten(value) === value);
     return { index, name, width: Math.ceil(text + pixels.padding), rank: reasons.indexOf(true), shorten, isWhole };
   });
+}
+
+export function tellingWidth(columns: readonly Column[]): number {
+  const ranked = columns.toSorted((one, other) => one.rank - other.rank);
+  return ranked
+    .filter(({ rank }, index) => index < 2 || rank <= lastTellingRank)
+    .reduce((sum, { width }) => sum + width, 0);
 }
 
 /** The most telling columns that fit. The first two always stay, because one column alone says too little. */

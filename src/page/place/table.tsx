@@ -2,7 +2,7 @@ import { useMemo, useState } from 'preact/hooks';
 import type { Labels } from './labels.js';
 import { ShowAll, scrollable } from './parts.js';
 import type { TableRoom } from './room.js';
-import { type Column, describeColumns, fitColumns } from './table-columns.js';
+import { type Column, describeColumns, fitColumns, signWidth } from './table-columns.js';
 import { type Line, windowOf } from './table-lines.js';
 import { useWidth } from './use-width.js';
 import './table.css';
@@ -14,16 +14,13 @@ interface TableProps {
   readonly columns: readonly string[];
   readonly lines: readonly Line[];
   readonly room: TableRoom;
-  /** Shows only the name and the row count until the user opens the table. */
-  readonly isFolded?: boolean;
   readonly words: Labels;
 }
 
-const signWidth = 18;
 const minWidth = 230;
 const isStored = ({ session, sign }: Line) => session === null && sign !== '-';
 
-export function Table({ name, database, columns, lines, room, isFolded, words }: TableProps) {
+export function Table({ name, database, columns, lines, room, words }: TableProps) {
   const [ref, width] = useWidth();
   const [isOpen, setOpen] = useState(false);
   const all = useMemo(() => describeColumns(columns, [...room.rows], room.updated), [columns, room]);
@@ -32,7 +29,6 @@ export function Table({ name, database, columns, lines, room, isFolded, words }:
   const shown = isOpen ? lines : windowOf(lines);
   const isLedger = database === undefined;
   const isCut =
-    (isFolded && lines.length > 0) ||
     shown.length < lines.length ||
     total > width - signWidth ||
     shown.some(({ values }) =>
@@ -56,12 +52,7 @@ export function Table({ name, database, columns, lines, room, isFolded, words }:
         <span class="place-count">{isLedger ? lines.length : words.rows(lines.filter(isStored).length)}</span>
         {(isOpen || isCut) && <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />}
       </div>
-      <div
-        class="place-rows"
-        hidden={isFolded && !isOpen}
-        style={{ '--lines': String(room.height + 1) }}
-        {...(isOpen && scrollable(name))}
-      >
+      <div class="place-rows" style={{ '--lines': String(room.height + 1) }} {...(isOpen && scrollable(name))}>
         <table aria-label={name}>
           <Head {...{ kept, total, isOpen, words }} />
           {[...new Set(shown.map(({ session }) => session))].map((session) => (

@@ -1,14 +1,15 @@
 import { useState } from 'preact/hooks';
 import type { Pin, ScenePartition } from '../../trace/scene.js';
 import { ShowAll, scrollable } from './parts.js';
-import { type LogRoom, windowStart } from './room.js';
+import { cellsOf, logWidth, windowStart } from './room.js';
+import { shortenIds } from './short-id.js';
 import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './topic.css';
 
-const cellWidth = 55;
-const cellsOf = ({ first, last }: LogRoom) => last - first + 1;
+const maxListed = 9;
 
+/** A log is a row of cells. If the row does not fit, it becomes a list, which needs no more width for more records. */
 export function Topic({ view, name, groups }: { view: View; name: string; groups: readonly string[] }) {
   const { scene, room, words } = view;
   const [ref, width] = useWidth();
@@ -27,19 +28,21 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const hasMore =
     empty.length > 0 || !groups.every(isActive) || logs.some((each) => ![...each.room.consumers].every(isCast));
   const needed = Math.max(2, ...shown.map((each) => cellsOf(each.room)));
-  const size = isOpen ? needed : Math.min(needed, Math.max(2, Math.floor(width / cellWidth)));
+  const isList = room.logs.some((each) => logWidth(each) > width);
+  const limit = isList && !isOpen ? maxListed : needed;
   return (
-    <div class="place-topic" ref={ref}>
+    <div class="place-topic" ref={ref} data-list={isList}>
       <div class="place-caption">
         <b title={name}>{name}</b>
-        {(isOpen || size < needed || hasMore) && (
+        {(isOpen || limit < needed || hasMore) && (
           <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />
         )}
       </div>
-      <div {...(isOpen && scrollable(name))}>
+      <div class="place-logs" {...(isOpen && scrollable(name))}>
         {shown.map(({ room, log }) => {
           const owners = [...new Set([...groups, ...room.groups])].filter((group) => isOpen || isActive(group));
           const consumers = [...room.consumers].filter((consumer) => isOpen || isCast(consumer));
+          const size = isList ? Math.min(limit, cellsOf(room)) : needed;
           const style = {
             '--cells': String(size),
             '--positions': String(consumers.length),
@@ -119,6 +122,7 @@ function Log({
           return (
             <li
               key={offset}
+              style={{ '--order': String(2 * (offset - from) + 1) }}
               data-record={record?.offset}
               data-event={record?.event}
               data-new={isNew}
@@ -126,7 +130,7 @@ function Log({
               title={title}
             >
               <b>{offset}</b>
-              <span>{record ? (record.event ?? record.key) : absent}</span>
+              <span>{record ? shortenIds(record.event ?? record.key ?? '') : absent}</span>
             </li>
           );
         })}
@@ -139,7 +143,7 @@ function Log({
         return pin ? (
           <PinMark key={owner} {...cells} kind="committed" owner={owner} pin={pin} text={text} />
         ) : (
-          <div key={owner} class="place-pin">
+          <div key={owner} class="place-pin" data-new={hasExpired(view, log, owner)}>
             <span>{text}</span>
           </div>
         );
@@ -148,19 +152,28 @@ function Log({
   );
 }
 
-/** A pin outside the window stands at its edge and points outwards. */
+function hasExpired({ moment }: View, { topic, partition }: ScenePartition, group: string): boolean {
+  return (moment?.changes ?? []).some(
+    (change) =>
+      change.kind === 'committed' && change.group === group && change.topic === topic && change.partition === partition,
+  );
+}
+
+/** In a list, a pin stands before its record, or at the edge of the window if that record is not shown. */
 function PinMark(props: LogWindow & { kind: 'position' | 'committed'; owner: string; pin: Pin; text: string }) {
   const { view, from, size, kind, owner, pin, text } = props;
   const share = (pin.offset - from + 0.5) / size;
-  const inside = kind === 'position' ? 'down' : 'up';
   return (
     <div
       class="place-pin"
-      style={{ '--x': `${100 * Math.max(0, Math.min(1, share))}%` }}
+      style={{
+        '--x': `${100 * Math.max(0, Math.min(1, share))}%`,
+        '--order': String(2 * Math.max(0, Math.min(size, pin.offset - from))),
+      }}
       data-pin={kind}
       data-owner={owner}
       data-offset={pin.offset}
-      data-points={share < 0 ? 'left' : share > 1 ? 'right' : inside}
+      data-outside={share < 0 ? 'before' : share > 1 ? 'after' : undefined}
       data-new={pin.at > 0 && pin.at === view.scene.at}
     >
       <span title={text}>{text}</span>

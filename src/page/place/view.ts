@@ -7,6 +7,8 @@ import type { Room } from './room.js';
 /** What every part of the place draws from. */
 export interface View {
   readonly picture: Picture;
+  /** The members that have a card on the stage. */
+  readonly cast: readonly CastMember[];
   readonly scene: Scene;
   readonly room: Room;
   /** Undefined at the start. */
@@ -15,8 +17,10 @@ export interface View {
   readonly words: Labels;
 }
 
-export function titleOf({ picture, words }: View, member: CastMember): string {
+export function titleOf({ cast, words }: View, member: CastMember): string {
   if (member.kind === 'participant') return member.name;
   if (member.kind !== 'database') return member.kind === 'broker' ? 'Kafka' : words.outside;
-  return picture.cast.filter(({ kind }) => kind === 'database').length > 1 ? member.name : 'PostgreSQL';
+  return cast.some((other) => other.kind === 'database' && other !== member) || !cast.includes(member)
+    ? member.name
+    : 'PostgreSQL';
 }

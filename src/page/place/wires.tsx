@@ -1,8 +1,9 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { CastMember, Moment } from '../../trace/picture.js';
-import { Arrows } from './arrows.js';
+import { replicationOf } from '../../trace/picture-cast.js';
+import { Arrows, ReplicationArrow } from './arrows.js';
 import { areNeighbours } from './columns.js';
-import { type Box, routeOf, spread } from './route.js';
+import { type Box, loopOf, type Point, routeOf, spread } from './route.js';
 import type { View } from './view.js';
 
 /** Lies over the cards and connects them: a thin line for each pair that talks, and arrows for the messages. */
@@ -30,9 +31,15 @@ export function Wires({ view, columns }: { view: View; columns: readonly CastMem
     ];
   };
   const active = [...new Set([...scene.inFlight.values(), ...(moment ? [moment] : [])])].flatMap(wireOf);
-  const gapsOf = ({ route }: (typeof active)[number]) =>
+  const gapsOf = ({ route }: { route: Point[] }) =>
     route.length > 4 ? route.slice(2, 4).map(([x]) => x) : [((route[0]?.[0] ?? 0) + (route.at(-1)?.[0] ?? 0)) / 2];
-  const busy = active.flatMap(gapsOf);
+  const replication = replicationOf(picture, moment);
+  const [primary, replica] = [replication?.from, replication?.to].map((id) => boxes.get(id ?? null));
+  const copy =
+    primary &&
+    replica &&
+    (primary.left === replica.left ? loopOf(primary, replica, gap) : routeOf(primary, replica, gap, spread + 4));
+  const busy = [...active, ...(copy ? [{ route: copy }] : [])].flatMap(gapsOf);
   // A thin line in a gap with arrows could run through their labels.
   const idle = picture.moments
     .flatMap(wireOf)
@@ -44,6 +51,7 @@ export function Wires({ view, columns }: { view: View; columns: readonly CastMem
           <polyline key={points} class="place-idle" points={points} />
         ))}
       </svg>
+      {copy && <ReplicationArrow key={scene.at} view={view} route={copy} />}
       {active.map((wire) => (
         <Arrows key={`${wire.message.id} ${scene.at}`} view={view} gap={gap} {...wire} />
       ))}

@@ -29,7 +29,7 @@ export function Timeline({ picture, at: wanted, reached, lang, onSelect }: Timel
   const { width, height, columns } = layout;
   const at = Math.min(wanted, picture.moments.length);
   const drawn = Math.max(at, reached);
-  const { scroller, left, right, onScroll } = useScroller(columns[at]);
+  const { scroller, left, right, onScroll, holdStill } = useScroller(columns[at]);
   const describe = (index: number) => {
     const moment = picture.moments[index - 1];
     if (!moment) return labels[lang].start;
@@ -40,10 +40,12 @@ export function Timeline({ picture, at: wanted, reached, lang, onSelect }: Timel
     if (target === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     event.stopPropagation();
+    holdStill();
     if (columns[target]) onSelect(target);
   };
   const onClick = ({ target }: MouseEvent) => {
     const index = (target as Element).getAttribute('data-moment');
+    holdStill();
     if (index !== null) onSelect(Number(index));
   };
   return (

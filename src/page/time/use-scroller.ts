@@ -9,6 +9,16 @@ export function useScroller(current: Column | undefined) {
   const scroller = useRef<HTMLDivElement>(null);
   const [tile, setTile] = useState(0);
   const [width, setWidth] = useState(0);
+  const lastWidth = useRef(0);
+  const heldTop = useRef<number | undefined>(undefined);
+  const top = () => scroller.current?.getBoundingClientRect().top ?? 0;
+  /** Call before selecting a column: the page above may change its height, and the timeline must stay under the finger. */
+  const holdStill = () => {
+    heldTop.current = top();
+    requestAnimationFrame(() => {
+      heldTop.current = undefined;
+    });
+  };
   const onScroll = () => setTile(Math.floor((scroller.current?.scrollLeft ?? 0) / TILE));
 
   useLayoutEffect(() => {
@@ -20,13 +30,17 @@ export function useScroller(current: Column | undefined) {
   useLayoutEffect(() => {
     const element = scroller.current;
     if (!element || !current) return;
-    const { scrollLeft, clientWidth } = element;
+    const { clientWidth } = element;
+    // New room should show more of the past, because the future is empty.
+    const scrollLeft = clientWidth > lastWidth.current ? 0 : element.scrollLeft;
+    lastWidth.current = clientWidth;
     const margin = Math.min(120, (clientWidth - (current.right - current.left)) / 4);
     const left = Math.min(current.left - margin, Math.max(scrollLeft, current.right + margin - clientWidth));
     // For a short way, the style sheet decides whether to glide.
-    element.scrollTo({ left, behavior: Math.abs(left - scrollLeft) > 200 ? 'instant' : 'auto' });
+    element.scrollTo({ left, behavior: Math.abs(left - element.scrollLeft) > 200 ? 'instant' : 'auto' });
     onScroll();
+    if (heldTop.current !== undefined) scrollBy(0, top() - heldTop.current);
   }, [current, width]);
 
-  return { scroller, onScroll, left: Math.max(0, tile - 1) * TILE, right: (tile + 2) * TILE + width };
+  return { scroller, onScroll, holdStill, left: Math.max(0, tile - 1) * TILE, right: (tile + 2) * TILE + width };
 }

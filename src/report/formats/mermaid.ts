@@ -1,5 +1,6 @@
 import { type Language, toOneLine } from '../../model/text.js';
 import type { Message, Moment, Picture } from '../../trace/picture.js';
+import { replicationOf } from '../../trace/picture-cast.js';
 import { wrap } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { hasAnswered, type Legs, legsOf } from '../timeline/legs.js';
@@ -42,7 +43,7 @@ function indented(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
-function branchLines({ steps, moments }: Picture, diagram: Diagram): string[] {
+function branchLines({ cast, steps, moments }: Picture, diagram: Diagram): string[] {
   const { lang, ids } = diagram;
   const headings = new Map(steps.map(({ index, heading }) => [index, heading[lang]]));
   const earlier = new Map<number, Message>();
@@ -52,6 +53,7 @@ function branchLines({ steps, moments }: Picture, diagram: Diagram): string[] {
   const lines = moments.flatMap((moment, index) => {
     const { step, message, label, text } = moment;
     const [client, server] = [ids.get(moment.actor ?? ''), ids.get(message?.to ?? '')];
+    const primary = ids.get(replicationOf({ cast }, moment)?.from ?? '');
     const own =
       moments[index - 1]?.step === step
         ? []
@@ -60,7 +62,8 @@ function branchLines({ steps, moments }: Picture, diagram: Diagram): string[] {
       const legs = legsOf(message, earlier.get(message.id));
       earlier.set(message.id, message);
       own.push(...messageLines(label[lang], message, legs, [client, server], lang), ...crashNotes(moment, diagram));
-    } else if (client) own.push(note(client, text[lang]));
+    } else if (primary) own.push(`${primary}-)${client}: ${wrapped(label[lang])}`);
+    else if (client) own.push(note(client, text[lang]));
     else if (!repeatsHeading(text[lang], headings.get(step) ?? '')) own.push(noteOverAll(text[lang]));
     return [...own, ...activations(moment, transactions, diagram)];
   });

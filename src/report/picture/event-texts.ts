@@ -3,8 +3,9 @@
 import { recordName } from '../../model/record.js';
 import type { LocalText } from '../../model/text.js';
 import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
+import { type GroupChanged, isRebalancing } from '../../trace/group-event.js';
 import type { Moment } from '../../trace/picture.js';
-import { eventsOf } from '../../trace/steps.js';
+import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { stopText } from '../errors/failures.js';
 import { differenceLines } from '../findings/difference.js';
@@ -44,6 +45,7 @@ export function outcomeMoment(
 /** Null if the event needs no moment of its own. */
 export function backgroundMoment(event: TraceEvent, world: WorldState): MomentTexts | null {
   const [text] = sentences((words, { wording }) => {
+    if (event.kind === 'group-changed') return [groupText(event, words)];
     if (event.kind === 'position-moved') {
       const position = positionText(event, world, wording);
       return [position && `${event.process} ${position}`];
@@ -54,6 +56,37 @@ export function backgroundMoment(event: TraceEvent, world: WorldState): MomentTe
   });
   if (!text) return null;
   return { actor: actorOf(event), label: localText((words) => labelOf(event, words)), text };
+}
+
+function groupText(event: GroupChanged, { group: words }: PictureWords): string {
+  const { group, state, generation, members } = event;
+  if (isRebalancing(event)) return words.rebalancing(group);
+  if (members.length === 0) return state === 'Dead' ? words.deleted(group) : words.empty(group);
+  const shares = members.map(({ process, memberId, partitions }) => {
+    const isUnique = members.filter((other) => other.process === process).length === 1;
+    return words.share((isUnique && process) || memberId, partitions);
+  });
+  return words.stable(group, generation, shares.join('; '));
+}
+
+export function isAboutGroup({ kind }: TraceEvent): boolean {
+  return ['group-changed', 'member-removed', 'membership-lost', 'assignment-changed'].includes(kind);
+}
+
+/** The label and the sentence of a step that no event describes. */
+export function headingTexts(
+  { began: { action }, events }: StepEvents,
+  heading: LocalText,
+): Pick<Moment, 'label' | 'text'> {
+  const broker = eventsOf(events, 'broker-changed')[0]?.text;
+  const key = broker === 'up' || broker === 'down' ? broker : action;
+  return {
+    label: localText(({ labels }) => new Map(Object.entries(labels)).get(key) ?? action),
+    text:
+      action === 'say'
+        ? heading
+        : sentence(({ world }, { language }) => (action === 'check' ? world.check : heading[language])),
+  };
 }
 
 /** The group states that another one replaces before the clock advances. */
@@ -76,19 +109,24 @@ function actorOf(event: TraceEvent): string {
   return ('process' in event && event.process) || ('actor' in event && event.actor) || brokerId;
 }
 
-function labelOf({ kind }: TraceEvent, { labels }: PictureWords): string {
+function labelOf(event: TraceEvent, { labels, positionLabel }: PictureWords): string {
+  if (event.kind === 'position-moved') return positionLabel(event.offset);
+  if (event.kind === 'group-changed' && event.members.length === 0) return labels.emptyGroup;
+  if (event.kind === 'membership-lost')
+    return event.cause === 'max.poll.interval.ms' ? labels.latePoll : labels.mustRejoin;
+  if (event.kind === 'assignment-changed' && event.cause === 'discovered') return labels['add-partitions'];
   const byKind: Partial<Record<TraceEvent['kind'], string>> = {
-    'position-moved': labels.position,
+    'member-removed': labels.removed,
     'rows-committed': labels.replay,
     'session-ended': labels.sessionEnded,
     'log-start-moved': labels.deleted,
-    'log-truncated': labels.deleted,
+    'log-truncated': labels.truncated,
     'offset-expired': labels.expired,
     'offset-committed': 'commit-offset',
     'commit-refused': 'commit-offset',
     'record-queued': 'enqueue',
   };
-  return byKind[kind] ?? labels.group;
+  return byKind[event.kind] ?? labels.rebalance;
 }
 
 /** Describes a skipped step, a stop or an unmet expectation. Empty for other events. */

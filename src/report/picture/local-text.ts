@@ -1,14 +1,14 @@
 import type { LocalText } from '../../model/text.js';
 import { toSentence } from '../predict/answer.js';
-import { Formatter } from '../story/formatter.js';
+import type { Formatter } from '../story/formatter.js';
 import { picture as en } from '../wording/en/picture.js';
 import { picture as ru } from '../wording/ru/picture.js';
+import { PictureFormatter } from './formatter.js';
 
 export type PictureWords = typeof en;
 export type Write<T> = (words: PictureWords, format: Formatter) => T;
 
-const options = { columns: 80, color: 0, tables: 'changed' } as const;
-export const formats = { en: new Formatter('en', options), ru: new Formatter('ru', options) };
+export const formats = { en: new PictureFormatter('en', en), ru: new PictureFormatter('ru', ru) };
 
 export function localText(write: Write<string>): LocalText {
   return { en: write(en, formats.en), ru: write(ru, formats.ru) };
@@ -27,6 +27,8 @@ export function sentences(write: Write<readonly (string | null | false)[]>): Loc
 /** Many texts start with a name from the scenario, which must keep its case. */
 function capitalize(text: string): string {
   const startsWithWord =
-    /^(?:[а-я]|(?:the|group|every|no|delayed|replication|step|line|nothing|a commit|a follower) )/.test(text);
+    /^(?:[а-я]|(?:the|group|every|no|delayed|replication|step|line|nothing|queued for|a commit|a follower) )/.test(
+      text,
+    );
   return startsWithWord ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }

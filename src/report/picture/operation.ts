@@ -2,16 +2,41 @@ import { limits } from '../../base/limits.js';
 import { faultTexts } from '../../model/fault.js';
 import type { LocalText } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
-import type { Moment } from '../../trace/picture.js';
+import type { Message } from '../../trace/picture.js';
 import { faultText } from '../show/fault-text.js';
 import type { Formatter } from '../story/formatter.js';
 import { causeOf, errorText, isImmediateSuccess, operationName } from '../story/operation.js';
 import { sqlText } from '../story/sql.js';
 import { serverOf } from './cast.js';
+import type { MomentTexts } from './event-texts.js';
 import { formats, localText, type PictureWords, sentence, sentences } from './local-text.js';
 import { clientKnows, type OperationFacts, replyOf, serverHas, viewsDiffer } from './views.js';
 
-export function operationMoment(facts: OperationFacts): Omit<Moment, 'step' | 'changes'> {
+export function operationMoment(facts: OperationFacts): MomentTexts {
+  const moment = requestMoment(facts);
+  const { name, client, server, result, subject } = facts.operation;
+  // With acks=0 the client reports success and offset -1, even for a record that the broker rejects.
+  const isOneWay =
+    name === 'produce' &&
+    client === 'ok' &&
+    (server === 'refused' || (result?.kind === 'record' && result.record?.offset === -1));
+  if (!isOneWay) return moment;
+  const isStored = facts.hasAppended || facts.wasExecuted;
+  return {
+    ...moment,
+    text: sentence(({ does }) => does.produceOneWay(facts.session, subject ?? '')),
+    message: {
+      ...moment.message,
+      server: isStored ? 'done' : 'refused',
+      clientKnows: localText((words) => words.client.sent),
+      serverHas: localText((words) => (isStored ? words.server.stored : words.server.refused)),
+      differs: true,
+      oneWay: true,
+    },
+  };
+}
+
+function requestMoment(facts: OperationFacts): MomentTexts & { readonly message: Message } {
   const { operation, database } = facts;
   const { id, arrived, actor, name, subject, sql, fault, client, server, blockedBy, result } = operation;
   const label =

@@ -15,20 +15,25 @@ import { castOf } from './cast.js';
 import { applyEvent } from './changes.js';
 import { endOf } from './end.js';
 import { failureNotes } from './event-texts.js';
+import { Evictions } from './evictions.js';
+import { spellPartitions } from './formatter.js';
 import { localText, sentence, sentences } from './local-text.js';
 import { withNarration } from './narration.js';
 import { OpenTransactions } from './open-transactions.js';
 import { StepMoments } from './step-moments.js';
 
 export function pictureOf(report: Report, run: Run, sessions: SessionHistory): Picture {
-  const state = { world: new WorldState(), sessions, transactions: new OpenTransactions() };
+  const state = { world: new WorldState(), sessions, transactions: new OpenTransactions(), evictions: new Evictions() };
   const firstStep = run.trace.findIndex(({ kind }) => kind === 'step-began');
   const initial = (firstStep < 0 ? run.trace : run.trace.slice(0, firstStep)).flatMap((event) =>
     applyEvent(event, state.world),
   );
   const steps = narratedSteps(report, run).map((step) => ({
     step,
-    heading: localText((_, { wording, language }) => stepHeading(step, wording, language)),
+    heading: localText(({ partition }, { wording, language }) => {
+      const text = stepHeading(step, wording, language);
+      return step.began.action === 'delete-records' ? spellPartitions(text, partition.afterPreposition) : text;
+    }),
   }));
   const moments = steps.flatMap(({ step, heading }) => {
     const all = new StepMoments(step, heading, state).build();
@@ -81,15 +86,15 @@ function idleMoment({ began }: StepEvents, moments: readonly Moment[]): Moment {
 function variantSummary({ scenario, options }: Report, cast: ReadonlySet<string>): LocalText | null {
   const own = ownVariants(scenario)
     .filter(({ name }) => name === options.variant)
-    .map((variant) => ({ variant, processes: [scenario.id] }));
+    .map((variant) => ({ variant, processes: [] }));
   const running = runningVariants(scenario, options.variant)
     .map(({ variant, processes }) => ({ variant, processes: processes.filter((name) => cast.has(name)) }))
     .filter(({ processes }) => processes.length > 0);
   const all = [...own, ...running];
   const notable = all.filter(({ variant }) => !variant.correct || variant.name === options.variant);
-  const texts = sentences((_, { words, language }) =>
+  const texts = sentences((words, { language }) =>
     (notable.length > 0 ? notable : all).map(({ variant, processes }) =>
-      words.variant(processes.join(', '), variant.name, variant.correct, variant.summary[language]),
+      words.variant(processes, variant.name, variant.correct, variant.summary[language]),
     ),
   );
   return texts.length === 0 ? null : localText((_, { language }) => texts.map((text) => text[language]).join(' '));

@@ -1,4 +1,3 @@
-import { formatDuration } from '../../base/time.js';
 import type { LocalText } from '../../model/text.js';
 import type { OperationDone, ProcessChanged, TraceEvent } from '../../trace/event.js';
 import type { Change, Moment } from '../../trace/picture.js';
@@ -10,13 +9,17 @@ import { fetchObstacleOf, isEmptyPoll } from '../run-facts/step-facts.js';
 import { lagTexts } from '../story/stores.js';
 import { brokerId, databaseId } from './cast.js';
 import { applyEvent, transactionChange } from './changes.js';
+import { durationText } from './duration.js';
 import {
   backgroundMoment,
   failureNotes,
+  headingTexts,
+  isAboutGroup,
   type MomentTexts,
   outcomeMoment,
   transientGroupStates,
 } from './event-texts.js';
+import type { Evictions } from './evictions.js';
 import { localText, sentence, sentences } from './local-text.js';
 import type { OpenTransactions } from './open-transactions.js';
 import { operationMoment } from './operation.js';
@@ -26,6 +29,7 @@ export interface RunState {
   readonly world: WorldState;
   readonly sessions: SessionHistory;
   readonly transactions: OpenTransactions;
+  readonly evictions: Evictions;
 }
 
 interface Draft {
@@ -90,10 +94,7 @@ export class StepMoments {
     const { emptyEach = null } = began.subject;
     return this.#add(began, {
       actor: brokerSteps.includes(action) ? brokerId : actor,
-      label: localText(
-        ({ labels }) => new Map(Object.entries(labels)).get(action === 'say' ? 'check' : action) ?? action,
-      ),
-      text: action === 'say' ? this.heading : sentence((_, { language }) => this.heading[language]),
+      ...headingTexts(this.step, this.heading),
       notes: sentences((_, { words }) => [emptyEach && words.emptyEach(emptyEach)]),
     });
   }
@@ -107,6 +108,7 @@ export class StepMoments {
       ({ sessionEnded, owner }) => sessionEnded && owner === actor && !('resumed' in event),
     );
     for (const change of transactions) this.#addTransaction(change, event, lost.includes(change));
+    this.#pending.push(...this.state.evictions.changesOf(event, world));
     for (const change of applyEvent(event, world)) this.#pending.push(change);
     if (event.kind === 'operation') {
       this.#addOperation(event, lost);
@@ -173,9 +175,10 @@ export class StepMoments {
     const isMembership = name === 'join' || name === 'leave';
     const reaction = isMembership && this.#drafts.at(-1)?.texts.actor === brokerId ? this.#drafts.pop() : undefined;
     if (reaction) this.#pending = [...reaction.changes, ...this.#pending];
+    const hasAppended = this.#pending.some(({ kind }) => kind === 'record');
     const draft = this.#add(
       operation,
-      operationMoment({ operation, world, session, database, transaction, wasExecuted }),
+      operationMoment({ operation, world, session, database, transaction, wasExecuted, hasAppended }),
     );
     if (reaction) draft.notes.push(reaction.texts.text, ...reaction.notes);
     if (transaction === 'lost') draft.notes.push(...lost.map(rollbackText));
@@ -209,11 +212,11 @@ export class StepMoments {
       this.#drafts.pop();
       this.#pending = [...last.changes.filter(({ kind }) => kind !== 'clock'), ...this.#pending];
     } else this.#clockBefore = before;
-    const duration = formatDuration(event.clock - this.#clockBefore);
+    const duration = localText((_, { language }) => durationText(event.clock - this.#clockBefore, language));
     this.#add(event, {
       actor: null,
-      label: localText(() => `+${duration}`),
-      text: sentence(({ world }) => world.timePasses(duration)),
+      label: localText((_, { language }) => `+${duration[language]}`),
+      text: sentence(({ world }, { language }) => world.timePasses(duration[language])),
     });
   }
 
@@ -227,10 +230,11 @@ export class StepMoments {
     if (last && (isAssigned || event.kind === 'broker-changed' || event.kind === 'partitions-added'))
       this.#extend(last, []);
     if (!texts) return;
+    const isSameKind = last && (last.event.kind === event.kind || (isAboutGroup(last.event) && isAboutGroup(event)));
     const isRelated =
       last?.texts.actor === texts.actor &&
       !last.texts.message &&
-      (last.texts.label.en === texts.label.en || last.event.kind === 'step-began' || last.event.kind === 'process');
+      (isSameKind || last.event.kind === 'step-began' || last.event.kind === 'process');
     if (isRelated && event.kind !== 'rows-committed') this.#extend(last, [texts.text]);
     else this.#add(event, texts);
   }

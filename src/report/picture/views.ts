@@ -16,6 +16,8 @@ export interface OperationFacts {
   readonly database: string;
   /** Whether an earlier moment has shown the execution, so that only the reply is left. */
   readonly wasExecuted: boolean;
+  /** Whether a log gets a record in this moment. */
+  readonly hasAppended: boolean;
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
   readonly transaction: 'none' | 'open' | 'ended' | 'lost';
 }

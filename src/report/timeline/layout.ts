@@ -2,6 +2,7 @@
 
 import type { Language } from '../../model/text.js';
 import type { Message, Moment, Picture } from '../../trace/picture.js';
+import { activeCast, replicationOf } from '../../trace/picture-cast.js';
 import { Canvas, type Column, LANE_GAP, type Span } from './canvas.js';
 import { drawChanges, laneKey } from './lifelines.js';
 import { fitText, textWidth } from './measure.js';
@@ -29,12 +30,14 @@ export interface Layout {
 interface Bracket {
   readonly step: number;
   readonly heading: string;
+  /** The heading sums up the step, so it waits for the column that answers the step's last question. */
+  headingFrom: number;
   readonly first: Column;
   last: Column;
 }
 
 export function layOut(picture: Picture, lang: Language): Layout {
-  const lanes = picture.cast.map((member, index) => ({
+  const lanes = activeCast(picture).map((member, index) => ({
     id: member.id,
     ...laneTitle(member, lang),
     y: HEADER + 28 + index * LANE_GAP,
@@ -62,14 +65,22 @@ export function layOut(picture: Picture, lang: Language): Layout {
       earlier.set(message.id, message);
       if (serverY < actorY) labelY = actorY + 20;
     }
+    const primaryY = heights.get(replicationOf(picture, moment)?.from ?? '');
+    if (primaryY !== undefined && actorY !== undefined) {
+      canvas.arrow('replication', [column.middle - LEG_WIDTH, primaryY], [column.middle, actorY]);
+      if (primaryY < actorY) labelY = actorY + 20;
+    }
     for (const wait of abandoned.get(moment) ?? []) canvas.close(messageKey(wait), column.middle + LEG_WIDTH);
     drawChanges(canvas, moment.changes, heights, message !== undefined);
     if (!message) drawEvent(canvas, moment, actorY, height);
     column.shapes.push(label(text, [column.middle, labelY], toneOf(moment), { 'text-anchor': 'middle' }));
 
     const bracket = brackets.at(-1);
-    if (bracket?.step === step) bracket.last = column;
-    else brackets.push({ step, heading: headings.get(step) ?? '', first: column, last: column });
+    if (bracket?.step === step) {
+      bracket.last = column;
+      if (moment.question) bracket.headingFrom = column.at;
+    } else
+      brackets.push({ step, heading: headings.get(step) ?? '', headingFrom: column.at, first: column, last: column });
   }
 
   const legend = (Object.keys(signWords) as Sign[]).flatMap((sign) => {
@@ -106,6 +117,7 @@ function drawEvent(canvas: Canvas, { outcome, changes }: Moment, y: number | und
     else if (shapes.length === 0) canvas.mark('event', [middle, y]);
   } else if (changes.some(({ kind }) => kind === 'clock')) {
     canvas.add('clock', line('clock', [middle, HEADER + 20], [middle, height - 12]));
+    canvas.mark('clock', [middle, HEADER + 28]);
   }
 }
 

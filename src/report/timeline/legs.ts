@@ -20,7 +20,7 @@ export function hasAnswered({ server }: Message): boolean {
 }
 
 function replyOf(message: Message): Legs['reply'] {
-  if (!hasAnswered(message)) return null;
+  if (!hasAnswered(message) || message.oneWay) return null;
   switch (message.client) {
     case 'ok':
       return message.server === 'done' ? 'arrives' : null;

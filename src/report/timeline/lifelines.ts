@@ -20,6 +20,10 @@ export function drawChanges(
       const aside = hasMessage ? (change.state === 'running' ? -LEG_WIDTH : LEG_WIDTH) : 0;
       const shift = own.length > 1 ? (own[0] === change ? -12 : 12) : aside;
       if (y !== undefined) drawState(canvas, change, middle + shift, y);
+    } else if (change.kind === 'eviction') {
+      const [key, y] = [`eviction ${change.consumer}`, heights.get(change.consumer)];
+      if (change.isEvicted && y !== undefined) canvas.open(key, 'evicted', [middle, y + 6]);
+      else canvas.close(key, middle);
     } else if (change.kind === 'broker') {
       const y = heights.get(':kafka');
       if (y !== undefined) canvas.open(laneKey(':kafka'), change.isUp ? 'running' : 'outage', [middle, y]);

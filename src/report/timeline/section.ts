@@ -12,10 +12,10 @@ export function sectionOf(layout: Layout, left: number, right: number, reached =
     .map((span) => line(span.stroke, [Math.max(left, span.left), span.y], [Math.min(drawnTo, span.right), span.y]));
   const brackets = layout.brackets
     .filter(({ first, last }) => last.right > left && first.left < right)
-    .flatMap(({ step, heading, first, last }) => {
+    .flatMap(({ step, heading, headingFrom, first, last }) => {
       const [from, to] = [Math.max(left, first.left) + 3, Math.min(right, last.right) - 3];
       // A few letters of a heading say less than the label below them.
-      const hasHeading = first.at <= reached && to - from > 100;
+      const hasHeading = headingFrom <= reached && to - from > 100;
       const text = hasHeading ? fitText(`${step} · ${heading}`, to - from) : String(step);
       return [
         line('guide', [from, HEADER - 2], [from, HEADER - 7], [to, HEADER - 7], [to, HEADER - 2]),

@@ -27,7 +27,9 @@ const strokes = {
   transaction: ['line', 9],
   frozen: ['changed', 8, '1.5 3'],
   outage: ['lost', 2, '2 6'],
-  clock: ['soft', 1, '2 4'],
+  evicted: ['lost', 2, '8 3 2 3'],
+  replication: ['changed', 3],
+  clock: ['line', 1],
 } satisfies Record<string, StrokeStyle>;
 
 type StrokeStyle = readonly [tone: Tone, width: number, dashes?: string];
@@ -82,6 +84,7 @@ const marks = {
   crashed: (at) => [filled(`${at}m4-11l-10 13h5l-3 9l10-13h-5z`, 'lost')],
   stopped: (at) => [stroked(`${at}m0-7v14`, ['ink', 3])],
   restart: (at) => [filled(at + circle(5), 'card'), stroked(at + circle(5), ['ink', 2])],
+  clock: (at) => [filled(at + circle(7), 'card'), stroked(`${at}${circle(7)}m7-4v4h3.5`, ['soft', 1.5])],
   event: (at) => [filled(`${at}m0-4l4 4l-4 4l-4-4z`, 'soft')],
 } satisfies Record<string, (at: string) => Shape[]>;
 
@@ -98,6 +101,7 @@ export function sampleOf(sign: Sign): Shape[] {
   const at = (x: number): Point => [x, SAMPLE.height / 2];
   switch (sign) {
     case 'request':
+    case 'replication':
       return arrow(sign, at(0), at(30));
     case 'reply':
       return arrow(sign, at(28), at(-2));
@@ -105,8 +109,7 @@ export function sampleOf(sign: Sign): Shape[] {
       return [...arrow(sign, at(24), at(-2)), ...mark(sign, at(24))];
     case 'lost':
       return [line(sign, at(0), at(21)), ...mark(sign, at(21))];
-    case 'clock':
-      return [line(sign, [20, 0], [20, SAMPLE.height])];
+    case 'evicted':
     case 'delayed':
     case 'blocked':
     case 'transaction':

@@ -20,6 +20,8 @@ export const signWords = {
   stopped: { en: 'stop', ru: 'остановка' },
   restart: { en: 'restart', ru: 'перезапуск' },
   frozen: { en: 'frozen', ru: 'процесс завис' },
+  evicted: { en: 'evicted from its group', ru: 'исключён из группы' },
+  replication: { en: 'replication', ru: 'репликация' },
   outage: { en: 'broker is down', ru: 'брокер недоступен' },
   clock: { en: 'time passes', ru: 'проходит время' },
 } satisfies Record<string, LocalText>;

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { renderMermaid } from '../../../src/report/formats/mermaid.js';
 import { layOut } from '../../../src/report/timeline/layout.js';
 import { sectionOf } from '../../../src/report/timeline/section.js';
-import type { Moment } from '../../../src/trace/picture.js';
-import { becomes, commit, event, pictureOf, transaction } from './made-up-picture.js';
+import type { Message, Moment } from '../../../src/trace/picture.js';
+import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.js';
 
 const layoutOf = (moments: readonly Moment[]) => layOut(pictureOf(moments), 'en');
 
@@ -51,6 +52,16 @@ describe('the timeline', () => {
       'unsent@1 crashed@1 restart@2 running:0-1 running:2-',
     ],
     ['a freeze', [event(becomes('frozen')), event(becomes('running'))], 'frozen@1 running:0-1 frozen:1-2 running:2-'],
+    [
+      'an eviction',
+      [true, false].map((isEvicted) => event({ kind: 'eviction', consumer: 'end', isEvicted })),
+      'evicted@1 evicted:1-2',
+    ],
+    [
+      'a request that gets no reply',
+      [{ ...event(), message: { ...(commit('ok', 'done').message as Message), oneWay: true } }],
+      'request@1 done@1',
+    ],
     ['an outage', [event({ kind: 'broker', isUp: false })], 'outage@1 running:0-1 outage:1-'],
     ['time that passes', [{ ...event({ kind: 'clock', elapsed: 1 }), actor: null }], 'clock@1'],
     [
@@ -69,6 +80,29 @@ describe('the timeline', () => {
     });
     expect(lucky?.[0]).toEqual(unlucky?.[0]);
     expect(lucky?.[1]).not.toEqual(unlucky?.[1]);
+  });
+
+  it("hides a step's heading until its question is answered", () => {
+    const layout = layoutOf([event(), { ...event(), question: { text: both('What now?') } }, event()]);
+    const heading = (reached: number) => sectionOf(layout, 0, layout.width, reached).find(({ text }) => text)?.text;
+    expect([1, 2].map(heading)).toEqual(['1', '1 · Work']);
+  });
+
+  it('draws replication, and no lane for a database that the run does not touch', () => {
+    const database = (name: string, replicaOf: string | null) =>
+      ({ id: `db:${name}`, name, kind: 'database', replicaOf, tables: [] }) as const;
+    const replay = event({ kind: 'row', database: 'near', table: 't', change: 'insert', before: null, after: [] });
+    const picture = {
+      ...pictureOf([
+        { ...event(), actor: 'db:main' },
+        { ...replay, actor: 'db:near' },
+      ]),
+      cast: [database('main', null), database('near', 'main'), database('far', 'main'), database('other', null)],
+    };
+    const { lanes, legend } = layOut(picture, 'en');
+    expect(lanes.map(({ detail }) => detail)).toEqual(['main', 'near', 'far']);
+    expect(legend).toEqual([{ sign: 'replication', at: 2 }]);
+    expect(renderMermaid([picture], 'en')).toContain('p1-)p2: event');
   });
 
   it('needs no more shapes for a section of a long run than of a short one', () => {

@@ -10,14 +10,44 @@ export const picture = {
     stopped: 'stop',
     freeze: 'freeze',
     thaw: 'wakes up',
-    position: 'position',
-    group: 'group',
-    replay: 'replay',
+    rebalance: 'rebalance',
+    removed: 'member removed',
+    emptyGroup: 'group is empty',
+    latePoll: 'poll is overdue',
+    mustRejoin: 'must rejoin',
+    'add-partitions': 'new partitions',
+    down: 'goes down',
+    up: 'is back',
+    replay: 'replication',
     sessionEnded: 'session ends',
-    deleted: 'deleted',
-    expired: 'expired',
-    check: 'state',
-    drain: 'end',
+    deleted: 'records deleted',
+    truncated: 'records lost',
+    expired: 'offset expired',
+    check: 'what is stored',
+    say: 'remark',
+    drain: 'last check',
+  },
+  positionLabel: (offset: number) => `reads from ${offset}`,
+  partition: {
+    alone: (topic: string, partition: string) => `${topic} partition ${partition}`,
+    afterPreposition: (topic: string, partition: string) => `${topic} partition ${partition}`,
+  },
+  /** `processes` is empty for a variant of the scenario's own definitions. */
+  variant: (processes: readonly string[], name: string, isCorrect: boolean, summary: string) => {
+    const version = `the “${name}” variant${isCorrect ? '' : ', which is wrong on purpose'}`;
+    if (processes.length === 0) return `This run uses ${version}: ${summary}`;
+    return processes.length === 1
+      ? `The process ${processes[0]} runs ${version}. It ${summary}`
+      : `The processes ${processes.join(', ')} run ${version}. Each ${summary}`;
+  },
+  group: {
+    rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be assigned anew`,
+    stable: (group: string, generation: number, shares: string) =>
+      `Group ${group} has rebalanced (generation ${generation}): ${shares}`,
+    share: (member: string, partitions: readonly number[]) =>
+      `${member} has ${partitions.length === 0 ? 'no partition' : `partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`}`,
+    empty: (group: string) => `Group ${group} has no members now`,
+    deleted: (group: string) => `Kafka deletes the empty group ${group}`,
   },
   process: {
     started: (name: string) => `${name} starts with an empty memory`,
@@ -37,6 +67,8 @@ export const picture = {
     fetch: (name: string, reply: string) => `${name} polls Kafka and gets ${reply}`,
     produce: (name: string, event: string, place: string) =>
       `${name} sends ${event || 'a record'}, and Kafka stores it at ${place}`,
+    produceOneWay: (name: string, event: string) =>
+      `${name} sends ${event || 'a record'} and waits for no reply (acks=0)`,
     commitOffset: (name: string, offset: string) => `${name} commits ${offset}`,
     join: (name: string) => `${name} asks to join its group`,
     leave: (name: string) => `${name} leaves its group`,
@@ -80,6 +112,7 @@ export const picture = {
     unchanged: 'No rows changed',
     markerKnown: 'Already has this event id',
     returned: (reply: string) => `Returned ${reply}`,
+    stored: 'The record is stored',
     record: (place: string) => `The record is stored at ${place}`,
     offset: (offset: string) => `Committed ${offset}`,
     position: (position: string) => `Confirmed ${position}`,
@@ -92,6 +125,7 @@ export const picture = {
     timePasses: (duration: string) => `The clock moves on by ${duration}`,
     replays: (replica: string, primary: string) => `${replica} replays a commit of ${primary}`,
     rollsBack: (session: string) => `The session of ${session} has ended, so PostgreSQL rolls back its transaction`,
+    check: 'Look at what is stored at this point',
     idle: 'A last check: after one more restart, no work is left',
     returnsError: (error: string) => `The handler returns ${error}`,
     violated: (name: string) => `Invariant ${name} is violated`,

@@ -1,0 +1,44 @@
+import type { CastMember } from '../../trace/picture.js';
+import { logWidth, type Room } from './room.js';
+import { describeColumns, signWidth, tellingWidth } from './table-columns.js';
+
+/** In pixels. With `enough`, a card shows everything that tells its rows apart. */
+type Widths = readonly [least: number, enough: number, most: number];
+
+const gap: Widths = [58, 58, 100];
+const padding = 24;
+const clamp = (least: number, value: number, most: number) => Math.max(least, Math.min(value, most));
+
+function widthsOf(member: CastMember, room: Room): Widths {
+  if (member.kind === 'participant') return [130, 130, 290];
+  if (member.kind === 'outside') return [220, 280, 420];
+  if (member.kind === 'broker') return [192, 192, clamp(380, 1.9 * Math.max(...room.logs.map(logWidth)), 540)];
+  const tables = member.tables.map(({ name, columns }) => {
+    const table =
+      room.tables[room.last.tables.findIndex((each) => each.database === member.name && each.name === name)];
+    return describeColumns(columns, [...(table?.rows ?? [])], table?.updated ?? new Set());
+  });
+  const enough = clamp(196, Math.max(...tables.map(tellingWidth)) + signWidth + padding, 380);
+  const whole = Math.max(...tables.map((columns) => columns.reduce((sum, { width }) => sum + width, 0)));
+  return [Math.min(enough, 230), enough, clamp(460, 1.6 * whole, 680)];
+}
+
+/**
+ * The grid that puts the columns side by side, and the range of widths in which it works. Spare width goes first to
+ * the columns that do not have enough.
+ */
+export function gridOf(columns: readonly CastMember[][], room: Room): { tracks: string; least: number; most: number } {
+  const tracks = columns
+    .flatMap((members): Widths[] => {
+      const all = members.map((member) => widthsOf(member, room));
+      const widest = (index: 0 | 1 | 2) => Math.ceil(Math.max(...all.map((widths) => widths[index])));
+      return [gap, [widest(0), widest(1), widest(2)]];
+    })
+    .slice(1);
+  const total = (index: 0 | 1 | 2) => tracks.reduce((sum, widths) => sum + widths[index], 0);
+  const track = ([least, enough, most]: Widths) => {
+    const share = (enough - least) / (total(1) - total(0) || 1);
+    return `minmax(min(${enough}px, ${least}px + ${share} * (100cqw - ${total(0)}px)), ${most}fr)`;
+  };
+  return { tracks: tracks.map(track).join(' '), least: total(0), most: total(2) };
+}

@@ -1,0 +1,26 @@
+import type { CastMember, Moment, Picture } from './picture.js';
+
+/** The cast without the databases that the run neither queries nor changes. A replica stays with its primary. */
+export function activeCast({ cast, moments }: Picture): CastMember[] {
+  const used = new Set(
+    moments.flatMap(({ actor, message, changes }) => [
+      actor,
+      message?.to,
+      ...changes.flatMap((change) => ('database' in change ? `db:${change.database}` : [])),
+    ]),
+  );
+  const active = cast.filter(
+    (member) => member.kind !== 'database' || used.has(member.id) || used.has(`db:${member.replicaOf ?? member.name}`),
+  );
+  return active.length > 0 ? active : [...cast];
+}
+
+/** The ids of the primary and the replica, if the replica applies a commit in this moment. */
+export function replicationOf(
+  { cast }: Pick<Picture, 'cast'>,
+  moment: Moment | undefined,
+): { from: string; to: string } | null {
+  const member = cast.find(({ id }) => id === moment?.actor);
+  if (member?.kind !== 'database' || member.replicaOf === null) return null;
+  return moment?.changes.some(({ kind }) => kind === 'row') ? { from: `db:${member.replicaOf}`, to: member.id } : null;
+}
