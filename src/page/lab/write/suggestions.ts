@@ -20,7 +20,7 @@ export function suggestions(complete: Complete, onNone: () => void): Extension {
     if (explicit && found.suggestions.length === 0) onNone();
     const typed = state.sliceDoc(found.from, found.to);
     // Enter must still start a new line after a whole value, and after a key that opens a block.
-    const isWhole = found.suggestions.some(({ insert }) => insert[0] === typed);
+    const isWhole = found.suggestions.some(({ insert }) => insert[0].toLowerCase() === typed.toLowerCase());
     const opensBlock = context.matchBefore(/: $/) && found.suggestions.every(({ insert }) => insert[1] !== '');
     if (!explicit && (isWhole || opensBlock)) return null;
     return { from: found.from, options: found.suggestions.map((each, index) => toOption(each, index, found.to - pos)) };
