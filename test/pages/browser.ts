@@ -25,10 +25,10 @@ function findChromium(): string {
  * disk may load nothing else. A served page may load only from its own folder, and gets a service worker only with
  * `serviceWorkers: 'allow'`.
  */
-export function useBrowser(): (address: string, options?: BrowserContextOptions) => Promise<Page> {
+export function useBrowser(...flags: string[]): (address: string, options?: BrowserContextOptions) => Promise<Page> {
   let browser: Browser;
   beforeAll(async () => {
-    const args = ['--disable-background-networking', '--disable-component-update'];
+    const args = ['--disable-background-networking', '--disable-component-update', ...flags];
     browser = await chromium.launch({ executablePath: findChromium(), args });
   });
   afterAll(() => browser?.close());

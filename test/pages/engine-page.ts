@@ -1,16 +1,20 @@
 // A real page of the laboratory, with its policy and assets, whose script shows only the engine's status.
 
+import { writeFileSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname } from 'node:path';
+import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import type { Frame, Page } from 'playwright-core';
-import { onTestFinished } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import type { ArgsOf } from '../../src/app/lab/methods.js';
 import type { Language } from '../../src/model/text.js';
 import type { LabClient, LabStatus } from '../../src/page/lab/client/client.js';
-import { courseFiles } from './files.js';
+import { engineLabels } from '../../src/page/lab/client/labels.js';
+import type { EndReason } from '../../src/page/lab/worker/messages.js';
+import { cli } from '../support/cli.js';
+import { courseFiles, tempFolder } from './files.js';
 
 const contents = `
 import { h, render } from 'preact';
@@ -85,3 +89,43 @@ export async function report(
 export function statusOf(page: Page | Frame): Promise<LabStatus> {
   return page.evaluate('window.client?.status');
 }
+
+/** A flag for the language, or a start through npm, would show in the commands that a report suggests. */
+export function plainEnv(lang: Language): Record<string, string> {
+  return { INBOX_SIM_LANG: lang, npm_config_user_agent: '', INIT_CWD: '' };
+}
+
+/** A scenario in which one actor sends the statements. */
+export function sqlRun(statements: readonly string[], schema = 'CREATE TABLE t (v text);') {
+  const steps = statements.map((sql) => `  - A: ${JSON.stringify(sql)}\n`).join('');
+  const setup = `databases: { db: { schema: ${JSON.stringify(schema)} } }\nactors: { A: { database: db } }`;
+  return { source: { text: `id: mine\ntitle: Mine\n${setup}\nsteps:\n${steps}` }, variant: null };
+}
+
+/** Plays a text in the page and on the command line, compares the reports, and returns them. */
+export async function expectPlays(page: Page, run = sqlRun(['SELECT 6 * 7']), lang: Language = 'en'): Promise<string> {
+  const cwd = tempFolder();
+  writeFileSync(join(cwd, 'scenario.yaml'), run.source.text);
+  const { out, err } = await cli(['run', 'scenario.yaml'], { cwd, env: plainEnv(lang) });
+  expect(await report(page, run, lang), err).toBe(out);
+  return out;
+}
+
+export function failure(kind: EndReason | 'cancelled', lang: Language = 'en'): Failure {
+  return { kind, message: engineLabels[lang].reasons[kind] };
+}
+
+/** The page must say why the engine has ended, in both languages. */
+export async function expectSays(page: Page | Frame, reason: EndReason): Promise<void> {
+  await expect
+    .poll(() => page.getByRole('status').allTextContents())
+    .toEqual([engineLabels.en.reasons[reason], engineLabels.ru.reasons[reason]]);
+}
+
+/** For tests that provoke failed or blocked requests, which Chromium logs. Uncaught errors still fail the test. */
+export function allowConsoleErrors(page: Page): void {
+  page.context().removeAllListeners('console');
+}
+
+/** Starting PostgreSQL takes long on a busy machine. */
+export const patiently = { timeout: 90_000 };

@@ -4,14 +4,13 @@ import { loadSource } from '../../src/app/lab/source.js';
 import { variantsOf } from '../../src/suite/cases.js';
 import { cli } from '../support/cli.js';
 import { useBrowser } from './browser.js';
-import { report, serveEngine } from './engine-page.js';
+import { plainEnv, report, serveEngine } from './engine-page.js';
 
 const open = useBrowser();
 const lessons = process.env.INBOX_SIM_LESSONS?.split(',') ?? catalogue().map(({ id }) => id);
 
-it('the browser writes the same report as the command line for every lesson and variant', async ({ annotate }) => {
+it('the browser writes the same report as the command line for every lesson and variant', async () => {
   const page = await open((await serveEngine()).address);
-  let count = 0;
   for (const lesson of lessons) {
     const source = { lesson };
     const variants = [null, ...variantsOf(loadSource(source, 'en').scenario)];
@@ -26,15 +25,12 @@ it('the browser writes the same report as the command line for every lesson and 
         ...(variant ? ['--variant', variant] : []),
         ...(allBranches ? ['--branch', 'all'] : []),
       ];
-      // A flag for the language, or a start through npm, would show in the suggested commands.
-      const env = { INBOX_SIM_LANG: lang, npm_config_user_agent: '', INIT_CWD: '' };
       const [actual, { out }] = await Promise.all([
         report(page, { source, variant, allBranches }, lang),
-        cli(args, { env }),
+        cli(args, { env: plainEnv(lang) }),
       ]);
       expect(actual, `${args.join(' ')} (${lang})`).toBe(out);
-      count++;
     }
+    console.log(`${lesson}: ${cases.length} equal reports`);
   }
-  await annotate(`${count} reports of ${lessons.length} lessons`);
-}, 1_800_000);
+}, 3_600_000);

@@ -23,7 +23,7 @@ export class Downloads {
   /** How much of PostgreSQL has arrived. */
   get percent(): number {
     const sum = (sizeOf: (name: string) => number | undefined) =>
-      Object.keys(this.#sizes).reduce((total, name) => total + (sizeOf(name) ?? 0), 0);
+      postgresAssets.reduce((total, name) => total + (sizeOf(name) ?? 0), 0);
     const expected = sum((name) => this.#sizes[name]);
     return expected && Math.min(100, Math.floor((100 * sum((name) => this.#received.get(name))) / expected));
   }
@@ -36,7 +36,7 @@ export class Downloads {
 
   /** For names from a worker, which must not be able to make the page fetch another address. @throws Ended */
   async readForWorker(name: string): Promise<Bytes> {
-    if (!postgresAssets.includes(name) && !/^pglite\/[\w-]+\.tar\.gz$/.test(name)) throw new Ended('download');
+    if (!Object.hasOwn(this.#sizes, name)) throw new Ended('download');
     return this.read(name);
   }
 

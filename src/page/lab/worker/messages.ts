@@ -10,7 +10,7 @@ export type Assets = Map<string, Bytes>;
 /** The content of `files.json.gz`. */
 export interface Manifest {
   readonly pgliteVersion: string;
-  /** The unzipped sizes of PostgreSQL's large assets. */
+  /** The size of each asset. The three large files of PostgreSQL count unzipped. */
   readonly sizes: Readonly<Record<string, number>>;
   /** The text files of this package, by path. */
   readonly files: Readonly<Record<string, string>>;
@@ -53,7 +53,8 @@ export function reasonOf(error: unknown): EndReason {
   if (error instanceof Ended) return error.reason;
   // The page shows only the reason, but a bug report needs the error.
   self.console.warn(error);
-  // Browsers have no common error class for this.
+  // Browsers have no common error classes for these.
+  if (/Content.Security.Policy|\bCSP\b/i.test(String(error))) return 'unsupported';
   return /out of memory|allocation failed|(?:not|failed to) allocate/i.test(String(error)) ? 'memory' : 'crashed';
 }
 

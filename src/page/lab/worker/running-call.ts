@@ -67,6 +67,8 @@ export class RunningCall {
     this.#grace = new Countdown(isSearch ? graceSeconds.search : graceSeconds.run, () => {
       this.#isCancelled = true;
       this.postgres.discard();
+      // The call may be far from its next statement, and it cannot reach the next PostgreSQL.
+      this.#endTurn();
     });
     // Another call may have changed it meanwhile.
     setLanguage(this.call.lang);
@@ -83,7 +85,8 @@ export class RunningCall {
   #kindOf(error: unknown): FailureKind {
     if (error instanceof UsageError || error instanceof NothingPlayed) return 'scenario';
     if (this.#controller.signal.aborted) return 'cancelled';
-    if (error instanceof Ended || reasonOf(error) === 'memory') return reasonOf(error);
+    const reason = reasonOf(error);
+    if (error instanceof Ended || reason === 'memory') return reason;
     return (this.#grace && this.postgres.failure) ?? 'bug';
   }
 }

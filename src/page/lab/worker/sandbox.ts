@@ -27,6 +27,7 @@ onunhandledrejection = (event) => {
 };
 onmessage = ({ data }) => {
   self.startData = data.startData;
+  try { runScript(''); } catch { throw new Error('The Content-Security-Policy forbids blob: scripts'); }
   runScript(data.script);
 };`;
 

@@ -11,6 +11,9 @@ type Download = (names: readonly string[]) => Promise<void>;
 
 const startSeconds = 60;
 
+/** Three times the usual limits: a browser reports no CPU time, so a busy phone would look like a runaway statement. */
+const timeLimits = { statementMilliseconds: 15_000, scenarioMilliseconds: 90_000 };
+
 /** Downloads the extensions of a database first, so that the download does not count as statement time. */
 class BrowserServer extends PgliteServer {
   constructor(
@@ -45,7 +48,7 @@ export class SharedPostgres {
     const turn = Promise.all([this.#started(), this.#queue]).then(async () => {
       if (this.failure) this.discard();
       const server = await this.#started();
-      server.setLimits(limits);
+      server.setLimits({ ...timeLimits, ...limits });
       this.onState('ready');
       return { server, about: null, warning: null, close: async () => {} };
     });
@@ -55,7 +58,7 @@ export class SharedPostgres {
 
   /** Terminates PostgreSQL, even in the middle of a statement. The next turn starts a new one. */
   discard(): void {
-    void this.#server?.then((server) => server.close());
+    this.#server?.then((server) => server.close()).catch(() => {});
     this.#server = null;
   }
 

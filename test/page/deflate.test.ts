@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { deflate, inflate } from '../../src/page/lab/worker/deflate.js';
+import { platform } from '../../src/platform/node/platform.js';
+
+const long = Array.from({ length: 5000 }, (_, index) => `я${index ** 3}😀`).join('');
+
+it('the browser and Node read what the other has compressed', () => {
+  for (const text of ['', '\uFEFFa\r\n', long]) {
+    expect(platform.inflate(deflate(text), 1_000_000)).toBe(text);
+    expect(inflate(platform.deflate(text), Buffer.byteLength(text))).toBe(text);
+  }
+});
+
+it('refuses one byte past the limit, and damaged input', () => {
+  expect(() => inflate(deflate(long), Buffer.byteLength(long) - 1)).toThrow(RangeError);
+  for (const damaged of ['', '%', '____', deflate(long).slice(0, 4000)])
+    expect(() => inflate(damaged, 1_000_000)).toThrow();
+});
