@@ -96,6 +96,15 @@ describe('the packed package', () => {
     expect(readFileSync(join(project, 'node_modules/inbox-sim/dist/page/player.js'), 'utf8')).toContain(licence);
   });
 
+  test('includes the laboratory, but no file or code of PGlite', () => {
+    const lab = files.filter((path) => path.startsWith('dist/lab/'));
+    expect(lab).toContain('dist/lab/assets/postgres.js');
+    expect(files.filter((path) => /\.(?:wasm|data|gz|cjs)$/.test(path))).toEqual([]);
+    const hasEmscripten = (path: string) => readFileSync(join(root, path)).includes('__start_em_asm');
+    const original = 'node_modules/@electric-sql/pglite/dist/index.cjs';
+    expect([...lab, original].filter(hasEmscripten)).toEqual([original]);
+  });
+
   test('declares every package that it imports', () => {
     // The project below has packages of its own, among which an undeclared one could be found by chance.
     const imports = readSources(join(root, 'src'))

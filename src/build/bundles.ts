@@ -1,6 +1,6 @@
 // Bundles `src/page`: the plain player into `dist/page`, and the laboratory into `dist/lab`.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
@@ -27,15 +27,13 @@ const browserPlatform: Plugin = {
 export async function writeBundles(): Promise<void> {
   const [page, workers] = await Promise.all([
     // Each `import()` of the page becomes a file that loads on demand.
-    bundleLab(
-      { lab: existsSync(join(root, 'src/page/lab/main.tsx')) ? 'src/page/lab/main.tsx' : 'src/page/main.tsx' },
-      { format: 'esm', splitting: true },
-    ),
+    bundleLab({ lab: 'src/page/lab/main.tsx' }, { format: 'esm', splitting: true }),
     // PGlite stays out of the bundles: a site gets its files from the installed package.
     bundleLab(
       { simulator: 'src/page/lab/worker/simulator.ts', postgres: 'src/page/lab/worker/postgres.ts' },
       {
         format: 'iife',
+        // The workers never load the first two: cli-table3 works without colours, and `pg` is for --postgres.
         external: ['@colors/colors', 'pg', '@electric-sql/pglite'],
         define: { 'import.meta.url': '"file:///"' },
       },
@@ -67,7 +65,7 @@ async function bundleScript(entry: string, outfile: string, define: Record<strin
 async function bundleLab(entryPoints: Record<string, string>, options: BuildOptions): Promise<Metafile> {
   const { outputFiles, metafile } = await build({
     ...common,
-    entryPoints: Object.fromEntries(Object.entries(entryPoints).filter(([, path]) => existsSync(join(root, path)))),
+    entryPoints,
     outdir: labFolder,
     ...options,
     metafile: true,

@@ -25,6 +25,21 @@ test('the server makes a page once, on demand, and answers only its own routes a
   expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('it is in use') });
 });
 
+test('without a port, a second server takes another one, and only hashed files are cached', async () => {
+  const paths = ['index.html', 'assets/lab-1/a.gz'];
+  const site = new Map(paths.map((path) => [path, () => new Uint8Array([0xff])]));
+  const [first, second] = [await serveSite(site), await serveSite(site)];
+  for (const { server } of [first, second]) onTestFinished(() => server.close().closeAllConnections());
+  expect(second.address).not.toBe(first.address);
+  const replies = await Promise.all(paths.map((path) => fetch(second.address + path)));
+  expect(
+    replies.map(({ headers }) => ['content-type', 'cache-control', 'content-length'].map((name) => headers.get(name))),
+  ).toEqual([
+    ['text/html; charset=utf-8', 'no-cache', '1'],
+    ['application/gzip', 'max-age=31536000, immutable', '1'],
+  ]);
+});
+
 test('a stored trace is served until Ctrl-C, also if the browser does not start', () =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 't.json'), `\ufeff${(await cli(['run', 'duplicate-900', '--format', 'json'])).out}`);

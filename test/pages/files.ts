@@ -82,14 +82,23 @@ const types: Readonly<Record<string, string>> = {
 
 /** Serves a folder under a sub-path, as a static host does, and returns its address. */
 export async function serve(folder: string): Promise<string> {
+  return (await startHost(folder)).address;
+}
+
+/** The host compresses nothing and sends no caching headers. It logs the paths, and can drop every connection. */
+export async function startHost(folder: string) {
+  const host = { address: '', isDown: false, requests: [] as string[] };
   const base = '/school/course/';
   const server = createServer(async (request, response) => {
     const path = new URL(request.url ?? '', 'http://127.0.0.1').pathname.replace(/\/$/, '/index.html');
+    if (host.isDown) return void response.destroy();
+    host.requests.push(path.slice(base.length));
     const body = path.startsWith(base) && (await readFile(join(folder, path.slice(base.length))).catch(() => null));
     if (body) response.writeHead(200, { 'content-type': types[extname(path)] ?? 'application/octet-stream' }).end(body);
     else response.writeHead(404).end();
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => server.close().closeAllConnections());
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}${base}`;
+  host.address = `http://127.0.0.1:${(server.address() as AddressInfo).port}${base}`;
+  return host;
 }

@@ -1,11 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { course } from '../../src/report/course/lesson-order.js';
 import { cli } from '../support/cli.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from './browser.js';
 import { serve, tempFolder, traceOf, writePage } from './files.js';
 import { Player } from './player.js';
+import { writeSmallSite } from './small-site.js';
 
 const open = useBrowser();
 const lesson = 'commit-lost-in-network';
@@ -22,6 +24,25 @@ it.each([
   const entries = await page.evaluate('history.length');
   await new Player(page.frameLocator('iframe')).playThrough(await traceOf([lesson]));
   expect(await page.evaluate('history.length'), "steps leave the lesson's Back button alone").toBe(entries);
+});
+
+it('plays a site without the laboratory from a disk and in a sandboxed frame', async () => {
+  const folder = await writeSmallSite(tempFolder());
+  const frame = '<iframe src="index.html" width="720" height="600" sandbox="allow-scripts"></iframe>';
+  writeFileSync(join(folder, 'frame.html'), `<!doctype html><link rel="icon" href="data:,">${frame}`);
+  const fromDisk = await open(`${pathToFileURL(folder)}/`);
+  await fromDisk.goto(`${pathToFileURL(folder)}/index.html`);
+  const framed = (await open(`${await serve(folder)}frame.html`)).frameLocator('iframe');
+  for (const root of [fromDisk, framed]) {
+    expect(await root.locator('.invitation').count()).toBe(0);
+    await root.getByRole('link', { name: 'Start the first lesson' }).click();
+    const player = new Player(root);
+    await player.part('place').waitFor();
+    await player.playThrough(await traceOf(['duplicate-900']));
+  }
+  await new Player(fromDisk).chooseLanguage('ru');
+  await fromDisk.getByText('запустите «inbox-sim open»').waitFor();
+  expect(await axeFindings(fromDisk)).toEqual([]);
 });
 
 it('serves the site under a sub-path', async () => {

@@ -5,12 +5,24 @@ import { serviceWorkerAddress } from '../../report/html/offline.js';
 /** The files that lab.js imports at once. The build fills them in. */
 declare const FIRST_CHUNKS: readonly string[];
 
+const withoutLab = {
+  file: {
+    en: 'To cause your own failures, use “inbox-sim open” or put this folder on a web server.',
+    ru: 'Чтобы устраивать свои сбои, запустите «inbox-sim open» или выложите эту папку на веб-сервер.',
+  },
+  unsupported: { en: 'This host blocks the laboratory.', ru: 'Этот хостинг блокирует лабораторию.' },
+  download: {
+    en: 'The laboratory did not load. Check your connection, then reload the page.',
+    ru: 'Лаборатория не загрузилась. Проверьте соединение и обновите страницу.',
+  },
+};
+
 const { lab = '', style = '', script = '' } = document.currentScript?.dataset ?? {};
 const parsed = new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
 
 // A page from a disk or in a sandboxed frame has no origin, so it can load neither modules nor workers.
 if (origin.startsWith('http')) void startLab();
-else void startPlayer();
+else void startPlayer(location.protocol === 'file:' ? 'file' : 'unsupported');
 
 async function startLab(): Promise<void> {
   const sheet = append('link', { rel: 'stylesheet', href: `${lab}lab.css` });
@@ -20,15 +32,23 @@ async function startLab(): Promise<void> {
     await loaded(append('script', { type: 'module', src: `${lab}lab.js` }));
   } catch {
     sheet.remove();
-    return startPlayer();
+    return startPlayer('download');
   }
   // Without https, or with storage blocked, there is no service worker, and the page works only online.
   await storeForOffline().catch(() => {});
 }
 
-async function startPlayer(): Promise<void> {
+async function startPlayer(reason: keyof typeof withoutLab): Promise<void> {
   await Promise.all([loaded(append('link', { rel: 'stylesheet', href: style })), parsed]);
-  append('script', { src: script });
+  await loaded(append('script', { src: script }));
+  // The author of a frame has chosen its sandbox, and its reader can do nothing about that.
+  if (reason === 'unsupported' && parent !== window) return;
+  const note = document.body.appendChild(document.createElement('footer'));
+  note.style.cssText = 'padding: 12px 16px; color: var(--soft); font-size: 14px; text-align: center';
+  const translate = () =>
+    note.replaceChildren(withoutLab[reason][document.documentElement.lang === 'ru' ? 'ru' : 'en']);
+  new MutationObserver(translate).observe(document.documentElement, { attributeFilter: ['lang'] });
+  translate();
 }
 
 async function storeForOffline(): Promise<void> {

@@ -72,7 +72,7 @@ async function storeSite(openPage: string | undefined): Promise<boolean> {
   for (const address of [...(openPage ? [openPage] : []), ...assets, ...pagesAhead.map((path) => scope + path)]) {
     await downloads.get(address);
     if (await stored(address)) continue;
-    if (isRetired || !navigator.onLine) return false;
+    if (isRetired) return false;
     // On a first visit the page has loaded assets before this worker ran, so the HTTP cache has them.
     const isStored =
       (assets.includes(address) && (await store(address, fetch(address, { cache: 'force-cache' })))) ||

@@ -1,0 +1,35 @@
+import { gzipSync } from 'node:zlib';
+import { expect, it } from 'vitest';
+import { useBrowser } from './browser.js';
+import { courseFiles, serveLab } from './files.js';
+import { loseReply } from './small-site.js';
+
+const open = useBrowser();
+
+it('leads from the index to a picture within 150 KB of code, and on to a fault', async ({ annotate }) => {
+  const page = await open(await serveLab('index'));
+  const code: string[] = [];
+  const held: (() => Promise<void>)[] = [];
+  let hasPicture = false;
+  // The simulator's files are held back, which shows that the picture does not wait for them.
+  await page.route('**/assets/**', (route, request) => {
+    if (request.resourceType() !== 'fetch') code.push(new URL(request.url()).pathname.slice(1));
+    return hasPicture || request.resourceType() !== 'fetch' ? route.continue() : held.push(() => route.continue());
+  });
+  await page.getByRole('link', { name: 'Cause a failure yourself' }).click();
+  await page.locator('.lab .place').waitFor();
+  await page.getByText('Loading PostgreSQL').first().waitFor();
+  hasPicture = true;
+  await Promise.all(held.map((resume) => resume()));
+  expect(await loseReply(page)).toBe('holds');
+
+  const loader = await page.locator('script[data-lab]').textContent();
+  const files = [loader!, ...(await Promise.all(code.map((path) => courseFiles().get(path)!())))];
+  const bytes = files.reduce((sum, file) => sum + gzipSync(file).length, 0);
+  await annotate(`${bytes} bytes of compressed code in ${files.length} files`);
+  expect(bytes).toBeLessThanOrEqual(150_000);
+  expect(
+    files.some((file) => String(file).includes('cm-scroller')),
+    'the editor is loaded',
+  ).toBe(false);
+});
