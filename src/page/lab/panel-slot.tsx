@@ -62,7 +62,7 @@ function LoadedPanel({ lab, name }: { lab: Lab; name: PanelName }) {
   const isOpen = lab.panel === name;
   useLayoutEffect(() => {
     if (!isOpen) return;
-    panels[name]?.().then(
+    panels[name]().then(
       (Panel) => setLoaded({ Panel }),
       () => setLoaded('failed'),
     );

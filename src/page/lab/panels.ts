@@ -5,9 +5,9 @@ import type { Lab } from './use-lab.js';
 export type Panel = FunctionComponent<{ lab: Lab }>;
 
 /** A panel's code is loaded when the reader first opens it. */
-export const panels: Partial<Record<PanelName, () => Promise<Panel>>> = {
-  search: async () => (await import('./search/panel.js')).SearchPanel,
+export const panels: Record<PanelName, () => Promise<Panel>> = {
   break: async () => (await import('./break/panel.js')).BreakPanel,
-  share: async () => (await import('./share/panel.js')).SharePanel,
   write: async () => (await import('./write/panel.js')).WritePanel,
+  search: async () => (await import('./search/panel.js')).SearchPanel,
+  share: async () => (await import('./share/panel.js')).SharePanel,
 };
