@@ -71,6 +71,7 @@ it('stops a jump at the question of an unseen moment, but only once', () => {
 
 it.each([
   ['fetch remark save commit', 'fetch save rollback', '4'],
+  ['remark fetch save commit', 'fetch crash fetch save commit', '3'],
   ['fetch remark save', 'fetch save', undefined],
   ['fetch?why save', 'fetch crash save', '2'],
   ['fetch', 'fetch save', '2'],
@@ -78,6 +79,8 @@ it.each([
   const sides = [one, other].map((words) =>
     run(words).map((moment) => (moment.text.en === 'remark' ? { ...moment, actor: null } : moment)),
   );
+  // The retry has the step number of the other run's first attempt.
+  sides[1] = sides[1]?.map((moment, index) => ({ ...moment, step: index < 2 ? 0 : 1 })) ?? [];
   const screens = screensOf(sides);
-  expect(screens[partingOf(screens, ...sides)]?.id).toBe(id);
+  expect(screens.find((screen) => screen.id === partingOf(sides[0] ?? [], sides[1]))?.id).toBe(id);
 });

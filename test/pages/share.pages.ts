@@ -28,7 +28,7 @@ it('copies a link whose first picture has the same text, variant, edits, step an
   expect(await axeFindings(page)).toEqual([]);
   const parts = 'h1, .lab-mark b, .narration';
   const shown = await page.locator(parts).allTextContents();
-  expect(shown.slice(0, 2)).toEqual(['<b>Моё</b>', 'Текст из ссылки, не из курса · Прогон изменён, правок: 1']);
+  expect(shown.slice(0, 2)).toEqual(['<b>Моё</b>', 'Текст из ссылки, не из курса · Изменений в прогоне: 1']);
   await page.close();
   const other = await open(link);
   await other.locator('.place').waitFor();

@@ -1,3 +1,5 @@
+import type { Run } from '../player/runs.js';
+import { partingOf } from '../player/screens.js';
 import { EngineStatus, useLabStatus } from './client/status.js';
 import type { Lab } from './use-lab.js';
 
@@ -34,6 +36,9 @@ function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, rese
     isOutdated && words.outdated,
   ].filter(Boolean);
   if (marks.length === 0) return null;
+  // Two pictures need the panel's room.
+  const compare = (one: Run, other: Run) =>
+    store.update({ run: one.id, vs: other.id, at: partingOf(one.picture.moments, other.picture.moments), panel: '' });
   const lastDraft = origin === 'search' && draft === null && store.drafts.list()[0];
   return (
     <div
@@ -43,7 +48,7 @@ function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, rese
     >
       <b role="status">{marks.join(' · ')}</b>
       {changed && original && !playback.other && (
-        <button type="button" class="link" data-action="original" onClick={() => playback.show(changed, original)}>
+        <button type="button" class="link" data-action="original" onClick={() => compare(changed, original)}>
           {words.compare}
         </button>
       )}

@@ -10,6 +10,11 @@ import type { Lab } from './use-lab.js';
 export function PanelSlot({ lab }: { lab: Lab }) {
   const { words, panel } = lab;
   const [isLarge, setLarge] = useState(false);
+  // A phone has little room above the panel, and the picture needs it more than the title does.
+  useLayoutEffect(() => {
+    const top = document.querySelector('.lab-notices')?.getBoundingClientRect().top ?? 0;
+    if (panel && top > 0 && matchMedia('(width < 760px)').matches) scrollBy(0, top - 6);
+  }, [panel]);
   const close = () => {
     document.querySelector<HTMLElement>('.lab-entries [aria-expanded=true]')?.focus({ preventScroll: true });
     lab.openPanel(null);

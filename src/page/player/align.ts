@@ -5,9 +5,20 @@ const MAX_SCORES = 1_000_000;
 
 /** The number of moments before the first difference. The author's remarks and questions do not count. */
 export function sharedLength(one: readonly Moment[], other: readonly Moment[]): number {
-  const facts = (moment?: Moment) => JSON.stringify([moment?.text.en, moment?.message, moment?.changes]);
   const index = one.findIndex((moment, at) => facts(moment) !== facts(other[at]));
   return index < 0 ? one.length : index;
+}
+
+/** The pairs of `align` before the first difference. A changed run lacks the moments in which the author only comments. */
+export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
+  const isComment = (moment?: Moment) => moment?.actor === null && moment.changes.length === 0;
+  const pairs: [number, number][] = [];
+  for (let [a, b] = [0, 0]; ; pairs.push([a, b])) {
+    if (one[a] && facts(one[a]) === facts(other[b])) [a, b] = [a + 1, b + 1];
+    else if (isComment(one[a]) === isComment(other[b])) return pairs;
+    else if (isComment(one[a])) a++;
+    else b++;
+  }
 }
 
 /**
@@ -15,20 +26,33 @@ export function sharedLength(one: readonly Moment[], other: readonly Moment[]): 
  * The same operations share a pair, and one run waits while the other does something extra.
  */
 export function align(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
-  const shared = sharedLength(one, other);
   const best = one.length * other.length > MAX_SCORES ? null : bestScores(one, other);
-  const pairs: [number, number][] = [];
-  let [a, b] = [0, 0];
+  const pairs = sharedPairs(one, other);
+  let [a, b] = pairs.at(-1) ?? [0, 0];
+  const shared = pairs.length;
   while (a < one.length || b < other.length) {
     if (a === one.length) b++;
     else if (b === other.length) a++;
-    else if (a < shared || !best || best(a, b) === best(a + 1, b + 1) + similarity(one[a], other[b]))
+    else if (
+      !best ||
+      (pairs.length === shared && differInFault(one[a], other[b])) ||
+      best(a, b) === best(a + 1, b + 1) + similarity(one[a], other[b])
+    )
       [a, b] = [a + 1, b + 1];
     else if (best(a, b) === best(a + 1, b)) a++;
     else b++;
     pairs.push([a, b]);
   }
   return pairs;
+}
+
+function facts(moment?: Moment): string {
+  return JSON.stringify([moment?.text.en, moment?.message, moment?.changes]);
+}
+
+/** Such moments belong side by side, even if a later retry is more similar. */
+function differInFault(one?: Moment, other?: Moment): boolean {
+  return similarity(one, other) > 0 && one?.message?.fault !== other?.message?.fault;
 }
 
 function similarity(one?: Moment, other?: Moment): number {

@@ -1,5 +1,5 @@
 import type { Moment, PictureQuestion } from '../../trace/picture.js';
-import { align, sharedLength } from './align.js';
+import { align, sharedPairs } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */
 export interface Screen {
@@ -44,13 +44,9 @@ export function screensOf(sides: readonly (readonly Moment[])[]): Screen[] {
   return [...screens, { id: 'end', kind: 'end', at: before, acts }];
 }
 
-/** The screen of the first difference, or -1. A changed run lacks the moments in which the author only comments. */
-export function partingOf(screens: readonly Screen[], ...sides: (readonly Moment[])[]): number {
-  return screens.findIndex(({ kind, at, acts }) => {
-    const [one, other] = sides.flatMap((moments, side) => (acts[side] && moments[(at[side] ?? 0) - 1]) || []);
-    if (kind !== 'moment' || !one) return false;
-    return other ? sharedLength([one], [other]) === 0 : one.actor !== null || one.changes.length > 0;
-  });
+/** The id of the screen with the first difference. Equal runs have no such screen. */
+export function partingOf(one: readonly Moment[], other = one): string {
+  return String(sharedPairs(one, other).length + 1);
 }
 
 /** The target of a jump to screen `index`: its next question, unless the reader has seen the result already. */

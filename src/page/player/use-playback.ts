@@ -43,10 +43,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     screens.findIndex(({ id }) => id === address.at),
   );
   const screen = screens[index] as Screen;
-  const parting = useMemo(
-    () => (other ? partingOf(screens, run.picture.moments, other.picture.moments) : -1),
-    [screens],
-  );
+  const parting = useMemo(() => partingOf(run.picture.moments, other?.picture.moments), [run, other]);
   const reached = useReached(sides, screen);
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);
@@ -54,7 +51,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     ...{ lang, words: labels[lang], course: page.course, runs, variants, offers, run, other, sides },
     ...{ screens, screen, index, reached, answers, question, go },
     /** The screen of the first difference between the sides; -1 if there is none. */
-    parting,
+    parting: screens.findIndex(({ id }) => id === parting),
     jump(target: number) {
       const isSeen = reached.every((count, side) => count >= (screens[target]?.at[side] ?? 0));
       go(jumpTarget(screens, target, index, isSeen));

@@ -1,0 +1,72 @@
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
+import { serveLab, traceOf, writePage } from './files.js';
+import { Player } from './player.js';
+
+const open = useBrowser();
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
+const sentences = (page: Page) => page.locator('.narration h2').allTextContents();
+
+it('puts the picture where the plain player has it, and plays a variant that is not stored', async () => {
+  const plain = await open(`${await writePage(['duplicate-900', '--variant', 'inbox', '--variant', 'no-inbox'])}#at=6`);
+  const page = await open(`${await serveLab('duplicate-900')}#at=6`);
+  expect(await page.locator('.place').boundingBox()).toEqual(await plain.locator('.place').boundingBox());
+  expect(await page.locator('.narration-caption').textContent()).toMatch(/^Step 5 of 7, action 2 of \d/);
+  await page.locator('[name=variant]').selectOption('check-then-insert');
+  await page.waitForURL(/run=check-then-insert/);
+  await new Player(page).playThrough(await traceOf(['duplicate-900', '--variant', 'check-then-insert']));
+});
+
+it('shows a fault above the panel of a phone, compares it, and returns to the lesson and back', async () => {
+  const page = await open(`${await serveLab('commit-lost-in-network')}#at=14`, { viewport: phone });
+  const original = await page.locator('.narration h2').textContent();
+  await press(page, 'Break it');
+  await page.locator('[data-fault=crash-after]').click();
+  await page.getByText('Run with 1 change').waitFor();
+  const [changed] = await sentences(page);
+  const edge = (selector: string, side: 'top' | 'bottom') =>
+    page.locator(selector).evaluate((element, side) => element.getBoundingClientRect()[side], side);
+  expect(await edge('.lab-mark', 'top')).toBeGreaterThanOrEqual(0);
+  expect(await edge('.place-exchange', 'bottom')).toBeLessThan(await edge('.lab-panel', 'top'));
+  expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
+  await press(page, 'Compare with the original');
+  await page.getByText('This is the first difference.').waitFor();
+  expect(await sentences(page)).toEqual([changed, original]);
+  await press(page, 'Back to the lesson');
+  expect([await page.locator('.lab-mark').count(), page.url().includes('own=')]).toEqual([0, false]);
+  await page.goBack();
+  await page.locator('.lab-mark').waitFor();
+  expect(await sentences(page)).toEqual([changed, original]);
+});
+
+it('leaves the keys to the editor, and keeps a text with errors through a reload and Back', async () => {
+  const page = await open(`${await serveLab('duplicate-900')}#at=3&panel=write`, { colorScheme: 'dark' });
+  const typed = page.locator('.cm-content').getByText('mine');
+  await page.locator('.cm-content').focus();
+  for (const key of ['End', 'Home', 'ArrowRight', 'Escape', 'Control+Home']) await page.keyboard.press(key);
+  expect(await new Player(page).at()).toBe(3);
+  await page.keyboard.insertText('mine: [\n');
+  await page.reload();
+  await typed.waitFor();
+  await page.getByText('The picture shows an earlier version').waitFor();
+  await page.goBack();
+  await page.getByText('Your other texts (1)').click();
+  expect(await typed.count()).toBe(0);
+  await press(page, /^Text 1/);
+  await page.locator('.cm-content').press('Control+Home');
+  await typed.waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+it('opens and closes a panel with the keyboard', async () => {
+  const page = await open(`${await serveLab('duplicate-900')}?embed#at=3`);
+  await page.locator('[data-panel=share]').press('Enter');
+  await page.locator('[name=link]').waitFor();
+  for (const key of ['Tab', 'Tab', 'End', 'Escape']) await page.keyboard.press(key);
+  expect([
+    await page.locator('.lab-panel').isVisible(),
+    await page.locator(':focus').textContent(),
+    await new Player(page).at(),
+  ]).toEqual([false, 'Share it', 3]);
+});
