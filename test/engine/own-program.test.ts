@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { type Run, type RunOptions, runBranch } from '../../src/engine/run.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
@@ -264,6 +264,13 @@ test.each([
     if (record.offset === 0) return inboxHandler(record, context);
     await context.query('BEGIN');
     await tryInbox(context.query, record);
+    // A pool's health checks must not prolong the wait.
+    const pings = setInterval(
+      queryOn(() => context.host.connect()),
+      200,
+      'SELECT 1',
+    );
+    onTestFinished(() => clearInterval(pings));
     if (rollsBack) void context.query('ROLLBACK');
     return 'already-applied';
   });

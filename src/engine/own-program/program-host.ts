@@ -1,3 +1,4 @@
+import { platform } from '#platform';
 import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import type { SqlOperation } from '../../model/names.js';
@@ -26,6 +27,8 @@ interface Turn {
   send(call: ServerCall): Promise<unknown>;
   statements: number;
   errors: number;
+  /** Time spent in limited waits since the last operation. A pool's pings do not reset it. */
+  waitedMilliseconds: number;
   answer: ProgramAnswer | null;
 }
 
@@ -53,7 +56,7 @@ export class ProgramHost implements SessionHost {
 
   /** The handler for one unit of work, whose operations go to `send`. */
   handler(send: Turn['send']): OwnHandler {
-    const turn: Turn = { send, statements: 0, errors: 0, answer: null };
+    const turn: Turn = { send, statements: 0, errors: 0, waitedMilliseconds: 0, answer: null };
     this.#turn = turn;
     return { handle: (record) => this.#handle(record, turn), cleanUp: () => this.#cleanUp() };
   }
@@ -117,6 +120,7 @@ export class ProgramHost implements SessionHost {
       return session.withLiveSession((live) => this.#runHousekeeping(new DriverCall(this, live, request, null), turn));
     }
     driver.hasOperations = true;
+    turn.waitedMilliseconds = 0;
     this.#latest = driver.connection;
     await this.#send(new DriverCall(this, driver, request, name), turn);
   }
@@ -151,7 +155,11 @@ export class ProgramHost implements SessionHost {
   async #runNextTask(milliseconds: number | null): Promise<boolean> {
     // A wait for another participant suspends the unit of work, so a statement blocked here waits for its own program.
     const blocked = this.#sessions.find(({ driver, pending }) => pending && driver?.connection.blocked)?.pending;
-    const task = await this.#tasks.next(blocked ? limits.ownProgram.selfBlockMilliseconds : milliseconds);
+    const turn = present(this.#turn, 'unit of work');
+    const limit = blocked ? limits.ownProgram.selfBlockMilliseconds : milliseconds;
+    const start = platform.host.milliseconds();
+    const task = await this.#tasks.next(limit === null ? null : Math.max(0, limit - turn.waitedMilliseconds));
+    if (limit !== null) turn.waitedMilliseconds += platform.host.milliseconds() - start;
     if (!task && blocked) this.#fail({ kind: 'blocks-itself', statement: blocked.statement });
     await task?.();
     this.world.lockWaits.recordResults();
