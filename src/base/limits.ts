@@ -52,8 +52,8 @@ export const limits = {
     startMilliseconds: 60_000,
     /** Per record, without the time in which the program waits for the database. */
     answerMilliseconds: 10_000,
-    /** The last lines kept of standard output, and as many of standard error. */
-    logLines: 20,
+    /** The last lines kept. Standard error needs room for a stack trace below its message. */
+    logLines: { stdout: 20, stderr: 50 },
     lineChars: 1000,
     /** Statements for one record, and how many of them may fail. */
     statements: 1000,

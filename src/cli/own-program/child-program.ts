@@ -91,7 +91,7 @@ class RunningChild implements RunningProgram {
     return streamNames.flatMap((name) =>
       [...this.#logs[name], this.#readers[name]?.unfinished ?? '']
         .filter((line) => line !== '')
-        .slice(-logLines)
+        .slice(-logLines[name])
         .map((line) => stripVTControlCharacters(line)),
     );
   }
@@ -129,7 +129,7 @@ class RunningChild implements RunningProgram {
       if (this.#onReply) this.#onReply(answer);
       else this.#fail({ kind: 'garbage', line });
     } else if (line !== '') {
-      if (this.#logs[stream].push(line) > logLines) this.#logs[stream].shift();
+      if (this.#logs[stream].push(line) > logLines[stream]) this.#logs[stream].shift();
       this.#considerBlaming(stream, line);
     }
   }

@@ -1,4 +1,5 @@
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
+import { goBuildFolder } from './go-build-folder.js';
 
 export interface ProcessExit {
   readonly code: number | null;
@@ -26,8 +27,11 @@ export class ProcessGroup {
   readonly child: ChildProcessWithoutNullStreams;
   /** Resolves once the command has ended and its output has been read. */
   readonly ended: Promise<ProcessExit>;
+  readonly #removeBuildFolder: () => void;
 
-  constructor(command: string, env: NodeJS.ProcessEnv, cwd: string | undefined) {
+  constructor(command: string, programEnv: NodeJS.ProcessEnv, cwd: string | undefined) {
+    const { env, remove } = goBuildFolder(command, programEnv);
+    this.#removeBuildFolder = remove;
     const child = isWindows
       ? spawn(command, { env, cwd, shell: true, windowsHide: true })
       : spawn('/bin/sh', ['-c', guardedCommand, 'sh', command], {
@@ -46,6 +50,7 @@ export class ProcessGroup {
         clearTimeout(timer);
         liveGroups.delete(this);
         for (const stream of child.stdio ?? []) stream?.destroy();
+        remove();
         resolve({ code, signal });
       };
       child.on('error', () => end(null, null));
@@ -68,5 +73,7 @@ export class ProcessGroup {
     } catch {
       // The group has already ended.
     }
+    // The simulator may exit before it sees the group end.
+    this.#removeBuildFolder();
   }
 }

@@ -1,5 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -66,6 +67,12 @@ describe('the contract', () => {
     expect(running.log()).toEqual(['hi', 'PASSWORD']);
   });
 
+  test('keeps the message above a stack trace', async () => {
+    const running = start('(echo no such table; seq 40) >&2; exit 1');
+    await running.handle(record);
+    expect(running.log()[0]).toBe('no such table');
+  });
+
   test('keeps the end of a long log', async () => {
     const running = start(String.raw`read r; seq 100; printf '%0200000d\n' 0; echo applied`);
     expect(await running.handle(record)).toEqual(applied);
@@ -123,6 +130,17 @@ describe('nothing outlives the run', () => {
     await running.kill();
     await expectToEnd(pid);
     await expect(once(connect(Number(port), '127.0.0.1'), 'connect')).rejects.toThrow('ECONNREFUSED');
+  });
+
+  test('kill removes the build folder of go run', async () => {
+    const running = start(
+      'go() { set -u; cd "$GOTMPDIR" && mkdir go-build && pwd; read r; echo applied; read r; }; go run .',
+    );
+    expect(await running.handle(record)).toEqual(applied);
+    const [folder = ''] = running.log();
+    expect(existsSync(folder)).toBe(true);
+    await running.kill();
+    expect(existsSync(folder)).toBe(false);
   });
 
   test('a program that exits takes its children along', async () => {
