@@ -17,6 +17,8 @@ export interface Delivery {
   readonly commits: (readonly StoredRow[])[];
   /** Null if the process never answered. */
   outcome: Outcome | null;
+  /** Set if an own program exited instead of answering. */
+  hasExited?: true;
   /** How many `effect` rows had been written for the event at the time of the outcome. */
   storedRows: number;
 }
@@ -64,6 +66,8 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
       const delivery = current.get(process);
       if (delivery && isSqlOperation(event.name)) addStatement(delivery, event, committed, step);
       committed = [];
+    } else if (event.kind === 'program-failed' && event.problem.kind === 'exited') {
+      Object.assign(current.get(event.process) ?? {}, { hasExited: true });
     } else if (event.kind === 'concluded') {
       const storedRows = rowCounts.get(`${consumers.get(event.process)?.database} ${event.record.event}`) ?? 0;
       Object.assign(current.get(event.process) ?? {}, { step, outcome: event.outcome, storedRows });

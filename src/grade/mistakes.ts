@@ -19,6 +19,8 @@ export type MistakeKind =
   | 'swallowed-error'
   | 'applied-after-failed-commit'
   | 'transaction-left-open'
+  | 'exits-on-error'
+  | 'no-reconnect'
   | 'nothing-stored';
 
 export interface Mistake {
@@ -32,14 +34,26 @@ const uniqueViolation = '23505';
 const foreignKeyViolation = '23503';
 
 /** Causes come before their consequences, because only the first match names a delivery's mistake. */
-const detectors = [wrongKey, wrongTransactions, mishandledDuplicate, ignoredFailure, openTransaction, nothingStored];
+const detectors = [
+  wrongKey,
+  wrongTransactions,
+  mishandledDuplicate,
+  ignoredFailure,
+  openTransaction,
+  noRecovery,
+  nothingStored,
+];
 
 /** Each kind of mistake once, in the order of the deliveries. */
 export function mistakesOf({ trace }: Pick<Run, 'trace'>): Mistake[] {
   const mistakes = new Map<MistakeKind, Mistake>();
+  const latest = new Map<string, Delivery>();
   for (const delivery of deliveriesOf(trace)) {
     if (delivery.record.event === null) continue;
-    const kind = detectors.map((detect) => detect(delivery)).find((each) => each !== null);
+    const kind = detectors
+      .map((detect) => detect(delivery, latest.get(delivery.process)))
+      .find((each) => each !== null);
+    latest.set(delivery.process, delivery);
     if (kind && !mistakes.has(kind)) mistakes.set(kind, { kind, process: delivery.process, step: delivery.step });
   }
   if (mistakes.size > 1) mistakes.delete('nothing-stored');
@@ -104,6 +118,14 @@ function openTransaction({ statements, outcome }: Delivery): MistakeKind | null 
   const ends = ({ name, client, error }: OperationDone) =>
     name === 'commit' || name === 'rollback' || client === 'no-reply' || closesSession(error?.code ?? '');
   return outcome !== null && begin >= 0 && !statements.slice(begin).some(ends) ? 'transaction-left-open' : null;
+}
+
+function noRecovery({ record, statements, outcome, hasExited }: Delivery, previous?: Delivery): MistakeKind | null {
+  if (hasExited && statements.some((each) => hasFailed(each) && each.fault !== null)) return 'exits-on-error';
+  // Another event may be invalid, and then the program is right to send nothing.
+  const followsLoss =
+    previous?.record.event === record.event && previous.statements.some(({ client }) => client === 'no-reply');
+  return followsLoss && outcome === 'unknown' && statements.length === 0 ? 'no-reconnect' : null;
 }
 
 function nothingStored({ outcome, storedRows }: Delivery): MistakeKind | null {

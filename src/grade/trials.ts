@@ -6,7 +6,7 @@ import { isSqlOperation, type Operation } from '../model/names.js';
 import type { OperationOccurrence, Schedule, ScheduledFault } from '../scenario/generate/schedule.js';
 import type { BranchSpec, Step } from '../scenario/scenario.js';
 import { eventsOf, stepsOf } from '../trace/steps.js';
-import { mistakesOf } from './mistakes.js';
+import { deliveriesOf } from './deliveries.js';
 
 /** A branch of a lesson, as written or with one change. Steps count from 1. */
 export interface Trial {
@@ -14,14 +14,12 @@ export interface Trial {
   readonly branch: number;
   /** Replaces the lesson's fault of the same operation, if there is one. */
   readonly added?: ScheduledFault & { readonly step: number };
-  /** Leaves out the later steps, so that the drain does their work. */
-  readonly lastStep?: number;
   /** Adds the invariant `drained`, and leaves out the processes that only other branches run. */
   readonly withDrain?: { readonly without: readonly string[] };
 }
 
-export function isAsWritten({ added, lastStep, withDrain }: Trial): boolean {
-  return !added && !lastStep && !withDrain;
+export function isAsWritten({ added, withDrain }: Trial): boolean {
+  return !added && !withDrain;
 }
 
 /** An operation of the consumer that a fault of `step` can hit. */
@@ -37,8 +35,8 @@ export function runsProcess({ steps }: BranchSpec, name: string): boolean {
   return steps.some((step) => step.action === 'run' && step.actor === name);
 }
 
-export function applyTrial(branch: BranchSpec, { added, lastStep, withDrain }: Trial): BranchSpec {
-  const steps = branch.steps.slice(0, lastStep).map((step, index): Step => {
+export function applyTrial(branch: BranchSpec, { added, withDrain }: Trial): BranchSpec {
+  const steps = branch.steps.map((step, index): Step => {
     if (added?.step !== index + 1) return step;
     const { operation, occurrence, fault } = added;
     const others = step.faults.filter((each) => each.operation !== operation || each.occurrence !== occurrence);
@@ -71,18 +69,26 @@ export function extraTrials(branch: number, run: Run): Trial[] {
   const refused = sites
     .filter(({ step, operation }) => step === timeoutStep && (operation === 'commit' || operation === 'sql'))
     .map((site) => ({ ...site, fault: serverError }));
-  // The restart in the drain would close an open transaction, so the record has to come after that restart.
-  const leftOpen = mistakesOf(run).find(({ kind }) => kind === 'transaction-left-open');
-  const crash = run.branch.steps.slice(0, leftOpen?.step ?? 0).findLastIndex(({ action }) => action === 'restart');
   // Only `drained` objects to a program that keeps answering unknown.
   const without = [...run.world.processes.keys()].filter((name) => !runsProcess(run.branch, name));
   const needsDrain =
     !run.branch.invariants.includes('drained') && eventsOf(run.trace, 'concluded').at(-1)?.outcome === 'unknown';
   return [
     ...(needsDrain ? [{ branch, withDrain: { without } }] : []),
-    ...[...moved, ...refused].map((added) => ({ branch, added })),
-    ...(crash > 0 ? [{ branch, lastStep: crash }] : []),
+    ...[...moved, ...refused, ...lostBeforeDuplicate(run, sites)].map((added) => ({ branch, added })),
   ];
+}
+
+/**
+ * The lessons restart a consumer before it sees a failed event again, which hides what it keeps in memory. So if a branch
+ * only delivers one event twice, the first delivery loses its last statement.
+ */
+function lostBeforeDuplicate({ trace, branch }: Run, sites: readonly Site[]): NonNullable<Trial['added']>[] {
+  const [first, second, third] = deliveriesOf(trace);
+  if (!first || third || first.process !== second?.process || first.record.event !== second.record.event) return [];
+  if (branch.steps.some((step) => step.action === 'restart' && step.actor === first.process)) return [];
+  const last = sites.findLast(({ step, operation }) => step === first.step && operation !== 'rollback');
+  return last ? [{ ...last, fault: { kind: 'lost-request' } }] : [];
 }
 
 /** One trial for each fault at each operation of `run`: the program's statements and its consumer's requests. */

@@ -2,14 +2,15 @@ import { isSqlOperation } from '../model/names.js';
 import { ownVariantName } from '../model/own-program.js';
 import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
+import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { allowsOutcome, nextOwnPhase, type OwnPhase } from './own-contract.js';
 
 const texts = {
   explanation: {
-    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked. With --program, the order of calls is free: the program must end its transaction, answer already-applied for a duplicate, and not answer applied after a failed commit.',
-    ru: 'Обработчик вызывает begin, tryInbox, saveHistory, commit и rollback в правильном порядке. Если tryInbox не вернул строку, он делает один rollback и возвращает already-applied. При ошибке после begin он делает один rollback и возвращает unknown с той же ошибкой. После успешного commit он rollback не вызывает. Проверяется только у программ, которые заявляют этот контракт. С --program порядок вызовов любой, но программа должна завершать транзакцию, отвечать already-applied на дубль и не отвечать applied после неудачного commit.',
+    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked. With --program, the order of calls is free: the program must end its transaction, answer applied for a new event and already-applied for a duplicate, and not answer applied after a failed commit.',
+    ru: 'Обработчик вызывает begin, tryInbox, saveHistory, commit и rollback в правильном порядке. Если tryInbox не вернул строку, он делает один rollback и возвращает already-applied. При ошибке после begin он делает один rollback и возвращает unknown с той же ошибкой. После успешного commit он rollback не вызывает. Проверяется только у программ, которые заявляют этот контракт. С --program порядок вызовов любой, но программа должна завершать транзакцию, отвечать applied на новое событие, already-applied на дубль и не отвечать applied после неудачного commit.',
   },
   lesson: 'duplicate-900',
   notExercised: { en: 'No program called its repository.', ru: 'Ни одна программа не обращалась к репозиторию.' },
@@ -94,7 +95,7 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
     const current = entry?.unit === event.unit ? entry.progress : { phase: 'new' as const, failedOperation: null };
     state.units[process] = { unit: event.unit, progress: current };
     const judge = world.processes.get(process)?.variant === ownVariantName ? judgeOwnProgram : judgeBuiltIn;
-    const violation = judge(state, current, event);
+    const violation = judge(state, current, event, world);
     if (violation === null) return;
     current.phase = 'violated';
     addEvidence(state.findings, {
@@ -120,12 +121,14 @@ function judgeBuiltIn(state: State, unit: UnitProgress, event: JudgedEvent): Cod
   return event.kind === 'operation' ? judgeCall(state, unit, event) : judgeOutcome(state, unit, event);
 }
 
-function judgeOwnProgram(state: State, unit: UnitProgress, event: JudgedEvent): Code | null {
+function judgeOwnProgram(state: State, unit: UnitProgress, event: JudgedEvent, world: WorldState): Code | null {
   if (event.kind === 'operation' && (!event.sql || event.client === 'waiting')) return null;
   state.findings.exercised = true;
   const phase = unit.ownPhase ?? 'new';
   if (event.kind === 'concluded') return allowsOutcome(phase, event.outcome) ? null : 'contract-wrong-outcome';
-  unit.ownPhase = nextOwnPhase(phase, event);
+  const tables = world.databases.get(world.processes.get(event.actor)?.database ?? '')?.values() ?? [];
+  const markerTables = [...tables].flatMap(({ info }) => (info.binding?.role === 'marker' ? info.name : []));
+  unit.ownPhase = nextOwnPhase(phase, event, markerTables);
   return null;
 }
 

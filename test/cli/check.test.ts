@@ -10,7 +10,7 @@ it('passes a correct program', async () => {
       "err": "",
       "out": "✓ duplicate-900 · The same event arrives twice
 
-    Passed 1 of 1 lesson (1 schedule played).
+    Passed 1 of 1 lesson (2 schedules played).
     ",
       "signal": null,
     }

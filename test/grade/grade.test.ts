@@ -32,7 +32,8 @@ it.each([
   ['oneStatement', 'commit-lost-in-network', 2],
   ['catchesConflict', 'select-then-insert-race', 1],
   ['selectsAndCatches', 'select-then-insert-race', 1],
-  ['commitsDuplicate', 'duplicate-900', 1],
+  ['commitsDuplicate', 'duplicate-900', 2],
+  ['upserts', 'duplicate-900', 2],
   ['retries', 'commit-lost-in-network', 1],
 ] as const)('%s passes %s', async (handler, lesson, schedules) => {
   expect(await grade(correct[handler], lesson)).toEqual({ failure: null, mistakes: [], schedules });
@@ -52,16 +53,45 @@ it.each([
   ['ignoresLostCommit', 'commit-never-arrived', ['applied-after-failed-commit']],
   ['ignoresRefusedCommit', 'storage-unavailable', ['applied-after-failed-commit']],
   ['noInbox', 'duplicate-900', ['no-inbox']],
+  ['neverApplied', 'duplicate-900', []],
+  ['doubtsCommit', 'duplicate-900', []],
+  ['appliesConflict', 'duplicate-900', []],
+  ['appliesFoundMarker', 'duplicate-900', []],
+  ['cachesBeforeCommit', 'duplicate-900', []],
   ['noRollback', 'crash-before-offset-commit', ['transaction-left-open']],
 ] as const)('%s fails %s', async (handler, lesson, expected) => {
   const { failure, mistakes } = await grade(wrong[handler], lesson);
   expect([failure?.kind, mistakes]).toEqual(['violation', expected]);
 });
 
+it.each([
+  ['exitsOnError', 'commit-never-arrived', 'program', 'exits-on-error'],
+  ['neverReconnects', 'duplicate-900', undefined, 'no-reconnect'],
+] as const)('names the mistake of %s, which violates no invariant', async (handler, lesson, kind, mistake) => {
+  const { failure, mistakes } = await grade(wrong[handler], lesson);
+  expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
+});
+
+it('shows the end of the log with a violation, and tabs as spaces', async () => {
+  const graded = await grade(async (_, { log }) => {
+    log.push('1', '2', '3', '4', '5', '\tmain.go:6');
+    return 'applied';
+  }, 'duplicate-900');
+  const [finding] = toLessonResult({ name: '', file: '' }, graded, () => 'again', 'en').findings;
+  expect(finding?.text.split('\n').slice(1, -1)).toEqual([
+    'Its last lines:',
+    '  2',
+    '  3',
+    '  4',
+    '  5',
+    '      main.go:6',
+  ]);
+});
+
 it('tries each given fault at each operation', async () => {
   const fault = { kind: 'lost-reply' } as const;
   const options = { faultsOf: () => [fault] };
-  expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, mistakes: [], schedules: 12 });
+  expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, mistakes: [], schedules: 13 });
   const { failure } = await grade(wrong.swallowsLostMarker, 'duplicate-900', options);
   expect(failure?.trial).toEqual({ branch: 0, added: { step: 5, operation: 'tryInbox', occurrence: 1, fault } });
 });

@@ -1,4 +1,11 @@
-import { type FakeHandler, inboxHandler, type Query, saveHistory } from '../support/fake-program.js';
+import {
+  type FakeContext,
+  type FakeHandler,
+  inboxHandler,
+  type Query,
+  queryOn,
+  saveHistory,
+} from '../support/fake-program.js';
 
 type Edit = (send: (statement?: string) => ReturnType<Query>) => ReturnType<Query>;
 
@@ -44,9 +51,28 @@ export const correct = {
   selectsAndCatches: edited(/INTO inbox/, async (send) =>
     (await isMarked(send)) ? empty : send(plainInsert).catch(ignoring('23505')),
   ),
+  upserts: async ({ value }, { query }) => {
+    const values = Object.values<string>(JSON.parse(value ?? ''));
+    const upsert = 'ON CONFLICT (event_id) DO UPDATE SET event_id = $1 RETURNING old.event_id';
+    await query('BEGIN');
+    await query(`INSERT INTO inbox VALUES ($1) ${upsert}`, ...values.slice(0, 1));
+    const { rows } = await query(`INSERT INTO history_events VALUES ($1, $2, $3, $4, $5) ${upsert}`, ...values);
+    await query('COMMIT');
+    return rows[0]?.[0] === null ? 'applied' : 'already-applied';
+  },
   commitsDuplicate: edited(/ROLLBACK/, (send) => send('COMMIT')),
   retries: (record, context) => inboxHandler(record, context).catch(() => inboxHandler(record, context)),
 } satisfies Record<string, FakeHandler>;
+
+/** Gives each started process its own handler. */
+function perProcess(create: (context: FakeContext) => FakeHandler): FakeHandler {
+  const handlers = new WeakMap<FakeContext, FakeHandler>();
+  return (record, context) => {
+    const handler = handlers.get(context) ?? create(context);
+    handlers.set(context, handler);
+    return handler(record, context);
+  };
+}
 
 export const wrong = {
   doesNothing: async () => 'applied',
@@ -66,5 +92,22 @@ export const wrong = {
   ignoresRefusedCommit: edited(/COMMIT/, (send) => send().catch(ignoring('53200'))),
   trustsOneStatement: (record, context) => oneStatement(record, context).catch(() => 'applied'),
   noInbox: (record, { query }) => saveHistory(query, record).then(() => 'applied'),
+  neverApplied: (...args) => inboxHandler(...args).then(() => 'already-applied'),
+  doubtsCommit: (...args) => inboxHandler(...args).then((outcome) => (outcome === 'applied' ? 'unknown' : outcome)),
+  appliesConflict: (...args) => correct.catchesConflict(...args).then(() => 'applied'),
+  appliesFoundMarker: (...args) => correct.selectsAndCatches(...args).then(() => 'applied'),
+  cachesBeforeCommit: perProcess(() => {
+    const seen = new Set<string | null>();
+    return async (record, context) => {
+      if (seen.has(record.value)) return 'already-applied';
+      seen.add(record.value);
+      return inboxHandler(record, context);
+    };
+  }),
+  neverReconnects: perProcess(({ host }) => {
+    const session = host.connect();
+    return (record, context) => inboxHandler(record, { ...context, query: queryOn(() => session) });
+  }),
+  exitsOnError: (...args) => inboxHandler(...args).catch(() => ({ kind: 'exited', code: 1, signal: null })),
   noRollback: edited(/ROLLBACK/, async () => empty),
 } satisfies Record<string, FakeHandler>;

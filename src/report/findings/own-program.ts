@@ -116,6 +116,6 @@ function tellingStepLines(run: Run, { programReport: texts }: Words): string[] {
   return telling ? listed(texts.statements(telling.step), telling.lines.slice(-maxLines)) : [];
 }
 
-function listed(heading: string, lines: readonly string[]): string[] {
+export function listed(heading: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line.replaceAll('\t', '    ')}`)];
 }

@@ -4,7 +4,7 @@ import type { MistakeKind } from '../../grade/mistakes.js';
 import { faultTexts } from '../../model/fault.js';
 import type { Language } from '../../model/text.js';
 import { eventsOf } from '../../trace/steps.js';
-import { programFailureText } from '../findings/own-program.js';
+import { listed, programFailureText } from '../findings/own-program.js';
 import { runFindings } from '../findings/run-findings.js';
 import type { CaseResult, Finding } from '../reporters/result.js';
 import { visible } from '../text/visible.js';
@@ -17,6 +17,9 @@ export interface LessonResult extends CaseResult {
   readonly title?: string;
   readonly schedules?: number;
 }
+
+/** Few, because one mistake can fail every lesson. `run` shows more. */
+const violationLogLines = 5;
 
 const codes = { violation: 'invariant', program: 'program', 'no-start': 'no-start', stopped: 'stopped' } as const;
 
@@ -69,14 +72,16 @@ function addedFaultLines({ trial: { added }, run }: Failure, lang: Language): st
   return [gradeWords[lang].addedFault(added.step, sentence)];
 }
 
-/** The log of a program that failed, or else its last complaint, if the evidence does not quote it. */
+/** The program's last complaint, if the evidence does not quote it, and its log. */
 function outputLines(failure: Failure, lang: Language): string[] {
   const { trace } = failure.run;
   const words = gradeWords[lang];
   const [failed] = eventsOf(trace, 'program-failed');
-  if (failed) return failed.log.length === 0 ? [] : [words.lastLines, ...failed.log.map((line) => `  ${line}`)];
+  if (failed) return listed(words.lastLines, failed.log);
   const reason = eventsOf(trace, 'concluded').at(-1)?.reason;
-  return reason && !reasonOf(failure, lang).includes(reason) ? [words.lastUnknown(reason)] : [];
+  const complaint = reason && !reasonOf(failure, lang).includes(reason) ? [words.lastUnknown(reason)] : [];
+  const log = eventsOf(trace, 'program-log').flatMap(({ lines }) => lines);
+  return [...complaint, ...listed(words.lastLines, log.slice(-violationLogLines))];
 }
 
 function partingLines({ parting }: Failure, lang: Language): string[] {

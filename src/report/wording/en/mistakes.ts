@@ -70,6 +70,17 @@ export const mistakes: Readonly<Record<MistakeKind, MistakeText>> = {
     what: 'The program answered without COMMIT or ROLLBACK, so its connection stays in the transaction.',
     advice: 'End the transaction before every answer, also after a duplicate or an error.',
   },
+  'exits-on-error': {
+    name: 'An exit after a database error',
+    what: 'The simulator made a statement fail, and the program exited instead of answering.',
+    advice:
+      'Handle the error without log.Fatal, a panic or an uncaught exception: answer "unknown: TEXT" and keep reading.',
+  },
+  'no-reconnect': {
+    name: 'No reconnect',
+    what: 'After it lost its connection, the program answered unknown to the next record without reaching the database.',
+    advice: 'Use a pool, or open a new connection after an error.',
+  },
   'nothing-stored': {
     name: '"applied" without a row',
     what: 'The program answered applied, but committed no history row with the id of the event.',
