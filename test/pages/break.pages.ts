@@ -30,7 +30,8 @@ it('takes a newcomer on a phone from the start to a fault and its verdict in two
   ]);
   await press(page, 'Undo all');
   await page.locator('.break-changes').waitFor({ state: 'detached' });
-  expect(await page.locator('.break:focus-within [aria-pressed=true]').textContent()).toBe('No fault');
+  expect(await page.locator('.break [aria-pressed=true]').textContent()).toBe('No fault');
+  expect(await page.locator(':focus').getAttribute('data-action')).toBe('next');
 });
 
 it('answers SQL, goes on after the end, and keeps the run as a scenario', async () => {

@@ -63,7 +63,7 @@ function problemsOf({ trace }: Run): LocalText[] {
     .flatMap((ended) => ended.blocked)
     .join(', ');
   return [
-    ...(skipped.length > 0 ? [editText((words) => words.skipped([...new Set(skipped)].join(', ')))] : []),
+    ...(skipped.length > 0 ? [editText((words) => words.skipped([...new Set(skipped)]))] : []),
     ...eventsOf(trace, 'fault-unfired').map(({ fault, operation, step }) =>
       editText(({ stepping }) => stepping.unfired(fault, operation, step)),
     ),

@@ -20,12 +20,14 @@ export interface Answer {
   readonly message: string | null;
 }
 
+/** Their messages give advice about a scenario file. */
+const notOneStatement = ['several-statements', 'actor-lacks'];
+
 /** No scenario can use this name. */
 const readerName = '(reader)';
 
 /**
- * Sends `sql` in a new session after the first `length` events of the trace. Returns null if the text is another word
- * of the scenario language, such as `fetch`.
+ * Sends `sql` in a new session after the first `length` events of the trace. Returns null if the text is not one statement.
  */
 export async function queryAt(
   edited: EditedRun,
@@ -35,7 +37,7 @@ export async function queryAt(
 ): Promise<Answer | PlayFailure | null> {
   const { base, scenario, run } = edited;
   const typed = loadByHand({ ...base, guest: database }, [guestStep(sql)]);
-  if ('problems' in typed) return typed;
+  if ('problems' in typed) return typed.problems.some(({ code }) => notOneStatement.includes(code)) ? null : typed;
   const step = typed.branches[0]?.steps[0];
   if (step?.action !== 'sql') return null;
   const reader = {

@@ -167,5 +167,6 @@ describe('a query', () => {
 
   it("fails with PostgreSQL's message", async () => {
     await expect(ask(0, 'SELECT * FROM inbx')).rejects.toThrow('ERROR 42P01: relation "inbx" does not exist');
+    await expect(ask(0, 'SELECT 1; SELECT 2')).rejects.toThrow('Write one SQL statement');
   });
 });

@@ -22,7 +22,7 @@ export function Faults({ lab, words, choices, picture: { moments }, at, goTo, ad
         >
           {choices.targets.map(({ moment, name, fault }) => (
             <option key={moment} value={moment}>
-              {`${name} (${words.step(moments[moment - 1]?.step ?? 0)}${fault ? `, ${fault}` : ''})`}
+              {`${name} (${words.step(moments[moment - 1]?.step ?? 0)})${fault ? ' ✕' : ''}`}
             </option>
           ))}
         </select>

@@ -2,7 +2,7 @@ import type { FaultKind } from '../../../model/fault.js';
 
 const en = {
   waiting: 'As soon as the scenario has run in this tab, you can make any request fail.',
-  request: 'Break',
+  request: 'Request',
   noRequests: 'This run sends no request that could fail.',
   whatFails: 'What goes wrong',
   faults: {
@@ -25,7 +25,7 @@ const en = {
   when: 'When',
   before: (what: string) => `Before ${what}`,
   beforeStep: (number: number) => `Before step ${number}`,
-  atEnd: 'After the last step',
+  atEnd: (last: number) => `At the end, after step ${last}`,
   actions: { run: 'Run', crash: 'Crash', restart: 'Restart', wait: 'Wait a minute' },
   isDown: (name: string) => `${name} has crashed.`,
   sql: 'Ask SQL at this moment',
@@ -49,7 +49,7 @@ const en = {
 
 const ru: typeof en = {
   waiting: 'Как только сценарий выполнится в этой вкладке, можно будет сломать любой запрос.',
-  request: 'Сломать',
+  request: 'Запрос',
   noRequests: 'В этом запуске нет запросов, которые можно сломать.',
   whatFails: 'Что пойдёт не так',
   faults: {
@@ -72,7 +72,7 @@ const ru: typeof en = {
   when: 'Когда',
   before: (what) => `Перед ${what}`,
   beforeStep: (number) => `Перед шагом ${number}`,
-  atEnd: 'После последнего шага',
+  atEnd: (last) => `В конце, после шага ${last}`,
   actions: { run: 'Дать ход', crash: 'Уронить', restart: 'Перезапустить', wait: 'Подождать минуту' },
   isDown: (name) => `${name} упал.`,
   sql: 'SQL-запрос в этот момент',

@@ -1,5 +1,4 @@
 import './break.css';
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import { maxEdits } from '../../../explore/stepping/edit.js';
 import type { Lab } from '../use-lab.js';
 import { Changes, Verdict } from './changes.js';
@@ -10,13 +9,12 @@ import { Crashed, Processes } from './processes.js';
 import { Sql } from './sql.js';
 
 export function BreakPanel({ lab }: { lab: Lab }) {
-  const root = useKeptFocus();
   const words = labels[lab.lang];
   const choices = choicesIn(lab.played, lab);
   const editing = choices && editingOf(lab, choices);
   const { length } = lab.spec.edits;
   return (
-    <div class="break" ref={root} tabIndex={-1} data-playing={lab.isPlaying}>
+    <div class="break" data-playing={lab.isPlaying}>
       {length >= maxEdits && (
         <p class="lab-notice" data-kind="warning">
           {words.full(maxEdits)}
@@ -35,14 +33,4 @@ export function BreakPanel({ lab }: { lab: Lab }) {
       {editing && length > 0 && <Changes {...editing} />}
     </div>
   );
-}
-
-/** Buttons such as Undo remove themselves. The keyboard then stays in the panel. */
-function useKeptFocus() {
-  const root = useRef<HTMLDivElement>(null);
-  const hadFocus = root.current?.contains(document.activeElement);
-  useLayoutEffect(() => {
-    if (hadFocus && document.activeElement === document.body) root.current?.focus({ preventScroll: true });
-  });
-  return root;
 }

@@ -16,7 +16,7 @@ export function Processes({ words, choices, picture, at, goTo, add }: Editing) {
   if (!gap) return null;
   const requests = new Map(choices.targets.map(({ moment, name }) => [moment, name]));
   const nameOf = ({ at: point, moment }: Gap) => {
-    if (point === 'end') return words.atEnd;
+    if (point === 'end') return words.atEnd(picture.moments[moment - 2]?.step ?? 0);
     const [request, step] = [requests.get(moment), picture.moments[moment - 1]?.step ?? 0];
     return request ? `${words.before(request)} (${words.step(step)})` : words.beforeStep(step);
   };

@@ -13,14 +13,15 @@ export const edits = {
     'follows-left-out': 'It builds on another change that is left out.',
   },
   summary: {
-    holds: 'The invariants held despite your changes.',
+    holds: 'It held: no invariant is violated.',
     violated: 'Your changes broke it.',
     'still-violated': 'It is broken, as it was without your changes.',
     mended: 'With your changes, no invariant is violated any more.',
     unchecked: 'This run tests no invariant. Look at the tables to see what happened.',
     stopped: 'The run stopped early, so the invariants are not fully checked.',
   },
-  skipped: (steps: string) => `Steps that could not run as written: ${steps}.`,
+  skipped: (steps: readonly number[]) =>
+    `${steps.length > 1 ? 'Steps' : 'Step'} ${steps.join(', ')} could not run as written.`,
   scripted: (actors: string) =>
     `The steps of ${actors} are a fixed script that does not react to your changes. A real program might retry or stop.`,
   keptAsIs: 'Some steps cannot run as written, so this scenario replays your run but does not pass as a test.',
