@@ -1,21 +1,24 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { unpackRun } from '../../src/page/lab/state/link.js';
+import { packRun, unpackRun } from '../../src/page/lab/state/link.js';
 import { cli } from '../support/cli.js';
+import { historyWorld } from '../support/explore.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
 import { serveLab } from './files.js';
 
 const open = useBrowser();
 
 const press = (page: Page, name: string) => page.locator('.search').getByRole('button', { name }).click();
-const see = (page: Page, text: string | RegExp) => page.locator('.search').getByText(text).waitFor();
+/** The first result waits for PostgreSQL to start. */
+const see = (page: Page, text: string | RegExp) =>
+  page.locator('.search').getByText(text).waitFor({ timeout: 120_000 });
 const textOf = (page: Page) => page.locator('.search').textContent();
 const addressOf = (page: Page) => new URLSearchParams(new URL(page.url()).hash.slice(1));
 
 async function startLongSearch(page: Page): Promise<void> {
   await press(page, 'Options');
   await page.getByLabel('Faults in one schedule').selectOption('3');
-  await page.getByLabel('Processes doing').selectOption('3');
+  await page.getByLabel('Copies of each').selectOption('3');
   await page.locator('.search-start').click();
   await see(page, /^Schedules played: [1-9]\d/);
 }
@@ -40,6 +43,8 @@ it('finds what the command finds, shows it as a run with a link, and returns', a
   await press(page, 'Back to the scenario');
   await see(page, 'Show it on the picture');
   expect([addressOf(page).get('run'), addressOf(page).get('own')]).toEqual([searchedRun, null]);
+  await page.goBack();
+  await see(page, 'Back to the scenario');
   await (await open(link)).getByRole('heading', { name: 'How unknown-advances breaks' }).waitFor();
 });
 
@@ -59,6 +64,16 @@ it('stops with a partial result: on Stop, when the panel closes, and for another
     await see(page, 'The search was stopped.');
     expect(await textOf(page)).toMatch(/At most 3 faults.*Not complete/s);
   }
+});
+
+it('searches a text from a link, and marks it as such again on the way back', async () => {
+  const own = await packRun({ source: { text: historyWorld([0]) }, variant: 'no-inbox', branch: null, edits: [] });
+  const page = await open(`${await serveLab('duplicate-900')}#panel=search&own=${own}`);
+  await press(page, 'Find a way to break it');
+  await press(page, 'Show it on the picture');
+  await press(page, 'Back to the scenario');
+  await page.getByText('Text from a link').waitFor();
+  expect(await textOf(page)).toMatch(/^Search again.*small · no-inbox/);
 });
 
 it('fits a dark phone in Russian', async () => {

@@ -10,7 +10,7 @@ const en = {
   ignoresEdits: 'The search chooses its own faults and leaves yours out.',
   options: 'Options',
   maxFaults: 'Faults in one schedule, at most',
-  processes: 'Processes doing the same work, at least',
+  processes: 'Copies of each process, at least',
   budget: 'Schedules to play, at most',
   whichFaults: 'Which faults',
   faults: {

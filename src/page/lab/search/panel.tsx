@@ -4,16 +4,19 @@ import { isSameSource } from '../state/run-set.js';
 import type { Lab } from '../use-lab.js';
 import { searchLabels } from './labels.js';
 import { defaultOptions, OptionFields } from './options.js';
+import { createPageState } from './page-state.js';
 import { Result } from './result.js';
 import { SearchStatus } from './status.js';
 import { useExample } from './use-example.js';
 import { useSearch } from './use-search.js';
 import './search.css';
 
+const useOptions = createPageState(defaultOptions);
+
 export function SearchPanel({ lab }: { readonly lab: Lab }) {
   const { lang } = lab;
   const labels = searchLabels[lang];
-  const [options, setOptions] = useState(defaultOptions);
+  const [options, setOptions] = useOptions();
   const [areOptionsOpen, setOptionsOpen] = useState(false);
   const { search: latest, start, stop } = useSearch(lab);
   const example = useExample(lab);

@@ -1,4 +1,3 @@
-import { useState } from 'preact/hooks';
 import type { RunSpec } from '../../../app/lab/run-spec.js';
 import { textOf } from '../state/run-set.js';
 import type { LabState } from '../state/store.js';
@@ -9,11 +8,13 @@ interface Before {
   readonly state: LabState;
 }
 
+/** By the text of each counterexample that was shown. The browser's Back button may return to any of them. */
+const visits = new Map<string | null, Before>();
+
 export type Example = ReturnType<typeof useExample>;
 
 /** Puts a counterexample into the picture, and remembers what the picture showed before. */
 export function useExample(lab: Lab) {
-  const [visits] = useState(() => new Map<string | null, Before>());
   const shownText = textOf(lab.spec.source);
   const before = visits.get(shownText);
   const spec = before?.spec ?? lab.spec;

@@ -1,7 +1,8 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import type { SearchOptions, SearchProgress, SearchResult, SearchTarget } from '../../../app/lab/search.js';
 import type { LabError } from '../client/lab-error.js';
 import type { Lab } from '../use-lab.js';
+import { createPageState } from './page-state.js';
 
 export interface Running {
   readonly kind: 'running';
@@ -17,20 +18,22 @@ type Stage =
 
 export type Search = Stage & { readonly target: SearchTarget };
 
+const useLatestSearch = createPageState<Search | null>(null);
+let latest: AbortController | null = null;
+
 /** The latest search. It holds PostgreSQL, so it stops when the reader leaves the panel or plays something else. */
 export function useSearch({ client, lang, panel, isPlaying }: Lab) {
-  const [search, setSearch] = useState<Search | null>(null);
-  const latest = useRef<AbortController | null>(null);
+  const [search, setSearch] = useLatestSearch();
   const stop = () => {
-    latest.current?.abort();
-    setSearch((now) => (now?.kind === 'running' ? { ...now, isStopping: true } : now));
+    latest?.abort();
+    if (search?.kind === 'running') setSearch({ ...search, isStopping: true });
   };
   const start = async ({ source, variant, branch }: SearchTarget, options: SearchOptions) => {
-    latest.current?.abort();
-    latest.current = new AbortController();
-    const { signal } = latest.current;
+    latest?.abort();
+    latest = new AbortController();
+    const { signal } = latest;
     const target = { source, variant, branch };
-    const enter = (stage: Stage) => latest.current?.signal === signal && setSearch({ ...stage, target });
+    const enter = (stage: Stage) => latest?.signal === signal && setSearch({ ...stage, target });
     const onProgress = (progress: SearchProgress | null) =>
       enter({ kind: 'running', progress, isStopping: signal.aborted });
     onProgress(null);
@@ -46,6 +49,6 @@ export function useSearch({ client, lang, panel, isPlaying }: Lab) {
   useLayoutEffect(() => {
     if (panel !== 'search' || isPlaying) stop();
   }, [panel, isPlaying]);
-  useLayoutEffect(() => () => latest.current?.abort(), []);
+  useLayoutEffect(() => () => latest?.abort(), []);
   return { search, start, stop };
 }
