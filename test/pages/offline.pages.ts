@@ -64,6 +64,15 @@ it('shows a new release at once, forgets the old one, and makes way for another 
   expect(await cacheNames(page)).toEqual(['mine']);
 });
 
+it('stores an embedded page only once its reader uses the laboratory', async () => {
+  const page = await visit(`${await serve(await writeSmallSite(tempFolder()))}${lesson}?embed`);
+  await page.locator('[data-action=next]').click();
+  await page.waitForLoadState('networkidle');
+  expect(await workers(page)).toEqual([]);
+  await page.locator('[data-panel=break]').click();
+  expect(await cacheNames(await loaded(page))).toHaveLength(1);
+});
+
 it('keeps the service worker of the surrounding website', async () => {
   const folder = await writeSmallSite(tempFolder());
   writeFileSync(join(folder, 'mine.html'), foreignPage);

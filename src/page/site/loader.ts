@@ -34,6 +34,8 @@ async function startLab(): Promise<void> {
     sheet.remove();
     return startPlayer('download');
   }
+  // Most readers of an embedded page only watch, and should not download the whole site for that.
+  if (new URLSearchParams(location.search).has('embed')) await simulatorFetched();
   // Without https, or with storage blocked, there is no service worker, and the page works only online.
   await storeForOffline().catch(() => {});
 }
@@ -60,6 +62,14 @@ async function storeForOffline(): Promise<void> {
   workers.onmessage = ({ data }) => document.documentElement.toggleAttribute('data-stored', data === lab);
   workers.oncontrollerchange = () => workers.controller?.postMessage(location.href);
   (await workers.register(serviceWorkerAddress)).active?.postMessage(location.href);
+}
+
+function simulatorFetched(): Promise<void> {
+  return new Promise((resolve) => {
+    new PerformanceObserver((list) => {
+      if (list.getEntries().some(({ name }) => name.endsWith('/simulator.js'))) resolve();
+    }).observe({ type: 'resource', buffered: true });
+  });
 }
 
 function append<Tag extends 'link' | 'script'>(tag: Tag, properties: Partial<HTMLElementTagNameMap[Tag]>): HTMLElement {

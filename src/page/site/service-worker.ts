@@ -48,7 +48,9 @@ self.onfetch = (event) => {
     return response;
   };
   if (assets.includes(request.url)) {
-    event.respondWith(stored(request.url).then((found) => found ?? download(request.url, 'default')));
+    // The HTTP cache joins this request to a download that is already running.
+    const cache = downloads.has(request.url) ? 'force-cache' : 'default';
+    event.respondWith(stored(request.url).then((found) => found ?? download(request.url, cache)));
   } else if (request.mode === 'navigate') {
     const page = pageAt(request.url);
     if (page) event.respondWith(download(page, 'no-cache').catch(async () => (await stored(page)) ?? Response.error()));
@@ -95,7 +97,8 @@ function store(address: string, download: Promise<Response>): Promise<boolean> {
       await (await caches.open(cacheName)).put(address, new Response(body, { headers }));
       return true;
     })
-    .catch(() => false);
+    .catch(() => false)
+    .finally(() => downloads.delete(address));
   downloads.set(address, result);
   return result;
 }

@@ -22,7 +22,7 @@ const labels = {
 const invitations = {
   break: { en: 'Cause a failure yourself', ru: 'Устроить свой сбой' },
   write: { en: 'Edit a scenario', ru: 'Изменить сценарий' },
-  search: { en: 'Let the search find a bug', ru: 'Найти ошибку перебором' },
+  search: { en: 'Search for a bug', ru: 'Поискать ошибку перебором' },
 } satisfies Record<string, LocalText>;
 
 export function lessonAddress(id: string): string {
