@@ -72,6 +72,7 @@ it('stops a jump at the question of an unseen moment, but only once', () => {
 it.each([
   ['fetch remark save commit', 'fetch save rollback', '4'],
   ['remark fetch save commit', 'fetch crash fetch save commit', '3'],
+  ['fetch remark save', 'fetch commit remark save', '2'],
   ['fetch remark save', 'fetch save', undefined],
   ['fetch?why save', 'fetch crash save', '2'],
   ['fetch', 'fetch save', '2'],

@@ -47,6 +47,7 @@ it('leaves the keys to the editor, and keeps a text with errors through a reload
   for (const key of ['End', 'Home', 'ArrowRight', 'Escape', 'Control+Home']) await page.keyboard.press(key);
   expect(await new Player(page).at()).toBe(3);
   await page.keyboard.insertText('mine: [\n');
+  await page.locator('.write[data-status=failed]').waitFor();
   await page.reload();
   await typed.waitFor();
   await page.getByText('The picture shows an earlier version').waitFor();

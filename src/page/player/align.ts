@@ -11,13 +11,12 @@ export function sharedLength(one: readonly Moment[], other: readonly Moment[]): 
 
 /** The pairs of `align` before the first difference. A changed run lacks the moments in which the author only comments. */
 export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
-  const isComment = (moment?: Moment) => moment?.actor === null && moment.changes.length === 0;
   const pairs: [number, number][] = [];
   for (let [a, b] = [0, 0]; ; pairs.push([a, b])) {
     if (one[a] && facts(one[a]) === facts(other[b])) [a, b] = [a + 1, b + 1];
-    else if (isComment(one[a]) === isComment(other[b])) return pairs;
-    else if (isComment(one[a])) a++;
-    else b++;
+    else if (isExtraComment(one, a, other[b])) a++;
+    else if (isExtraComment(other, b, one[a])) b++;
+    else return pairs;
   }
 }
 
@@ -44,6 +43,16 @@ export function align(one: readonly Moment[], other: readonly Moment[]): [number
     pairs.push([a, b]);
   }
   return pairs;
+}
+
+/** Whether only comments stand between `at` and the operation that the other run plays next. */
+function isExtraComment(moments: readonly Moment[], at: number, next?: Moment): boolean {
+  let after = at;
+  while (moments[after]?.actor === null && moments[after]?.changes.length === 0) {
+    after++;
+    if (facts(moments[after]) === facts(next) || differInFault(moments[after], next)) return true;
+  }
+  return false;
 }
 
 function facts(moment?: Moment): string {

@@ -12,7 +12,9 @@ export const readAddress = (): Address => Object.fromEntries(new URLSearchParams
 export function addressUrl(address: Address): URL {
   const url = new URL(location.href);
   url.hash = String(
-    new URLSearchParams(Object.entries({ own: '', run: '', vs: '', ...address }).filter(([, value]) => value)),
+    new URLSearchParams(
+      Object.entries({ own: '', ...(address.own && { run: '', vs: '' }), ...address }).filter(([, value]) => value),
+    ),
   );
   return url;
 }
