@@ -13,7 +13,7 @@ const en = {
       'A part of the simulator could not be downloaded. Check your connection and try again, or reload the page.',
     memory: 'The browser has too little memory for PostgreSQL. Close other tabs and try again.',
     'memory-limit': 'PostgreSQL was stopped: the SQL needed more than 512 MiB of memory. Try it with less data.',
-    'time-limit': 'PostgreSQL was stopped: the SQL ran too long. Look for an endless loop, or try it with less data.',
+    'time-limit': 'PostgreSQL was stopped: the SQL ran too long.',
     unsupported:
       'The simulator cannot run here: the browser or the frame around this page blocks it. Open the page in its own tab of a current browser.',
     file: 'The simulator cannot run in a page opened from a file. Use “inbox-sim open”, or put the folder on a web server.',
@@ -32,13 +32,12 @@ const ru: typeof en = {
   startAgain: 'Запустить снова',
   bug: (detail) => `Это ошибка в inbox-sim, а не в вашем сценарии: ${detail}`,
   reasons: {
-    cancelled: 'Запуск отменён.',
+    cancelled: 'Прогон отменён.',
     stopped: 'Вы остановили симулятор.',
     download: 'Не удалось скачать часть симулятора. Проверьте соединение и попробуйте снова или обновите страницу.',
     memory: 'Браузеру не хватает памяти для PostgreSQL. Закройте другие вкладки и попробуйте снова.',
     'memory-limit': 'PostgreSQL остановлен: запросам понадобилось больше 512 МиБ памяти. Уменьшите объём данных.',
-    'time-limit':
-      'PostgreSQL остановлен: SQL выполнялся слишком долго. Проверьте, нет ли бесконечного цикла, или уменьшите объём данных.',
+    'time-limit': 'PostgreSQL остановлен: SQL выполнялся слишком долго.',
     unsupported:
       'Здесь симулятор не запустится: его блокирует браузер или фрейм, в который встроена страница. Откройте её в отдельной вкладке современного браузера.',
     file: 'Симулятор не работает на странице, открытой из файла. Запустите «inbox-sim open» или выложите папку на веб-сервер.',
