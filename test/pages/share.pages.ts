@@ -10,6 +10,7 @@ const lessonText = readFileSync(new URL('../../scenarios/duplicate-900.yaml', im
 const own = (run: object) =>
   `#own=${deflateSync(JSON.stringify({ variant: null, branch: null, edits: [], ...run })).toString('base64url')}`;
 const edits = [{ kind: 'fault', fault: 'lost-reply', at: { step: 5, actor: 'history', operation: 'commit', nth: 1 } }];
+const sandbox = 'allow-scripts allow-same-origin allow-popups allow-forms allow-downloads allow-modals';
 const clipboard = { permissions: ['clipboard-read', 'clipboard-write'] };
 
 async function copy(page: Page, name: string): Promise<string> {
@@ -61,10 +62,10 @@ it('says what is wrong with a link, and shows no run until the reader asks for t
   await page.getByText('a variant or branch that this scenario does not have').waitFor();
 });
 
-it('copies a frame that starts no PostgreSQL and links to the full page', async () => {
+it('copies a frame that starts PostgreSQL on demand and links to the full page', async () => {
   const address = await serveLab('duplicate-900');
   const page = await open(`${address}#run=no-inbox&at=6&panel=share`, { ...clipboard, serviceWorkers: 'block' });
-  const body = await copy(page, 'Copy iframe code');
+  const body = (await copy(page, 'Copy iframe code')).replace('<iframe', `<iframe sandbox="${sandbox}"`);
   await page.route('**/host.html', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto(new URL('host.html', address).href);
   const frame = page.frameLocator('iframe');
@@ -73,6 +74,9 @@ it('copies a frame that starts no PostgreSQL and links to the full page', async 
     `${address}#run=no-inbox&at=7&lang=en`,
   );
   expect(await frame.locator('.engine-status').getAttribute('data-status')).toBe('idle');
+  await frame.locator('[data-panel=break]').click();
+  await frame.locator('[data-fault=lost-reply]').click();
+  await frame.getByText('Run with 1 change').waitFor();
 });
 
 it('does not show the lesson for a changed run in a page without the laboratory', async () => {
