@@ -6,7 +6,7 @@ export default mergeConfig(base, {
   test: {
     include: ['test/clients/examples.clients.ts'],
     maxConcurrency: availableParallelism(),
-    // One lesson under every fault starts the JVM hundreds of times.
-    testTimeout: 30 * 60_000,
+    // One lesson under every fault starts the JVM over a thousand times.
+    testTimeout: 120 * 60_000,
   },
 });
