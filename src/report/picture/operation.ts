@@ -94,6 +94,7 @@ function failureText(facts: OperationFacts, { does }: PictureWords, format: Form
   const { words } = format;
   const name = operationName(operation);
   if (client === 'waiting' && blockedBy) return does.wait(session, name, blockedBy.join(', '));
+  if (client === 'not-sent' && operation.name === 'rollback') return does.cannotRollBack(session);
   if (client === 'not-sent') return does.cannotSend(session, name, sql ? words.connectionGone : errorText(operation));
   if (arrived) {
     const isReply = (facts.wasExecuted || fault?.kind === 'late-reply') && (client === 'ok' || client === 'error');

@@ -39,7 +39,7 @@ export function clientKnows(facts: OperationFacts, words: PictureWords, format: 
     case 'waiting':
       return client[operation.client];
     case 'not-sent':
-      return client.notSent;
+      return client.notSent(operation.name === 'sql' ? 'SQL' : operation.name);
     case 'error':
       return client.error(operation.error?.exception ?? errorText(operation));
     case 'no-reply':

@@ -69,7 +69,7 @@ export const picture = {
       `${name} sends ${event || 'a record'}, and Kafka stores it at ${place}`,
     produceOneWay: (name: string, event: string) =>
       `${name} sends ${event || 'a record'} and waits for no reply (acks=0)`,
-    commitOffset: (name: string, offset: string) => `${name} commits ${offset}`,
+    commitOffset: (name: string, offset: string) => `${name} commits ${offset}: after a restart, reading resumes there`,
     join: (name: string) => `${name} asks to join its group`,
     leave: (name: string) => `${name} leaves its group`,
     effect: (name: string, effect: string) => `${name} calls an outside system: ${effect}`,
@@ -77,6 +77,7 @@ export const picture = {
     send: (name: string, operation: string) => `${name} sends ${operation}`,
     delay: (name: string, operation: string) => `${name} sends ${operation}, but the request is delayed in the network`,
     cannotSend: (name: string, operation: string, why: string) => `${name} cannot send ${operation}: ${why}`,
+    cannotRollBack: (name: string) => `${name} tries ROLLBACK to clean up, but the connection is gone`,
     wait: (name: string, operation: string, holders: string) =>
       `${name} sends ${operation} and waits for a lock held by ${holders}`,
     getReply: (name: string, operation: string) => `${name} finally gets the reply to ${operation}`,
@@ -87,7 +88,7 @@ export const picture = {
     unknownRecord: 'No ack: is the record in Kafka or not?',
     crashed: 'Nothing: the process has crashed',
     waiting: 'No reply yet',
-    notSent: 'The request was not sent',
+    notSent: (operation: string) => `This ${operation} was not sent`,
     noError: 'Sees no error',
     sent: 'Sent, with no ack to confirm it',
     noRecords: 'No new records',
