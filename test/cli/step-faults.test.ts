@@ -16,15 +16,20 @@ const steps = `  - publisher: {produce: e1}
     label: remark
   - check: {tables: {history.inbox: [[e1]]}}`;
 
+function stepThrough(cwd: string) {
+  const terminal = new SimulatedTerminal(['run', 'small.yaml', '--step', '--plain'], { cwd });
+  const choose = async (entry: string) => {
+    const screen = await terminal.shown(/A number from.*: /);
+    terminal.press(`${new RegExp(`^(\\d) ${entry}`, 'm').exec(screen)?.[1]}\r`);
+    return screen;
+  };
+  return { terminal, choose };
+}
+
 test('--step shows armed faults, reports one that never fires, and saves only what is still true', async () => {
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'small.yaml'), smallWorld(steps, 'invariants: [no-lost-event]'));
-    const terminal = new SimulatedTerminal(['run', 'small.yaml', '--step', '--plain'], { cwd });
-    const choose = async (entry: string) => {
-      const screen = await terminal.shown(/A number from.*: /);
-      terminal.press(`${new RegExp(`^(\\d) ${entry}`, 'm').exec(screen)?.[1]}\r`);
-      return screen;
-    };
+    const { terminal, choose } = stepThrough(cwd);
     expect(await choose('continue')).not.toContain('armed');
     expect(await choose('continue')).toContain('Next: run p\n  Fault armed: lost-reply at commit\n');
     await choose('continue');
@@ -45,6 +50,29 @@ test('--step shows armed faults, reports one that never fires, and saves only wh
         en: 'Based on small. Variants: inbox (p). Faults: error at tryInbox (step 2). No invariant is violated.',
       },
     });
+    expect((await cli(['run', 'mine.yaml'], { cwd })).code).toBe(0);
+  });
+});
+
+test('--step saves a script whose skipped steps depend on each other', async () => {
+  await inFolder(async (cwd) => {
+    writeFileSync(
+      join(cwd, 'small.yaml'),
+      `id: small
+databases: { d: { schema: CREATE TABLE t (id int) } }
+actors: { A: { database: d } }
+steps:
+  - A: INSERT INTO t VALUES (1)
+  - { A: SELECT id FROM t, as: row }
+  - A: DELETE FROM t WHERE id = \${row.id}`,
+    );
+    const { terminal, choose } = stepThrough(cwd);
+    for (const entry of ['inject', 'crash-after', 'save']) await choose(entry);
+    await terminal.shown(/File name/);
+    terminal.press('mine.yaml\r');
+    expect(await choose('quit')).toContain('Saved as mine.yaml');
+    expect(await terminal.ended).toBe(3);
+    expect(parse(readFileSync(join(cwd, 'mine.yaml'), 'utf8')).steps).toHaveLength(1);
     expect((await cli(['run', 'mine.yaml'], { cwd })).code).toBe(0);
   });
 });

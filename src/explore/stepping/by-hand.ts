@@ -157,31 +157,31 @@ export async function scenarioToSave(
   for (let steps = withoutNarration(all, branchOf(base), 0); ; ) {
     const played = await playByHand(base, steps, server);
     if ('problems' in played) return null;
-    const cleaned = withoutFirstUnplayed(steps, played.run);
+    // A skipped step may set a variable for a later one, which is skipped too and must go first.
+    const cleaned = withoutOneUnplayed(steps, played.run).find((each) => !('problems' in loadByHand(base, each)));
     if (!cleaned || canonicalJson(cleaned) === canonicalJson(steps))
       return toScenario({ ...base, asWritten: true }, { steps, without: {} }, server);
     steps = cleaned;
   }
 }
 
-/** Removes the first skipped step, unreached pause or unfired fault. Returns null if there is none. */
-function withoutFirstUnplayed(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[] | null {
+/** For each skipped step, unreached pause and unfired fault, the steps without it. */
+function withoutOneUnplayed(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[][] {
   let number = 0;
-  for (const event of trace) {
+  return trace.flatMap((event) => {
     if (event.kind === 'step-began') number = event.step;
-    if (event.kind !== 'step-skipped' && event.kind !== 'fault-unfired') continue;
+    if (event.kind !== 'step-skipped' && event.kind !== 'fault-unfired') return [];
     const index = (event.kind === 'fault-unfired' ? event.step : (event.of?.step ?? number)) - 1;
     const [step, played] = [steps[index], branch.steps[index]];
-    if (!step || !played) return null;
+    if (!step || !played) return [];
     if (event.kind === 'fault-unfired') {
       const faults = played.faults.filter((fault) => !isAt(fault, event)).map(withoutLine);
-      return steps.with(index, { ...step, faults });
+      return [steps.with(index, { ...step, faults })];
     }
     if (event.why === 'never-came' && played.action === 'run')
-      return steps.with(index, toScheduledRun({ ...played, until: null }));
-    return steps.toSpliced(index, 1, ...labelOnly(played));
-  }
-  return null;
+      return [steps.with(index, toScheduledRun({ ...played, until: null }))];
+    return [steps.toSpliced(index, 1, ...labelOnly(played))];
+  });
 }
 
 export interface ManualRun {

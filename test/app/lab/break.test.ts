@@ -111,8 +111,8 @@ describe('an edited run', () => {
   });
 
   it('is kept with its skipped steps if a script cannot do without them', async () => {
-    const edits: Edit[] = [{ kind: 'crash', process: 'C1', at: point(2, null, 1, 'C1') }];
-    const spec = { ...lesson, source: { lesson: 'claim-before-work' }, edits };
+    const edits: Edit[] = [{ kind: 'fault', fault: 'crash-after', at: point(3, 'sql', 1, 'anna') }];
+    const spec = { ...lesson, source: { lesson: 'stale-dashboard' }, edits };
     const { steps } = await shown(spec);
     const text = await keep(spec, context);
     expect([text.split(',')[0], (await shown({ source: { text } })).steps]).toEqual([
