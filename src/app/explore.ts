@@ -1,4 +1,8 @@
+import { runBranch } from '../engine/run.js';
+import { ScenarioFailed } from '../engine/scenario-failed.js';
+import { branchOf } from '../explore/free-run/setup.js';
 import type { Bound } from '../explore/search/bound.js';
+import type { DatabaseServer } from '../postgres/ports.js';
 import { visible } from '../report/text/visible.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import { nearest } from '../scenario/yaml/nearest.js';
@@ -31,6 +35,17 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   const replica = scenario.databases.find((database) => database.replica !== null);
   if (replica) throw new UsageError(words().replicaNotExplored(scenario.id, replica.name));
   return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
+}
+
+/** A search plays a generated text. If PostgreSQL rejects that, a run of the user's own text names the right line. */
+export async function withAuthorsLines<T>(search: Promise<T>, base: BaseScenario, server: DatabaseServer): Promise<T> {
+  try {
+    return await search;
+  } catch (error) {
+    if (error instanceof ScenarioFailed)
+      await runBranch(base.scenario, branchOf(base), server, { variant: base.variant ?? undefined });
+    throw error;
+  }
 }
 
 /** Fills in the limits that the user has left open. */

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { searchLabels } from '../../src/page/lab/search/labels.js';
 import { packRun, unpackRun } from '../../src/page/lab/state/link.js';
 import { cli } from '../support/cli.js';
 import { historyWorld } from '../support/explore.js';
@@ -64,6 +65,24 @@ it('stops with a partial result: on Stop, when the panel closes, and for another
     await see(page, 'The search was stopped.');
     expect(await textOf(page)).toMatch(/At most 3 faults.*Not complete/s);
   }
+});
+
+it('stops inside a runaway statement, and can search again', async () => {
+  // Only a schedule in which B goes first never ends.
+  const text = `id: mine
+databases: { d: { schema: CREATE TABLE t (id int) } }
+actors: { A: { database: d }, B: { database: d } }
+steps:
+  - A: INSERT INTO t VALUES (1)
+  - B: DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM t) LOOP END LOOP; END $$`;
+  const own = await packRun({ source: { text }, variant: null, branch: null, edits: [] });
+  const page = await open(`${await serveLab('duplicate-900')}#panel=search&own=${own}`);
+  await press(page, 'Find a way to break it');
+  await page.locator('[data-status=busy]').waitFor();
+  await press(page, 'Stop');
+  await see(page, searchLabels.en.noResult);
+  await press(page, 'Search again');
+  await see(page, 'a statement took longer than 15s');
 });
 
 it('searches a text from a link, and marks it as such again on the way back', async () => {

@@ -7,8 +7,9 @@ import { violatedInvariants } from '../../report/explore/summary.js';
 import { type ExplorationView, explorationView } from '../../report/explore/view.js';
 import { expectedViolationsFor } from '../../scenario/expectation.js';
 import { ownVariants, type VariantInfo } from '../../scenario/variants.js';
-import { baseToExplore, boundOf, exploredName } from '../explore.js';
+import { baseToExplore, boundOf, exploredName, withAuthorsLines } from '../explore.js';
 import type { LabContext } from './context.js';
+import { explained } from './played-spec.js';
 import type { RunSpec } from './run-spec.js';
 import { loadSource } from './source.js';
 
@@ -45,7 +46,7 @@ const progressMilliseconds = 80;
 
 /**
  * `explore` for the page. An abort gives the result so far.
- * @throws UsageError if the scenario cannot be explored.
+ * @throws UsageError or NothingPlayed if the scenario cannot be explored.
  */
 export async function search(
   { source, variant, branch, processes, budget, faults, maxFaults }: SearchTarget & SearchOptions,
@@ -53,7 +54,8 @@ export async function search(
 ): Promise<SearchResult> {
   const { signal } = context;
   const target = { processes, ...(variant !== null && { variant }), ...(branch !== null && { branch }) };
-  const base = baseToExplore(loadSource(source, context.lang), target);
+  const loaded = loadSource(source, context.lang);
+  const base = baseToExplore(loaded, target);
   const { server } = await context.engine({ withoutScenarioTimeout: true });
   let latest: Progress = { played: 0, states: 0, foundViolation: false };
   let reportedAt = Number.NEGATIVE_INFINITY;
@@ -67,12 +69,8 @@ export async function search(
     return signal.aborted || progress.played >= budget;
   };
   const onShorten = () => context.onProgress({ ...latest, foundViolation: true, isShortening: true });
-  const exploration = await explore(base, server, {
-    bound: boundOf({ faults, maxFaults }),
-    shouldStop,
-    signal,
-    onShorten,
-  });
+  const options = { bound: boundOf({ faults, maxFaults }), shouldStop, signal, onShorten };
+  const exploration = await explained(withAuthorsLines(explore(base, server, options), base, server), loaded);
   const { complete, counterexample } = exploration;
   const name = exploredName(base);
   const verdict = verdictOfSearch(exploration);

@@ -67,3 +67,8 @@ test('says that the budget or Stop has cut it short', async () => {
 test('says why a scenario cannot be explored', async () => {
   await expect(searched({ source: { lesson: 'sticky-replica' } })).rejects.toThrow('is a replica');
 });
+
+test('blames the scenario for SQL that PostgreSQL rejects', async () => {
+  const text = 'id: a\ndatabases: { d: { schema: CREATE TABLE t (id intt) } }';
+  await expect(searched({ source: { text } })).rejects.toThrow(/^scenario.yaml:2: databases: d: PostgreSQL says/);
+});

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { baseToExplore, boundOf, exploredName } from '../../../app/explore.js';
+import { baseToExplore, boundOf, exploredName, withAuthorsLines } from '../../../app/explore.js';
 import { defaultBudget } from '../../../app/explore-defaults.js';
 import { words } from '../../../app/words.js';
 import { yieldIfDue } from '../../../base/event-loop.js';
@@ -126,7 +126,7 @@ async function exploreVariant(
   };
   const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten: progress.showShortening };
   const search = isStateless ? exploreStateless : explore;
-  const exploration = await search(base, server, options).finally(() => progress.end());
+  const exploration = await withAuthorsLines(search(base, server, options), base, server).finally(() => progress.end());
   const { counterexample } = exploration;
   const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
   const replay = token && runCommand(`${shellWord(file.target)} --replay ${token}`, counterexample, flags);
