@@ -89,7 +89,7 @@ describe('the packed package', () => {
   });
 
   test('includes only the bundles of the page, with their licences, and no build script', () => {
-    expect(files.filter((path) => /^dist\/(page\/|build[./])/.test(path)).sort()).toEqual(
+    expect(files.filter((path) => /^dist\/(page\/|app\/lab\/|build[./])/.test(path)).sort()).toEqual(
       ['course.css', 'course.js', 'player.css', 'player.js'].map((name) => `dist/page/${name}`),
     );
     const licence = readFileSync(join(root, 'node_modules/preact/LICENSE'), 'utf8').trim();

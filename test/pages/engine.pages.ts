@@ -62,6 +62,15 @@ it('ends endless recursion with the same error as the command line', async () =>
   expect(await expectPlays(page, sqlRun(['SELECT f()'], schema))).toContain('54001');
 });
 
+it('advises no flag as if the page could take it', async () => {
+  const { page } = await started();
+  expect(await report(page, sqlRun(['SELECT generate_series(1, 100001)']))).toMatch(/more than \d+ rows\n/);
+  const run = sqlRun(['SELECT pg_advisory_lock(1)']);
+  const problems = await page.evaluate(`client.call('diagnose', ${JSON.stringify(run)}, { lang: 'en' })`);
+  expect(JSON.stringify(problems)).toContain('(“inbox-sim run FILE --postgres URL” in a terminal)');
+  expect(JSON.stringify(await report(page, run, 'ru'))).toContain('«inbox-sim run ФАЙЛ --postgres URL» в терминале.');
+});
+
 it('stops a runaway statement, and answers other calls meanwhile', async () => {
   const { page } = await started();
   const { result } = await begin(page, runaway);

@@ -12,10 +12,8 @@ export interface TextProblem {
   readonly span: Span | null;
 }
 
-/** Leaves out the flags that raise a limit, because the page has none. */
 export function inBothLanguages<T>(write: (wording: Wording) => T): { readonly en: T; readonly ru: T } {
-  const forPage = (wording: Wording) => write({ ...wording, failure: { ...wording.failure, raise: () => '' } });
-  return { en: forPage(wordings.en), ru: forPage(wordings.ru) };
+  return { en: write(wordings.en), ru: write(wordings.ru) };
 }
 
 /** Where a run went wrong. */

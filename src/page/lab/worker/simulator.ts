@@ -2,10 +2,10 @@
 
 import './older-browsers.js';
 import { enableYielding } from '../../../base/event-loop.js';
-import { wordings } from '../../../report/wording/wordings.js';
 import { assets } from './files.js';
 import { browserHost } from './host.js';
 import { type Assets, Ended, type EndReason, type FromSimulator, type ToSimulator } from './messages.js';
+import { adaptAdviceToPage } from './page-advice.js';
 import { RunningCall } from './running-call.js';
 import { removeNetwork, scope } from './sandbox.js';
 import { SharedPostgres } from './shared-postgres.js';
@@ -30,8 +30,7 @@ async function download(wanted: readonly string[]): Promise<void> {
 
 removeNetwork();
 enableYielding(browserHost);
-// A page has no flags, so a message about a limit must not advise one.
-for (const { failure } of Object.values(wordings)) Object.assign(failure, { raise: () => '' });
+adaptAdviceToPage();
 
 scope.onmessage = ({ data: message }: MessageEvent<ToSimulator>) => {
   switch (message.kind) {

@@ -1,0 +1,24 @@
+import { LANGUAGES } from '../../../model/text.js';
+import { diagnosticWordings } from '../../../report/errors/diagnostics.js';
+import { wordings } from '../../../report/wording/wordings.js';
+
+const serverCommand = {
+  en: '“inbox-sim run FILE --postgres URL” in a terminal',
+  ru: '«inbox-sim run ФАЙЛ --postgres URL» в терминале',
+};
+
+type Sentence = (...args: never[]) => string;
+
+/** A page takes no flags, so this rewords the messages that advise one. It affects the whole worker. */
+export function adaptAdviceToPage(): void {
+  for (const lang of LANGUAGES) {
+    const { failure } = wordings[lang];
+    Object.assign(failure, { raise: () => '' });
+    for (const table of [failure.engine, diagnosticWordings[lang].sentences]) {
+      for (const [key, write] of Object.entries<Sentence>(table)) {
+        const reworded: Sentence = (...args) => write(...args).replace('--postgres URL', serverCommand[lang]);
+        Object.assign(table, { [key]: reworded });
+      }
+    }
+  }
+}
