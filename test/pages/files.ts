@@ -87,11 +87,13 @@ export async function serve(folder: string): Promise<string> {
 
 /** The host compresses nothing and sends no caching headers. It logs the paths, and can drop every connection. */
 export async function startHost(folder: string) {
-  const host = { address: '', isDown: false, requests: [] as string[] };
+  const host = { address: '', isDown: false, isSilent: false, errorStatus: 0, requests: [] as string[] };
   const base = '/school/course/';
   const server = createServer(async (request, response) => {
     const path = new URL(request.url ?? '', 'http://127.0.0.1').pathname.replace(/\/$/, '/index.html');
     if (host.isDown) return void response.destroy();
+    if (host.isSilent) return;
+    if (host.errorStatus) return void response.writeHead(host.errorStatus).end('Try later');
     host.requests.push(path.slice(base.length));
     const body = path.startsWith(base) && (await readFile(join(folder, path.slice(base.length))).catch(() => null));
     if (body) response.writeHead(200, { 'content-type': types[extname(path)] ?? 'application/octet-stream' }).end(body);

@@ -64,6 +64,28 @@ it('shows a new release at once, forgets the old one, and makes way for another 
   expect(await cacheNames(page)).toEqual(['mine']);
 });
 
+it('still works offline if the reader has seen only the index of a new release', async () => {
+  const folder = await writeSmallSite(tempFolder());
+  const host = await startHost(folder);
+  const page = await loaded(await visit(host.address + lesson));
+  await writeSmallSite(folder, 2, 'ru');
+  await page.goto(host.address);
+  await page.evaluate('navigator.serviceWorker.ready.then((each) => void each.update())');
+  await expect.poll(() => cacheNames(page), slowly).toEqual([`inbox-sim ${host.address} assets/lab-2/`]);
+  host.isDown = true;
+  await page.goto(host.address + lesson);
+  expect(await (await loaded(page)).locator('html').getAttribute('lang')).toBe('ru');
+});
+
+it('shows the stored page while the host is overloaded or silent', async () => {
+  const host = await startHost(await writeSmallSite(tempFolder()));
+  const page = await loaded(await visit(host.address + lesson));
+  for (const trouble of [{ errorStatus: 429 }, { errorStatus: 503 }, { isSilent: true }]) {
+    Object.assign(host, trouble);
+    expect((await page.goto(host.address))?.status()).toBe(200);
+  }
+});
+
 it('stores an embedded page only once its reader uses the laboratory', async () => {
   const page = await visit(`${await serve(await writeSmallSite(tempFolder()))}${lesson}?embed`);
   await page.locator('[data-action=next]').click();

@@ -27,9 +27,14 @@ const cacheName = cachePrefix + release;
 const downloads = new Map<string, Promise<unknown>>();
 let isRetired = false;
 
-self.oninstall = () => void self.skipWaiting();
+/** How long a stored page waits for the host. */
+const hostMilliseconds = 8000;
+/** A host with these statuses is overloaded or restarting. A 500 may have a message that the reader must see. */
+const busyStatuses = [408, 429, 502, 503, 504];
 
-self.onactivate = (event) => event.waitUntil(removeOutdated().then(() => self.clients.claim()));
+self.oninstall = (event) => event.waitUntil(prepareCache().then(() => void self.skipWaiting()));
+
+self.onactivate = (event) => event.waitUntil(removeEarlierReleases().then(() => self.clients.claim()));
 
 self.onmessage = (event) =>
   event.waitUntil(storeSite(pageAt(event.data)).then((isWhole) => isWhole && event.source.postMessage(release)));
@@ -53,7 +58,7 @@ self.onfetch = (event) => {
     event.respondWith(stored(request.url).then((found) => found ?? download(request.url, cache)));
   } else if (request.mode === 'navigate') {
     const page = pageAt(request.url);
-    if (page) event.respondWith(download(page, 'no-cache').catch(async () => (await stored(page)) ?? Response.error()));
+    if (page) event.respondWith(freshOrStored(page, download(page, 'no-cache')));
     event.waitUntil(retireIfSiteIsGone());
   }
 };
@@ -66,6 +71,13 @@ function pageAt(address: string): string | undefined {
 
 function stored(address: string): Promise<Response | undefined> {
   return caches.match(address, { cacheName }).catch(() => undefined);
+}
+
+async function freshOrStored(page: string, fresh: Promise<Response>): Promise<Response> {
+  const silence = new Promise<undefined>((resolve) => setTimeout(resolve, hostMilliseconds));
+  const response = await Promise.race([fresh.catch(() => undefined), silence]);
+  if (response && !busyStatuses.includes(response.status)) return response;
+  return (await stored(page)) ?? fresh.catch(() => Response.error());
 }
 
 /** Downloads the missing files one by one, to leave room for the page's own requests. Returns whether it has all. */
@@ -109,19 +121,29 @@ async function isOwnPage(body: Blob): Promise<boolean> {
   return [release, ...OFFLINE_FILES.assets].some((path) => html.includes(path));
 }
 
-/** Pages go even within a release, because another `open` may show another scenario at the same address. */
-async function removeOutdated(): Promise<void> {
-  for (const name of await caches.keys()) {
-    if (name.startsWith(cachePrefix) && name !== cacheName) await caches.delete(name);
-  }
+async function earlierCaches(): Promise<string[]> {
+  return (await caches.keys()).filter((name) => name.startsWith(cachePrefix) && name !== cacheName);
+}
+
+async function removeEarlierReleases(): Promise<void> {
+  for (const name of await earlierCaches()) await caches.delete(name);
+}
+
+/** Stores a new release before it replaces an earlier one, so that the reader always has one offline. */
+async function prepareCache(): Promise<void> {
   const cache = await caches.open(cacheName);
+  // Pages go even within a release, because another `open` may show another scenario at the same address.
   for (const { url } of await cache.keys()) if (!assets.includes(url)) await cache.delete(url);
+  if ((await earlierCaches()).length === 0 || (await storeSite(undefined))) return;
+  // If the network is gone, this fails the installation, and the browser tries again on a later visit.
+  await fetch(serviceWorkerAddress, { cache: 'no-cache' });
 }
 
 /** A browser keeps a service worker whose script is gone, for example when another program takes over the port. */
 async function retireIfSiteIsGone(): Promise<void> {
   const response = await fetch(serviceWorkerAddress, { cache: 'no-cache' }).catch(() => null);
-  if (!response || response.status >= 500 || (await response.text()).includes('OFFLINE_FILES')) return;
+  if (!response || response.status >= 500 || busyStatuses.includes(response.status)) return;
+  if ((await response.text()).includes('OFFLINE_FILES')) return;
   isRetired = true;
   await caches.delete(cacheName);
   await self.registration.unregister();
