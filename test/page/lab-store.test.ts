@@ -9,13 +9,13 @@ import type { Address } from '../../src/page/player/use-address.js';
 
 const lesson: RunSpec = { source: { lesson: 'demo' }, variant: null, branch: 'one', edits: [] };
 const edits: Edit[] = [{ kind: 'wait', at: 'end' }];
-const variants = ['good', 'bad'];
+const variants = ['good', 'bad', 'bad.v2'];
 
-/** Two variants with two branches. The text `broken` does not play, and `plain` refuses a variant. */
+/** Three variants with three branches. The text `broken` does not play, and `plain` refuses a variant. */
 function simulate({ source, variant, branch, edits }: RunSpec): Played {
   if (textOf(source) === 'broken' || (textOf(source) === 'plain' && variant))
     throw Object.assign(new Error('Line 1 is wrong'), { kind: 'scenario' });
-  const [first, ...branches] = (edits.length > 0 ? [branch] : ['one', 'two']).map((name) => ({
+  const [first, ...branches] = (edits.length > 0 ? [branch] : ['one', 'two', 'changed']).map((name) => ({
     branch: name,
     picture: { moments: [] },
   }));
@@ -66,6 +66,29 @@ it('plays a variant that a link names and the page lacks', async () => {
   expect(seen(await newTab({ run: 'bad.two' }).load())).toEqual({ ...asWritten, variant: 'bad', branch: 'two' });
 });
 
+it.each([
+  ['bad', 'changed'],
+  ['bad.v2', 'two'],
+])('opens a link to the variant %s and the branch %s', async (variant, branch) => {
+  expect(seen(await newTab({ run: `${variant}.${branch}` }).load())).toEqual({ ...asWritten, variant, branch });
+});
+
+it('shows no run for a link that has lost its edits', async () => {
+  const { state } = await newTab({ run: 'good.one.changed' }).load();
+  expect([state.opening, state.error?.message]).toEqual([{}, 'damaged']);
+});
+
+it.each([null, 'mine'])('returns with Back to the edits that typing has dropped from the text %s', async (text) => {
+  const tab = newTab();
+  const store = await tab.load();
+  if (text) await type(store, text);
+  await store.show({ edits });
+  await type(store, 'typed');
+  tab.back();
+  // With a newer draft here, the editor would play it and drop the edits again.
+  expect(seen(await tab.load())).toEqual({ ...asWritten, edits, ...(text && { source: { text }, origin: 'own' }) });
+});
+
 it('keeps edits for another variant, and Back returns to them from the lesson', async () => {
   const tab = newTab();
   const store = await tab.load();
@@ -101,8 +124,7 @@ it.each([10, 300_000])(
     const store = await tab.load();
     await type(store, text);
     expect(await type(store, 'broken')).toBe(false);
-    store.update({ panel: 'search' });
-    await store.show({ source: { text: 'found' } });
+    await store.show({ source: { text: 'found' } }, '0', { origin: 'search', draft: null, isOutdated: false });
     expect(seen(store)).toEqual({ ...asWritten, source: { text: 'found' }, origin: 'search' });
     await type(store, 'found and changed');
     tab.back();
@@ -130,6 +152,25 @@ it('keeps both texts when two tabs change the same one', () => {
   one.save('first', shared);
   other.save('second', shared);
   expect(one.list().map(({ text }) => text)).toEqual(['second', 'first']);
+});
+
+it("keeps another tab's text that was stored while this tab's text did not fit", () => {
+  const storage = memory();
+  const small: Tab['storage'] = () => ({
+    ...storage(),
+    setItem(key, value) {
+      if (value.includes('huge')) throw new Error('QuotaExceededError');
+      storage().setItem(key, value);
+    },
+  });
+  const [one, other] = [new Drafts('key', small), new Drafts('key', small)];
+  const huge = one.save('huge', one.save('first', null));
+  other.save('second', other.list()[0] ?? null);
+  one.save('short', huge);
+  expect(other.list()).toEqual([
+    { id: 1, text: 'short' },
+    { id: 2, text: 'second' },
+  ]);
 });
 
 it('keeps a text in the tab if the browser forbids storage', () => {

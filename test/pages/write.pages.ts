@@ -95,6 +95,17 @@ describe('Write it', () => {
     await texts(page, '.cm-lintRange-error').toEqual(['expect: { count: 1 }']);
   });
 
+  it('does not play a stopped text again while the reader is in another panel', async () => {
+    const page = await openEditor();
+    await openFile(page, `${own}\n  - Anna: DO $$ BEGIN LOOP END LOOP; END $$`);
+    await page.getByRole('button', { name: 'Stop' }).click();
+    await status(page, 'failed');
+    await page.locator('[data-panel=break]').click();
+    await page.getByRole('button', { name: 'Start again' }).click();
+    await page.locator('.engine-status[data-status=ready]').waitFor({ state: 'attached' });
+    expect(await page.locator('.write').getAttribute('data-status')).toBe('failed');
+  });
+
   it('completes keys and names, and lets the keyboard out', async () => {
     const page = await openEditor({ colorScheme: 'dark' });
     const isFocused = () => page.locator('.write-text:focus-within').isVisible();

@@ -71,7 +71,7 @@ export function PlayError({ lab: { error, words, store, client } }: { lab: Lab }
   return (
     <p class="lab-notice lab-error" data-kind="error" role="alert">
       {error.message}{' '}
-      <button type="button" class="link" onClick={() => store.set({ error: null })}>
+      <button type="button" class="link" onClick={() => store.dismissError()}>
         {words.close}
       </button>
     </p>

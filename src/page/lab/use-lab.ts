@@ -5,7 +5,7 @@ import { LabClient } from './client/client.js';
 import type { LabError } from './client/lab-error.js';
 import { labels, PANELS, type PanelName } from './labels.js';
 import type { LabData } from './state/run-set.js';
-import { LabStore, type Target } from './state/store.js';
+import { LabStore, type Target, type TextState } from './state/store.js';
 import { browserTab } from './state/tab.js';
 
 /** What the panels know and can do. */
@@ -53,12 +53,10 @@ export function useLab(data: LabData) {
     error: opening ? null : (error as LabError | null),
     /** The editor's text, if the reader has changed it. */
     draft: draft?.text ?? null,
-    show: (change: Partial<RunSpec>, at?: Target) => store.show(change, at),
+    show: (change: Partial<RunSpec>, at?: Target, textState?: TextState) => store.show(change, at, textState),
     reset: () => store.reset(),
     setDraft: (text: string) => store.setDraft(text),
-    setOutdated(isOutdated: boolean) {
-      if (isOutdated !== store.state.isOutdated) store.set({ isOutdated });
-    },
+    setOutdated: (isOutdated: boolean) => store.setOutdated(isOutdated),
   };
 }
 
@@ -80,7 +78,7 @@ function useStore(data: LabData, client: LabClient): LabStore {
     let hasEnded = false;
     // After "Start again", the error of the last call is out of date.
     const unsubscribe = client.subscribe(({ kind }) => {
-      if (hasEnded && kind !== 'ended' && !store.state.opening) store.set({ error: null });
+      if (hasEnded && kind !== 'ended' && !store.state.opening) store.dismissError();
       hasEnded = kind === 'ended';
     });
     return () => {

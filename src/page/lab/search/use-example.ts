@@ -1,6 +1,6 @@
 import type { RunSpec } from '../../../app/lab/run-spec.js';
 import { textOf } from '../state/run-set.js';
-import type { LabState } from '../state/store.js';
+import type { LabState, TextState } from '../state/store.js';
 import type { Lab } from '../use-lab.js';
 
 interface Before {
@@ -10,6 +10,8 @@ interface Before {
 
 /** By the text of each counterexample that was shown. The browser's Back button may return to any of them. */
 const visits = new Map<string | null, Before>();
+
+const foundText: TextState = { origin: 'search', draft: null, isOutdated: false };
 
 export type Example = ReturnType<typeof useExample>;
 
@@ -25,18 +27,12 @@ export function useExample(lab: Lab) {
     target: { ...spec, variant: lab.spec.variant ?? spec.variant },
     show(text: string): void {
       visits.set(text, before ?? { spec, state: lab.store.state });
-      void lab.show({ source: { text }, variant: null, branch: null, edits: [] }, '0');
+      void lab.show({ source: { text }, variant: null, branch: null, edits: [] }, '0', foundText);
     },
     /** Shows the searched scenario again, as it was or with `change`. */
-    async leave(change?: Partial<RunSpec>): Promise<boolean> {
-      const isShown = await lab.show({ ...spec, ...change }, (!change && before?.state.address.at) || '0');
-      if (isShown && before) {
-        // Otherwise the reader's text, or one from a link, would be marked as found by the search.
-        const { origin, draft, isOutdated } = before.state;
-        lab.store.set({ origin, draft, isOutdated });
-        lab.store.update({});
-      }
-      return isShown;
+    leave(change?: Partial<RunSpec>): Promise<boolean> {
+      const { address, origin, draft, isOutdated } = before?.state ?? lab.store.state;
+      return lab.show({ ...spec, ...change }, (!change && address.at) || '0', { origin, draft, isOutdated });
     },
   };
 }

@@ -10,6 +10,7 @@ export class Drafts {
   /** False if the browser has refused the last text, which then lives only in this tab. */
   isStored = true;
   private known: readonly Draft[] = [];
+  private lastRead: readonly Draft[] = [];
 
   /** `storage` is a function, because a browser that forbids storage throws at the mere mention of it. */
   constructor(
@@ -20,7 +21,10 @@ export class Drafts {
   list(): readonly Draft[] {
     try {
       const stored: Draft[] = JSON.parse(this.storage().getItem(this.key) ?? '[]');
-      if (this.isStored) this.known = stored.filter(({ id, text }) => Number.isInteger(id) && typeof text === 'string');
+      const valid = stored.filter(({ id, text }) => Number.isInteger(id) && typeof text === 'string');
+      if (this.isStored) this.known = valid;
+      else this.addFromOtherTabs(valid);
+      this.lastRead = valid;
     } catch {
       // The storage is forbidden or damaged. The texts of this tab remain.
     }
@@ -34,13 +38,23 @@ export class Drafts {
     const replaced = all.find((each) =>
       isSameDraft ? each.id === previous.id && each.text === previous.text : each.text === text,
     );
-    const draft = { id: replaced?.id ?? Math.max(0, ...all.map(({ id }) => id)) + 1, text };
+    const draft = { id: replaced?.id ?? nextId(all), text };
     this.write([draft, ...all.filter((each) => each !== replaced)].slice(0, MAX_DRAFTS));
     return draft;
   }
 
   remove(id: number): void {
     this.write(this.list().filter((each) => each.id !== id));
+  }
+
+  /** The next write that fits replaces the whole list, so it must have their texts too. */
+  private addFromOtherTabs(stored: readonly Draft[]): void {
+    for (const { id, text } of stored) {
+      const before = this.lastRead.find((each) => each.id === id);
+      if (before?.text === text) continue;
+      const others = this.known.filter((each) => each.text !== before?.text);
+      this.known = [{ id: others.some((each) => each.id === id) ? nextId(others) : id, text }, ...others];
+    }
   }
 
   private write(drafts: readonly Draft[]): void {
@@ -52,6 +66,10 @@ export class Drafts {
       this.isStored = false;
     }
   }
+}
+
+function nextId(drafts: readonly Draft[]): number {
+  return Math.max(0, ...drafts.map(({ id }) => id)) + 1;
 }
 
 /** As after opening a file, or typing over a selection by mistake. Undo would not survive a reload. */

@@ -19,7 +19,7 @@ export interface RunSet {
   readonly variants: readonly string[];
 }
 
-export const CHANGED = '.changed';
+const CHANGED = '.changed';
 
 export function storedRuns({ traces, lab: { source, variants, asWritten } }: LabData): RunSet {
   const runs = traces.flatMap((trace, index) =>
@@ -50,9 +50,24 @@ export function runOf({ runs }: RunSet, id?: string): LabRun {
   return runs.find((run) => run.id === id) ?? (runs[0] as LabRun);
 }
 
-/** The variant that must be played before the set can have the run `id`. */
-export function missingVariant({ runs, variants }: RunSet, id = ''): string | undefined {
-  return variants.find((name) => `${id}.`.startsWith(`${name}.`) && !runs.some(({ variant }) => variant === name));
+export function hasRun({ runs }: RunSet, id?: string): boolean {
+  return runs.some((run) => run.id === id);
+}
+
+/** The unplayed variants to which the runs `ids` may belong. A name may have dots, so several can fit one id. */
+export function missingVariants({ runs, variants }: RunSet, ids: readonly string[]): string[] {
+  return variants.filter(
+    (name) => ids.some((id) => `${id}.`.startsWith(`${name}.`)) && !runs.some(({ variant }) => variant === name),
+  );
+}
+
+/** A branch may be called `changed` too, so the suffix alone does not tell. */
+export function lacksChangedRun(set: RunSet, ids: readonly string[]): boolean {
+  return ids.some((id) => id.endsWith(CHANGED) && !hasRun(set, id));
+}
+
+export function changedRun({ runs }: RunSet): LabRun | undefined {
+  return runs.find(({ original }) => original);
 }
 
 export function textOf(source: Source): string | null {

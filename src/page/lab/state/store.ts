@@ -6,11 +6,13 @@ import { type Draft, Drafts } from './drafts.js';
 import { LinkError, packRun, TOO_LONG, unpackRun } from './link.js';
 import {
   addRun,
-  CHANGED,
+  changedRun,
+  hasRun,
   isSameSource,
   type LabData,
   type LabRun,
-  missingVariant,
+  lacksChangedRun,
+  missingVariants,
   type Play,
   type RunSet,
   runOf,
@@ -20,14 +22,18 @@ import {
 } from './run-set.js';
 import type { Origin, Tab } from './tab.js';
 
-export interface LabState {
-  readonly address: Address;
-  readonly set: RunSet;
+/** Where the text in the picture comes from, and what the reader has typed since. */
+export interface TextState {
   readonly origin: Origin;
   /** The text in the editor, if the reader has changed it. It may have errors. */
   readonly draft: Draft | null;
   /** Whether the picture shows an earlier text than the editor. */
   readonly isOutdated: boolean;
+}
+
+export interface LabState extends TextState {
+  readonly address: Address;
+  readonly set: RunSet;
   /** Set while the address names a run that the page does not have. The page then shows no run at all. */
   readonly opening: { readonly source?: Source } | null;
   readonly isPlaying: boolean;
@@ -67,24 +73,23 @@ export class LabStore {
   async open(): Promise<void> {
     const { address, state } = this.tab.read();
     const draft = this.drafts.list().find(({ id }) => id === state.draft) ?? null;
-    const ids = [address.run, address.vs];
-    const needsPlay = 'own' in address || ids.some((id) => id?.endsWith(CHANGED) || missingVariant(this.stored, id));
+    const ids = [address.run ?? '', address.vs ?? ''];
+    const needsPlay =
+      'own' in address || lacksChangedRun(this.stored, ids) || missingVariants(this.stored, ids).length > 0;
     this.cancel();
     this.set({ ...this.lessonAt(address), draft, isOutdated: draft !== null, opening: needsPlay ? {} : null });
     if (!needsPlay) return;
     await this.attempt(async (play, signal) => {
       const spec = address.own === undefined ? null : (state.spec ?? (await this.unpack(address.own)));
       signal.throwIfAborted();
-      if (ids.some((id) => id?.endsWith(CHANGED)) && !spec?.edits.length) throw new LinkError('damaged');
       if (spec) this.set({ opening: { source: spec.source } });
       let { set, run } = spec ? await this.add(this.stored, spec, play) : { set: this.stored, run: null };
-      for (const id of ids) {
-        const variant = missingVariant(set, id);
-        if (variant) ({ set } = await this.add(set, { source: set.source, variant, branch: null, edits: [] }, play));
-      }
+      for (const variant of missingVariants(set, ids))
+        ({ set } = await this.add(set, { source: set.source, variant, branch: null, edits: [] }, play));
       signal.throwIfAborted();
+      if (lacksChangedRun(set, ids) && !spec?.edits.length) throw new LinkError('damaged');
       // A link that is cut inside `run` still names its run in `own`.
-      const isNamed = address.at !== undefined && set.runs.some(({ id }) => id === (address.run ?? ''));
+      const isNamed = address.at !== undefined && hasRun(set, address.run);
       const named = { ...this.state.address, ...(run && !isNamed && { run: run.id }) };
       const origin = this.isLesson(set.source) ? 'page' : (state.origin ?? 'link');
       const isOutdated = draft !== null && draft.text !== textOf(set.source);
@@ -92,16 +97,19 @@ export class LabStore {
     });
   }
 
-  /** Plays a run, then puts it into the picture and the address. False if it fails, or a newer call replaces it. */
-  show(change: Partial<RunSpec>, target?: Target): Promise<boolean> {
+  /**
+   * Plays a run, then puts it into the picture and the address. False if it fails, or a newer call replaces it.
+   * Without `textState`, a new text counts as the reader's own.
+   */
+  show(change: Partial<RunSpec>, target?: Target, textState?: TextState): Promise<boolean> {
     const before = this.run;
     const wanted = { ...before.spec, ...change };
     const isNewSource = !isSameSource(wanted.source, before.spec.source);
     const keepsEdits = !isNewSource && wanted.branch === before.spec.branch;
     const spec = { ...wanted, edits: change.edits ?? (keepsEdits ? wanted.edits : []) };
-    const isTyped = change.source !== undefined && this.typed.some((text) => text === textOf(spec.source));
-    const newOrigin = isTyped || this.state.address.panel !== 'search' ? 'own' : 'search';
-    const origin = this.isLesson(spec.source) ? 'page' : isNewSource ? newOrigin : this.state.origin;
+    const isTyped =
+      !textState && change.source !== undefined && this.typed.some((text) => text === textOf(spec.source));
+    const origin = this.isLesson(spec.source) ? 'page' : isNewSource ? 'own' : this.state.origin;
     return this.attempt(async (play, signal) => {
       const known = withoutChange(isNewSource ? this.stored : this.state.set);
       const { set, run, played } = await this.add(known, spec, play).catch((error) => {
@@ -121,15 +129,17 @@ export class LabStore {
         origin,
         ...(leavesDraft && { draft: null }),
         ...(change.source && { isOutdated: false }),
+        ...textState,
       });
-      this.save(leavesDraft || !before.original !== !run.original);
+      // For a typed text, `setDraft` has added the history entry.
+      this.save(!isTyped && (isNewSource || !before.original !== !run.original));
     });
   }
 
   /** The player's moves. Leaving a changed run drops it, and the browser's Back button returns to it. */
   update(change: Address): void {
     const address = { ...this.state.address, ...change };
-    const changed = this.state.set.runs.find(({ original }) => original);
+    const changed = changedRun(this.state.set);
     if (change.run !== undefined) this.cancel();
     if (changed && address.run !== changed.id && address.vs !== changed.id) void this.dropChange(address);
     else {
@@ -169,11 +179,22 @@ export class LabStore {
   }
 
   setDraft(text: string): void {
-    const previous = this.state.draft;
+    const { draft: previous, set } = this.state;
+    const dropsEdits = changedRun(set) !== undefined && previous?.text === textOf(set.source);
+    // Back must return to the edits. If their entry named the draft, the editor would play it and drop them again.
+    if (dropsEdits) this.save(false, null);
     this.typed = [text, ...this.typed.slice(0, 50)];
     const draft = this.drafts.save(text, previous);
     this.set({ draft });
-    if (draft.id !== previous?.id) this.save(previous === null);
+    if (dropsEdits || draft.id !== previous?.id) this.save(dropsEdits || previous === null);
+  }
+
+  setOutdated(isOutdated: boolean): void {
+    if (isOutdated !== this.state.isOutdated) this.set({ isOutdated });
+  }
+
+  dismissError(): void {
+    this.set({ error: null });
   }
 
   /** Opens a text in the editor. `source` gives the files that it may include. */
@@ -184,7 +205,7 @@ export class LabStore {
     return this.show({ source: { ...('text' in source && source), text }, variant: null, branch: null }, '0');
   }
 
-  set(change: Partial<LabState>): void {
+  private set(change: Partial<LabState>): void {
     this.state = { ...this.state, ...change };
     if (change.draft && !this.typed.includes(change.draft.text)) this.typed = [change.draft.text];
     this.onChange();
@@ -243,9 +264,9 @@ export class LabStore {
     return { source: this.stored.source, ...(await unpackRun(own)) };
   }
 
-  private save(isNewEntry: boolean): void {
-    const { address, origin, draft, opening, set } = this.state;
-    const spec = address.own === TOO_LONG ? (set.runs.find(({ original }) => original) ?? this.run).spec : undefined;
+  private save(isNewEntry: boolean, draft = this.state.draft): void {
+    const { address, origin, opening, set } = this.state;
+    const spec = address.own === TOO_LONG ? (changedRun(set) ?? this.run).spec : undefined;
     const state = { ...(origin !== 'page' && { origin }), draft: draft?.id, spec };
     this.tab.write(address, opening ? this.tab.read().state : state, isNewEntry);
   }

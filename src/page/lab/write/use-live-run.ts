@@ -59,9 +59,10 @@ export function useLiveRun(lab: Lab, texts: Texts, placeIn: Latest['placeIn']): 
     else if (check || isShown) lab.setOutdated(!isShown);
   });
   useEffect(() => {
-    if (check?.result === 'broken') return lab.client.subscribe(({ kind }) => kind === 'ready' && retry());
-    return undefined;
-  }, [check]);
+    // In another panel, the text that ended PostgreSQL would cancel the reader's run and end PostgreSQL again.
+    if (check?.result !== 'broken' || lab.panel !== 'write') return undefined;
+    return lab.client.subscribe(({ kind }) => kind === 'ready' && retry());
+  }, [check, lab.panel]);
 
   const ofRun = isShown ? lab.played?.marks.problems : undefined;
   // For example, the reader has chosen a variant that cannot be played.
