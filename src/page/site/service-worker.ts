@@ -11,6 +11,7 @@ declare const self: {
   readonly registration: ServiceWorkerRegistration;
   readonly clients: { claim(): Promise<void> };
   skipWaiting(): Promise<void>;
+  setTimeout(callback: (nothing: undefined) => void, milliseconds: number): number;
   oninstall: Handler;
   onactivate: Handler;
   onmessage: Handler<{ data: string; source: { postMessage(release: string): void } }>;
@@ -74,7 +75,7 @@ function stored(address: string): Promise<Response | undefined> {
 }
 
 async function freshOrStored(page: string, fresh: Promise<Response>): Promise<Response> {
-  const silence = new Promise<undefined>((resolve) => setTimeout(resolve, hostMilliseconds));
+  const silence = new Promise<undefined>((resolve) => self.setTimeout(resolve, hostMilliseconds));
   const response = await Promise.race([fresh.catch(() => undefined), silence]);
   if (response && !busyStatuses.includes(response.status)) return response;
   return (await stored(page)) ?? fresh.catch(() => Response.error());
