@@ -2,6 +2,8 @@ import type { CastMember, Moment, Picture } from './picture.js';
 
 /** The cast without the databases that the run neither queries nor changes. A replica stays with its primary. */
 export function activeCast({ cast, moments }: Picture): CastMember[] {
+  // The request that stopped the run may have gone to any database.
+  if (moments.some(({ stopped }) => stopped)) return [...cast];
   const used = new Set(
     moments.flatMap(({ actor, message, changes }) => [
       actor,

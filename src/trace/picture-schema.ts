@@ -58,6 +58,7 @@ export const pictureDefinitions = {
       ),
       message: ref('message'),
       outcome: { enum: OUTCOMES },
+      stopped: flag,
     },
   ),
   message: object(

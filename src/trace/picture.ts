@@ -56,6 +56,8 @@ export interface Moment {
   readonly question?: PictureQuestion;
   readonly message?: Message;
   readonly outcome?: Outcome;
+  /** The run stops here. A request that was under way has no moment. */
+  readonly stopped?: boolean;
   readonly changes: readonly Change[];
 }
 

@@ -3,6 +3,7 @@ import { present } from '../../src/base/assert.js';
 import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { playScenario } from '../../src/suite/play.js';
 import type { Picture } from '../../src/trace/picture.js';
+import { activeCast } from '../../src/trace/picture-cast.js';
 import { readTraceDocument } from '../../src/trace/read-document.js';
 import { sceneAt } from '../../src/trace/scene.js';
 import { bundledText } from '../support/bundled.js';
@@ -87,6 +88,15 @@ test('a run records sessions only on request, and its trace stays the same', asy
   const plain = await play(server, text);
   expect(plain).not.toHaveProperty('sessions');
   expect((await play(server, text, { withPicture: true })).trace).toEqual(plain.trace);
+});
+
+test('a run that stops in its first statement still shows the database', async () => {
+  const picture = await pictureOf(`id: stops
+databases: { d: { schema: CREATE TABLE t (id int) } }
+actors: { Anna: { database: d } }
+steps:
+  - Anna: SELECT generate_series(1, 10001)`);
+  expect(activeCast(picture).map(({ id }) => id)).toEqual(['db:d', 'Anna']);
 });
 
 test('with acks=0 the producer gets no reply, whatever becomes of the record', async () => {

@@ -78,10 +78,12 @@ export class StepMoments {
       ...(showsLag ? sentences((_, format) => lagTexts(world, format)) : []),
       ...events.flatMap(failureNotes),
     ]);
+    const isStopped = eventsOf(events, 'run-stopped').length > 0;
     return this.#drafts.map(({ texts, notes, changes }) => ({
       step: began.step,
       ...texts,
       ...(notes.length > 0 && { notes }),
+      ...(isStopped && texts === last.texts && { stopped: true }),
       changes,
     }));
   }
