@@ -55,6 +55,18 @@ async function accept(page: Page, label: string, key: string) {
 }
 
 describe('Write it', () => {
+  it("opens at the steps, and types over a selection within the page's policy", async () => {
+    const page = await openEditor();
+    await expect
+      .poll(() => page.locator('.cm-scroller').evaluate((each) => each.scrollTop), { timeout: 20_000 })
+      .toBeGreaterThan(0);
+    for (const typed of ['привет', '"']) {
+      await page.locator('.cm-content').press('Control+a');
+      await page.keyboard.type(typed);
+    }
+    await texts(page, '.cm-line').toEqual(['"привет"']);
+  });
+
   it('plays the text anew at the same step, and keeps the picture while the text is wrong', async () => {
     const page = await openEditor();
     const player = new Player(page);
@@ -74,7 +86,7 @@ describe('Write it', () => {
     expect(await player.at()).toBe(3);
     await texts(page, '.cm-lintRange-error').toEqual(['<b>x']);
     await player.chooseLanguage('ru');
-    await texts(page, '.write-problems li').toEqual([expect.stringMatching(/^Строка 10 .*[а-я].*<b>x/)]);
+    await texts(page, '.write-problems li').toEqual([expect.stringMatching(/^Строка 10: .*[а-я].*<b>x/)]);
     expect(await axeFindings(page)).toEqual([]);
     await tool(page, 'undo');
     await status(page, 'played');

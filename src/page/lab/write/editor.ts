@@ -140,6 +140,18 @@ function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions):
         onChange(state.doc.toString());
     }),
     EditorView.domEventHandlers({
+      // Chromium would keep the colour of the replaced text in an inline style, which the page's policy forbids.
+      beforeinput({ inputType, data, cancelable }, view) {
+        const { from, to } = view.state.selection.main;
+        if (inputType !== 'insertText' || !data || !cancelable || from === to) return false;
+        const insert = () =>
+          view.state.update(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+        const isHandled = view.state
+          .facet(EditorView.inputHandler)
+          .some((handle) => handle(view, from, to, data, insert));
+        if (!isHandled) view.dispatch(insert());
+        return true;
+      },
       drop({ dataTransfer }) {
         const file = dataTransfer?.files[0];
         if (file) onFile(file);

@@ -22,6 +22,7 @@ const en = {
     surprised: 'The run differs from what the text expects.',
     failed: 'Cannot play this text. The picture is outdated.',
   },
+  variantDiffers: (name: string) => `With the variant “${name}”, the run differs from what the text expects.`,
   retry: 'Try again',
   notices: {
     tooLarge: `A scenario can have at most ${mebibytes} MiB. Your text has not changed.`,
@@ -56,6 +57,7 @@ const ru: WriteLabels = {
     surprised: 'Результат не совпал с ожидаемым.',
     failed: 'Сценарий не выполнен, схема устарела.',
   },
+  variantDiffers: (name) => `С вариантом «${name}» результат не совпал с ожидаемым.`,
   retry: 'Попробовать снова',
   notices: {
     tooLarge: `Сценарий не может быть больше ${mebibytes} МиБ. Ваш текст не изменился.`,

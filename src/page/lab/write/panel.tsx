@@ -28,6 +28,8 @@ function Workspace({ lab, texts }: { lab: Lab; texts: Texts }) {
     samePlace(playback.screen, shown, branchOf(next, spec.branch), editor?.markedLine ?? null),
   );
   useStepMark(editor, shownLine(shown, playback.screen), texts, lab.panel === 'write');
+  useFirstScroll(editor, shownLine(shown, playback.screen) ?? lines[0] ?? null);
+  const variant = status === 'surprised' && lab.draft === null && spec.variant;
   return (
     <div class="write" data-status={status} data-checked={problems !== null}>
       {editor && <Toolbar lab={lab} editor={editor} onFile={openFile} />}
@@ -39,7 +41,7 @@ function Workspace({ lab, texts }: { lab: Lab; texts: Texts }) {
       <div class="write-text" ref={host} />
       {editor && <ProblemList editor={editor} problems={problems} lang={lang} />}
       <p class="write-status lab-hint">
-        <span role="status">{words.status[status]}</span>{' '}
+        <span role="status">{variant ? words.variantDiffers(variant) : words.status[status]}</span>{' '}
         {retry && (
           <button type="button" class="link" onClick={retry}>
             {words.retry}
@@ -93,6 +95,16 @@ function useStepMark(editor: Editor | null, line: number | null, texts: Texts, i
   useLayoutEffect(() => {
     if (line !== null && isCurrent && isOpen && !editor?.view.hasFocus) editor?.reveal(line);
   }, [editor, line, isOpen]);
+}
+
+/** A text begins with titles and declarations, but the reader has come for the steps. */
+function useFirstScroll(editor: Editor | null, line: number | null): void {
+  const isDone = useRef(false);
+  useLayoutEffect(() => {
+    if (!editor || line === null || isDone.current) return;
+    isDone.current = true;
+    if (!editor.view.hasFocus && editor.view.scrollDOM.scrollTop === 0) editor.reveal(line);
+  }, [editor, line]);
 }
 
 /** The first branch stands in for one that the text no longer has. */

@@ -38,7 +38,8 @@ export function ProblemList({ editor, problems, lang }: Props) {
               <button type="button" onClick={() => editor.goTo(span.start)}>
                 {words.line(line)}
               </button>
-            )}{' '}
+            )}
+            {span ? ': ' : ' '}
             {sentence}
             {details.length > 0 && <samp class="lab-code">{details.join('\n')}</samp>}
           </li>
