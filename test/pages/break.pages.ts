@@ -25,13 +25,36 @@ it('takes a newcomer on a phone from the start to a fault and its verdict in two
   await page.reload();
   await changes(page).nth(1).waitFor();
   expect(await changes(page).allTextContents()).toEqual([
-    'crash-after at history · commit',
+    'history · commit: crash before the reply',
     'restart history before step 6 of the original',
   ]);
   await press(page, 'Undo all');
   await page.locator('.break-changes').waitFor({ state: 'detached' });
   expect(await page.locator('.break [aria-pressed=true]').textContent()).toBe('No fault');
   expect(await page.locator(':focus').getAttribute('data-action')).toBe('next');
+});
+
+it("suggests a program's request, and covers neither a fault nor the end on a phone", async () => {
+  const page = await open(`${await serveLab('relay-crash-after-ack')}#panel=break`, {
+    viewport: phone,
+    hasTouch: true,
+  });
+  await page.getByRole('heading', { name: 'Choose a fault' }).waitFor();
+  await press(page, 'The request is lost');
+  const verdict = await page.locator('[data-result=holds]').boundingBox();
+  const faults = await page.locator('.break-faults').boundingBox();
+  expect(faults && faults.y + faults.height).toBeLessThanOrEqual(verdict?.y ?? 0);
+  expect(await changes(page).allTextContents()).toEqual(['history · commit: the request is lost']);
+
+  await page.locator('[name=request]').selectOption('ticket-service · commit (step 4)');
+  await press(page, 'The request is lost');
+  await page.locator('[data-result=unchecked]').waitFor();
+  await page.getByLabel('Enlarge the panel').tap();
+  await press(page, 'See the end');
+  await page.getByText('Invariants with nothing to check: 6').waitFor();
+  expect(await page.locator('.lab-panel').getAttribute('data-large')).toBe('false');
+  expect(await page.locator('[name=request] :checked').textContent()).toBe('ticket-service · commit (step 4, fault)');
+  expect(await axeFindings(page)).toEqual([]);
 });
 
 it('answers SQL, goes on after the end, and keeps the run as a scenario', async () => {

@@ -10,6 +10,7 @@ const en = {
     search: 'Find the shortest way to break the program',
     share: 'Copy a link to this run',
   },
+  chooseFault: 'Choose a fault in the panel, and see whether the program survives.',
   close: 'Close',
   enlarge: 'Enlarge the panel',
   loading: 'Loading…',
@@ -49,13 +50,14 @@ const en = {
 
 const ru: typeof en = {
   laboratory: 'Лаборатория',
-  panels: { break: 'Сломать', write: 'Написать', search: 'Найти сбой', share: 'Поделиться' },
+  panels: { break: 'Сломать', write: 'Редактор', search: 'Найти баг', share: 'Поделиться' },
   purposes: {
     break: 'Устроить свой сбой',
     write: 'Изменить текст сценария',
     search: 'Найти кратчайший способ сломать программу',
     share: 'Скопировать ссылку на этот прогон',
   },
+  chooseFault: 'Выберите сбой и посмотрите, выдержит ли его программа.',
   close: 'Закрыть',
   enlarge: 'Развернуть панель',
   loading: 'Загрузка…',
@@ -87,7 +89,7 @@ const ru: typeof en = {
   linkErrors: {
     damaged:
       'Ссылка обрезана или повреждена. Мессенджеры часто режут длинные ссылки: попросите прислать её целиком или отправить сценарий файлом.',
-    oversized: 'Сценарий не помещается в ссылку. Попросите прислать его файлом и вставьте текст в панель «Написать».',
+    oversized: 'Сценарий не помещается в ссылку. Попросите прислать его файлом и вставьте текст в панель «Редактор».',
   },
   openLesson: 'Открыть урок',
   openText: 'Открыть текст в редакторе',

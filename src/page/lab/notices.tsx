@@ -37,8 +37,10 @@ function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, rese
   ].filter(Boolean);
   if (marks.length === 0) return null;
   // Two pictures need the panel's room.
-  const compare = (one: Run, other: Run) =>
+  const compare = (one: Run, other: Run) => {
     store.update({ run: one.id, vs: other.id, at: partingOf(one.picture.moments, other.picture.moments), panel: '' });
+    scrollTo(0, 0);
+  };
   const lastDraft = origin === 'search' && draft === null && store.drafts.list()[0];
   return (
     <div

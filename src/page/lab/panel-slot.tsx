@@ -8,12 +8,11 @@ import type { Lab } from './use-lab.js';
 
 /** A closed panel is only hidden, so that it keeps its undo history or its search. */
 export function PanelSlot({ lab }: { lab: Lab }) {
-  const { words, panel } = lab;
-  const [isLarge, setLarge] = useState(false);
+  const { words, panel, isPanelLarge: isLarge, setPanelLarge } = lab;
   // A phone has little room above the panel, and the picture needs it more than the title does.
   useLayoutEffect(() => {
-    const top = document.querySelector('.lab-notices')?.getBoundingClientRect().top ?? 0;
-    if (panel && top > 0 && matchMedia('(width < 760px)').matches) scrollBy(0, top - 6);
+    const top = document.querySelector('.runs')?.getBoundingClientRect().bottom ?? 0;
+    if (panel && top > 0 && matchMedia('(width < 760px)').matches) scrollBy(0, top);
   }, [panel]);
   const close = () => {
     document.querySelector<HTMLElement>('.lab-entries [aria-expanded=true]')?.focus({ preventScroll: true });
@@ -39,7 +38,7 @@ export function PanelSlot({ lab }: { lab: Lab }) {
           data-action="enlarge"
           aria-label={words.enlarge}
           aria-pressed={isLarge}
-          onClick={() => setLarge(!isLarge)}
+          onClick={() => setPanelLarge(!isLarge)}
         >
           <svg viewBox="0 0 16 16" aria-hidden="true">
             <path d={isLarge ? 'm3 6 5 5 5-5' : 'm3 10 5-5 5 5'} />

@@ -18,8 +18,10 @@ export function useLab(data: LabData) {
   const isEmbedded = new URLSearchParams(location.search).has('embed');
   const words = labels[languageOf(address, data)];
   const openPanel = (name: PanelName | null) => store.update({ panel: name ?? '' });
+  const [isPanelLarge, setPanelLarge] = useState(false);
   const offered = (['break', 'search'] as const).filter((name) => name !== address.panel);
   const playback = usePlayback(data, {
+    invitation: address.panel === 'break' ? words.chooseFault : undefined,
     offers: offered.map((name) => ({
       label: words.panels[name],
       text: `${words.purposes[name]}.`,
@@ -43,7 +45,7 @@ export function useLab(data: LabData) {
     if (!isEmbedded) client.start();
   }, []);
   return {
-    ...{ client, store, playback, panel, origin, isPlaying, isEmbedded, words, openPanel },
+    ...{ client, store, playback, panel, origin, isPlaying, isEmbedded, words, openPanel, isPanelLarge, setPanelLarge },
     lang: playback.lang,
     /** The page's own scenario. */
     lesson: data.lab.source,

@@ -10,33 +10,53 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
   const { lang, words } = playback;
   const { summary, teaches, problems, invariants } = run.picture.end;
   const worstFirst = invariants.toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
+  // Why an invariant had nothing to check matters to an author, but hardly to a reader who has changed the run.
+  const folded = run.original ? invariants.filter(({ verdict }) => verdict === 'not-exercised') : [];
   return (
     <>
-      <div class="end" data-end>
+      <div class="end" data-end data-changed={Boolean(run.original)}>
         <h2>{words.end}</h2>
         {teaches && <p class="end-lesson">{teaches[lang]}</p>}
         <p class={teaches ? 'narration-note' : 'end-lesson'}>{summary[lang]}</p>
         {problems.map((problem) => (
           <p class="end-problem">{problem[lang]}</p>
         ))}
-        <ul class="end-verdicts">
-          {worstFirst.map(({ name, verdict, expected, text, evidence }) => (
-            <li key={name} data-verdict={verdict} title={name}>
-              <span role="img" aria-label={words.verdicts[verdict]}>
-                {signs[verdict]}
-              </span>
-              <div>
-                {text[lang]} {expected && verdict === 'violated' && <small>{words.expected}</small>}
-                {evidence.map((fact) => (
-                  <p>{fact[lang]}</p>
-                ))}
-              </div>
-            </li>
-          ))}
-        </ul>
+        <Verdicts playback={playback} invariants={worstFirst.filter((each) => !folded.includes(each))} />
+        {folded.length > 0 && (
+          <details class="end-unchecked">
+            <summary>{words.unchecked(folded.length)}</summary>
+            <Verdicts playback={playback} invariants={folded} />
+          </details>
+        )}
       </div>
       {side === 0 && <Suggestions playback={playback} />}
     </>
+  );
+}
+
+function Verdicts({
+  playback: { lang, words },
+  invariants,
+}: {
+  playback: Playback;
+  invariants: PictureEnd['invariants'];
+}) {
+  return (
+    <ul class="end-verdicts">
+      {invariants.map(({ name, verdict, expected, text, evidence }) => (
+        <li key={name} data-verdict={verdict} title={name}>
+          <span role="img" aria-label={words.verdicts[verdict]}>
+            {signs[verdict]}
+          </span>
+          <div>
+            {text[lang]} {expected && verdict === 'violated' && <small>{words.expected}</small>}
+            {evidence.map((fact) => (
+              <p>{fact[lang]}</p>
+            ))}
+          </div>
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -56,12 +56,12 @@ function Content({ playback, run, side }: Props) {
   );
 }
 
-function Start({ playback: { lang, words, other }, run: { picture } }: Props) {
+function Start({ playback: { lang, words, other, invitation }, run: { picture } }: Props) {
   return (
     <>
       <div>
         <p class="narration-caption">{words.start}</p>
-        {!other && <h2>{words.invitation}</h2>}
+        {!other && <h2>{invitation}</h2>}
         {!other && <p class="narration-note narration-keys">{words.keys}</p>}
       </div>
       {picture.variantSummary && <p class="narration-remark">{picture.variantSummary[lang]}</p>}

@@ -14,6 +14,8 @@ interface RunSource {
   readonly runs: readonly Run[];
   readonly address: Address;
   update(change: Address): void;
+  /** Replaces the heading before the first step. */
+  readonly invitation?: string | undefined;
   /** What the page offers at the end of a run instead of commands for a terminal. */
   readonly offers?: readonly { readonly label: string; readonly text: string; open(): void }[];
   /** All variants, if the page can play those that `runs` lacks. */
@@ -31,7 +33,7 @@ export function languageOf(address: Address, page: PageData): Language {
 }
 
 /** The player's state and the actions that change it. */
-export function usePlayback(page: PageData, { runs, address, update, variants, offers }: RunSource) {
+export function usePlayback(page: PageData, { runs, address, update, variants, offers, invitation }: RunSource) {
   const [answers, setAnswers] = useState<Readonly<Record<string, number>>>({});
   const lang = languageOf(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
@@ -50,6 +52,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
   return {
     ...{ lang, words: labels[lang], course: page.course, runs, variants, offers, run, other, sides },
     ...{ screens, screen, index, reached, answers, question, go },
+    invitation: invitation ?? labels[lang].invitation,
     /** The screen of the first difference between the sides; -1 if there is none. */
     parting: screens.findIndex(({ id }) => id === parting),
     jump(target: number) {

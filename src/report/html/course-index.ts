@@ -12,7 +12,7 @@ const labels = {
   start: { en: 'Start the first lesson', ru: 'Начать с первого урока' },
   lab: {
     en: 'Every lesson is a laboratory: PostgreSQL runs in your browser tab, with nothing to install.',
-    ru: 'В каждом уроке можно экспериментировать: PostgreSQL работает прямо во вкладке, ничего ставить не нужно.',
+    ru: 'В каждом уроке можно экспериментировать: PostgreSQL работает прямо во вкладке, ничего устанавливать не нужно.',
   },
   chapters: { en: 'Chapters', ru: 'Главы' },
   language: { en: 'English', ru: 'Русский' },
@@ -22,7 +22,7 @@ const labels = {
 const invitations = {
   break: { en: 'Cause a failure yourself', ru: 'Устроить свой сбой' },
   write: { en: 'Edit a scenario', ru: 'Изменить сценарий' },
-  search: { en: 'Search for a bug', ru: 'Поискать ошибку перебором' },
+  search: { en: 'Search for a bug', ru: 'Найти баг' },
 } satisfies Record<string, LocalText>;
 
 export function lessonAddress(id: string): string {

@@ -46,7 +46,7 @@ describe('an edited run', () => {
     const duplicate = 'fetch begin tryInbox rollback commit-offset';
     expect(steps.slice(4, -1)).toEqual(['fetch begin tryInbox saveHistory commit!', 'restart', duplicate, duplicate]);
     expect(changes.map(({ text, moment }) => [text.en, moment])).toEqual([
-      ['crash-after at history · commit', 9],
+      ['history · commit: crash before the reply', 9],
       ['restart history before step 6 of the original', 10],
       ['run history after the last step', 17],
     ]);
@@ -62,7 +62,7 @@ describe('an edited run', () => {
       edits: [{ ...crash, at: point(5, 'tryInbox') }, crash],
     });
     expect([notices, verdict, steps[4]]).toEqual([
-      ['The change "crash-after at history · tryInbox" is left out. This run never gets there.'],
+      ['The change "history · tryInbox: crash before the reply" is left out. This run never gets there.'],
       'still-violated',
       'fetch begin saveHistory commit!',
     ]);

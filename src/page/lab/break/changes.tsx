@@ -12,7 +12,7 @@ const noticeKinds = {
 };
 
 export function Verdict({
-  lab: { playback },
+  lab: { playback, setPanelLarge },
   lang,
   words,
   choices: { verdict, violation },
@@ -20,13 +20,17 @@ export function Verdict({
   undoFrom,
 }: Editing) {
   if (!verdict) return null;
+  const seeEnd = () => {
+    setPanelLarge(false);
+    playback.go(playback.screens.length - 1);
+  };
   return (
     <div class="lab-notice" data-kind={noticeKinds[verdict]} data-result={verdict}>
       <p>
         <strong>{end.summary[lang]}</strong> {violation?.[lang]}
       </p>
       <div class="lab-row">
-        <button type="button" class="link" onClick={() => playback.go(playback.screens.length - 1)}>
+        <button type="button" class="link" onClick={seeEnd}>
           {words.seeEnd}
         </button>
         <button type="button" class="link" onClick={() => undoFrom(-1)}>

@@ -3,9 +3,10 @@ import type { FaultKind } from '../../../model/fault.js';
 import type { Editing } from './editing.js';
 import { targetOn } from './selection.js';
 
-export function Faults({ lab, words, choices, picture: { moments }, at, goTo, add }: Editing) {
+export function Faults({ lab, words, choices, picture, at, goTo, add }: Editing) {
   const { screen } = lab.playback;
-  const target = targetOn(screen, choices, moments);
+  const { moments } = picture;
+  const target = targetOn(screen, choices, picture);
   if (!target) return <p class="lab-hint">{words.noRequests}</p>;
   const kinds = (Object.keys(words.faults) as FaultKind[]).filter((kind) => target.possible.includes(kind));
   const message = screen.kind === 'moment' && moments[at - 1]?.message;
@@ -22,7 +23,7 @@ export function Faults({ lab, words, choices, picture: { moments }, at, goTo, ad
         >
           {choices.targets.map(({ moment, name, fault }) => (
             <option key={moment} value={moment}>
-              {`${name} (${words.step(moments[moment - 1]?.step ?? 0)})${fault ? ' ✕' : ''}`}
+              {`${name} (${words.step(moments[moment - 1]?.step ?? 0)}${fault ? `, ${words.hasFault}` : ''})`}
             </option>
           ))}
         </select>

@@ -2,20 +2,27 @@
 
 import type { Choices, Gap, Target } from '../../../app/lab/choices.js';
 import { type Edit, pointKey } from '../../../explore/stepping/edit.js';
-import type { Moment } from '../../../trace/picture.js';
+import type { Picture } from '../../../trace/picture.js';
 import type { Screen } from '../../player/screens.js';
 
 /** A failure of these leaves the client in doubt, which makes the best first fault. */
 const suggested = ['commit', 'effect', 'commit-offset', 'produce'];
 
-/** The request in the picture, or else the next one. The start and the end get a suggestion. */
+/** A program comes before a scripted actor, which does not retry: its failure often leaves nothing to check. */
+function suggestedTarget(targets: readonly Target[], cast: Picture['cast']): Target | undefined {
+  const programs = cast.filter((member) => member.kind === 'participant' && member.variant !== null);
+  const ranked = suggested.flatMap((name) => targets.filter(({ at }) => at.operation === name));
+  return ranked.find(({ at }) => programs.some(({ id }) => id === at.actor)) ?? ranked[0] ?? targets[0];
+}
+
+/** The request in the picture, or else the next one. The start and the end get the last changed one, or a suggestion. */
 export function targetOn(
   { kind, at: [at = 0] }: Screen,
-  { targets }: Choices,
-  moments: readonly Moment[],
+  { targets, changes }: Choices,
+  { cast, moments }: Picture,
 ): Target | undefined {
   if (kind === 'start' || kind === 'end')
-    return suggested.flatMap((name) => targets.find((each) => each.at.operation === name) ?? [])[0] ?? targets[0];
+    return targets.find(({ moment }) => moment === changes.at(-1)?.moment) ?? suggestedTarget(targets, cast);
   const shown = kind === 'question' ? at + 1 : at;
   const id = moments[shown - 1]?.message?.id;
   return (

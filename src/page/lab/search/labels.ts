@@ -1,5 +1,5 @@
-import type { FaultKind } from '../../../model/fault.js';
 import type { Language } from '../../../model/text.js';
+import { faultNames } from '../../../report/wording/fault-names.js';
 
 const en = {
   start: 'Find a way to break it',
@@ -13,19 +13,11 @@ const en = {
   processes: 'Copies of each process, at least',
   budget: 'Schedules to play, at most',
   whichFaults: 'Which faults',
-  faults: {
-    'crash-before': 'Crash before the request',
-    'crash-after': 'Crash before the reply',
-    'lost-request': 'Lost request',
-    'lost-reply': 'Lost reply',
-    error: 'Error from the server',
-    delay: 'Late request',
-    'late-reply': 'Late reply',
-  } satisfies Record<FaultKind, string>,
+  faults: faultNames.en,
   waiting: 'Waiting for PostgreSQL…',
   searching: 'Searching. Nothing is violated so far.',
   found: 'Found a violation. Trying the other schedules…',
-  shortening: 'Shortening the way to break it…',
+  shortening: 'Found a violation. Looking for the shortest example…',
   stopping: 'Stopping…',
   counts: (played: string, states: string) => `Schedules played: ${played}; states: ${states}.`,
   endedBy: {
@@ -45,22 +37,14 @@ const ru: typeof en = {
   start: 'Найти, как сломать',
   again: 'Искать снова',
   stop: 'Остановить',
-  intro: 'Поиск перебирает прогоны: каждый сбой на каждой операции и при любом порядке действий участников.',
+  intro: 'Поиск пробует каждый сбой на каждой операции и перебирает порядок, в котором действуют участники.',
   ignoresEdits: 'Поиск сам выбирает сбои, а ваши не учитывает.',
   options: 'Настройки',
-  maxFaults: 'Сбоев за прогон, не больше',
-  processes: 'Одинаковых процессов, не меньше',
-  budget: 'Выполнить прогонов, не больше',
+  maxFaults: 'Максимум сбоев за прогон',
+  processes: 'Минимум копий процесса',
+  budget: 'Лимит прогонов',
   whichFaults: 'Какие сбои',
-  faults: {
-    'crash-before': 'Падение до запроса',
-    'crash-after': 'Падение до ответа',
-    'lost-request': 'Потеря запроса',
-    'lost-reply': 'Потеря ответа',
-    error: 'Ошибка сервера',
-    delay: 'Задержка запроса',
-    'late-reply': 'Задержка ответа',
-  },
+  faults: faultNames.ru,
   waiting: 'Ждём PostgreSQL…',
   searching: 'Идёт перебор. Пока нарушений нет.',
   found: 'Нарушение найдено. Проверяем остальные прогоны…',

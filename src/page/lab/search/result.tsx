@@ -51,7 +51,7 @@ export function Result({ result: { report, counterexample, wrongVariant }, lab, 
             </button>
           </div>
           <p class="lab-hint">
-            {wrongVariant.name}: {wrongVariant.summary[lab.lang]}
+            <b>{wrongVariant.name}</b> {wrongVariant.summary[lab.lang]}
           </p>
         </>
       )}

@@ -26,6 +26,7 @@ export function useExample(lab: Lab) {
     /** What a new search explores: the scenario that a counterexample came from, and not its few steps. */
     target: { ...spec, variant: lab.spec.variant ?? spec.variant },
     show(text: string): void {
+      lab.setPanelLarge(false);
       visits.set(text, before ?? { spec, state: lab.store.state });
       void lab.show({ source: { text }, variant: null, branch: null, edits: [] }, '0', foundText);
     },

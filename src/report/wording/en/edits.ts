@@ -1,7 +1,10 @@
+import type { FaultKind } from '../../../model/fault.js';
+import { faultNames } from '../fault-names.js';
+
 /** Texts about a run that the reader has changed in the page. */
 export const edits = {
-  fault: (fault: string, operation: string) => `${fault} at ${operation}`,
-  noFault: (operation: string) => `no fault at ${operation}`,
+  fault: (fault: FaultKind, operation: string) => `${operation}: ${faultNames.en[fault].toLowerCase()}`,
+  noFault: (operation: string) => `${operation}: no fault`,
   wait: 'wait a minute',
   before: (operation: string) => `before ${operation}`,
   beforeStep: (step: number) => `before step ${step} of the original`,
@@ -13,15 +16,15 @@ export const edits = {
     'follows-left-out': 'It builds on another change that is left out.',
   },
   summary: {
-    holds: 'It held: no invariant is violated.',
+    holds: 'It survived: no invariant is violated.',
     violated: 'Your changes broke it.',
     'still-violated': 'It is broken, as it was without your changes.',
     mended: 'With your changes, no invariant is violated any more.',
-    unchecked: 'This run tests no invariant. Look at the tables to see what happened.',
+    unchecked: 'This run has nothing to check. The tables show what happened.',
     stopped: 'The run stopped early, so the invariants are not fully checked.',
   },
   skipped: (steps: readonly number[]) =>
-    `${steps.length > 1 ? 'Steps' : 'Step'} ${steps.join(', ')} could not run as written.`,
+    `With your changes, ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')} could not run as written.`,
   scripted: (actors: string) =>
     `The steps of ${actors} are a fixed script that does not react to your changes. A real program might retry or stop.`,
   keptAsIs: 'Some steps cannot run as written, so this scenario replays your run but does not pass as a test.',

@@ -1,8 +1,9 @@
 import type * as en from '../en/edits.js';
+import { faultNames } from '../fault-names.js';
 
 export const edits = {
-  fault: (fault, operation) => `${fault} на ${operation}`,
-  noFault: (operation) => `без сбоя на ${operation}`,
+  fault: (fault, operation) => `${operation}: ${faultNames.ru[fault].toLowerCase()}`,
+  noFault: (operation) => `${operation}: без сбоя`,
   wait: 'подождать минуту',
   before: (operation) => `перед ${operation}`,
   beforeStep: (step) => `перед шагом ${step} исходного сценария`,
@@ -14,14 +15,15 @@ export const edits = {
     'follows-left-out': 'Оно зависит от другого пропущенного изменения.',
   },
   summary: {
-    holds: 'Не сломалось: инварианты целы.',
-    violated: 'Вам удалось это сломать.',
+    holds: 'Программа выдержала: нарушений нет.',
+    violated: 'Вам удалось сломать программу.',
     'still-violated': 'Нарушения есть, но они были и без ваших изменений.',
     mended: 'С вашими изменениями нарушений больше нет.',
-    unchecked: 'Этот прогон не проверяет ни один инвариант. Что получилось, видно по таблицам.',
+    unchecked: 'В этом прогоне нечего проверять. Что получилось, видно по таблицам.',
     stopped: 'Прогон прервался, поэтому инварианты проверены не до конца.',
   },
-  skipped: (steps) => `${steps.length > 1 ? 'Шаги' : 'Шаг'} ${steps.join(', ')} не удалось выполнить как задумано.`,
+  skipped: (steps) =>
+    `С вашими изменениями ${steps.length > 1 ? 'шаги' : 'шаг'} ${steps.join(', ')} не удалось выполнить по сценарию.`,
   scripted: (actors) =>
     `Шаги ${actors} заданы заранее и под ваши изменения не подстраиваются. Настоящая программа могла бы сделать retry или остановиться.`,
   keptAsIs: 'Часть шагов не выполняется как задумано: сценарий повторяет ваш прогон, но как тест не пройдёт.',
