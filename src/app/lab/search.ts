@@ -44,6 +44,9 @@ export interface SearchResult {
 /** Between two reports of progress. A request to stop arrives after each. */
 const progressMilliseconds = 80;
 
+/** Its first row has no marker, which masks every fault. */
+const breaksAtOnce = 'no-inbox';
+
 /**
  * `explore` for the page. An abort gives the result so far.
  * @throws UsageError or NothingPlayed if the scenario cannot be explored.
@@ -94,11 +97,12 @@ function verdictOfSearch(exploration: Exploration): SearchResult['verdict'] {
   return complete && ends.length > 0 && expected !== 'breaks' ? 'holds' : 'open';
 }
 
-/** Prefers a variant that the branch itself expects to break. */
+/** Prefers a variant that the branch expects to break, unless it leaves nothing to search for. */
 function findWrongVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['wrongVariant'] {
   const wrong = [...ownVariants(scenario), ...scenario.processes.flatMap((spec) => programOf(spec).variants)].filter(
     ({ name, correct }) => !correct && name !== variant,
   );
-  const found = wrong.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0) ?? wrong[0];
+  const expected = wrong.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0);
+  const found = expected && expected.name !== breaksAtOnce ? expected : wrong[0];
   return found ? { name: found.name, summary: found.summary } : null;
 }

@@ -58,7 +58,9 @@ function variantChoices({ runs, run, variants }: Playback): Choice[] {
 function Choices({ playback, kind, choices }: { playback: Playback; kind: 'branch' | 'variant'; choices: Choice[] }) {
   const { words, run, show } = playback;
   if (choices.length < 2) return null;
-  const label = `${words[kind]} ${choices.findIndex(({ value }) => value === run[kind]) + 1}/${choices.length}`;
+  // Branches are read in order; variants are not.
+  const position = choices.findIndex(({ value }) => value === run[kind]) + 1;
+  const label = kind === 'branch' ? `${words.branch} ${position}/${choices.length}` : words.variant;
   return <RunList {...{ playback, label, choices }} name={kind} value={run[kind]} onChoose={show} />;
 }
 

@@ -46,6 +46,11 @@ test('offers a wrong variant if the program holds, and does not say that one hol
   expect(JSON.stringify(missed.report)).not.toContain('--');
 });
 
+test('offers a variant that takes a fault to break on the first lesson', async () => {
+  const { wrongVariant } = await searched({ faults: [], source: { lesson: 'duplicate-900' } });
+  expect(wrongVariant?.name).toBe('split-inbox-first');
+});
+
 test('says that the budget or Stop has cut it short', async () => {
   expect(await searched({ budget: 2 })).toMatchObject({
     verdict: 'open',

@@ -32,8 +32,7 @@ export function SearchPanel({ lab }: { readonly lab: Lab }) {
   const searchVariant = async (variant: string) => {
     // The pressed button goes away with the old result.
     startButton.current?.focus();
-    if ((await example.leave({ variant, edits: [] })) && lab.store.state.address.panel === 'search')
-      begin({ ...target, variant });
+    if ((await example.leave({ variant })) && lab.store.state.address.panel === 'search') begin({ ...target, variant });
   };
   const isPrimary = !isRunning && (!isCurrent || areOptionsOpen || search?.kind === 'failed');
   return (
