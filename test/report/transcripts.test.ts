@@ -75,7 +75,8 @@ test('the schema knows all that they show, and they show all that it knows', asy
   const shown = new Set<string>();
   const lesson = bundledText('commit-lost-in-network');
   const reports = [await reported(lesson, 'en', { programs: new Map([['history', fakeProgram()]]) })];
-  const texts = [lesson, smallWorld('  - freeze: p'), ...own.map(({ text }) => text)];
+  const rare = smallWorld('  [{freeze: p}, {w: {produce: e1}}]', 'actors: {w: {producer: {acks: "0"}}}');
+  const texts = [lesson, rare, ...own.map(({ text }) => text)];
   for (const text of texts) reports.push(await reported(text, 'en', { withPicture: true }));
   for (const document of reports.map(traceDocument)) {
     validate(document);
