@@ -54,7 +54,7 @@ it('shows a new release at once, forgets the old one, and makes way for another 
   await page.goto(address + lesson);
   expect(await page.locator('html').getAttribute('lang')).toBe('ru');
   await loaded(page);
-  expect(await cacheNames(page)).toEqual(['mine', `inbox-sim ${address} assets/lab-2/`]);
+  await expect.poll(() => cacheNames(page)).toEqual(['mine', `inbox-sim ${address} assets/lab-2/`]);
 
   rmSync(join(folder, 'inbox-sim-offline.js'));
   writeFileSync(join(folder, 'index.html'), foreignPage);
@@ -122,5 +122,5 @@ it('shows the scenario of the latest `open` on a port, and plays it with its fil
   await page.locator('[data-panel=break]').click();
   expect(await page.title()).toBe(title);
   await loseReply(page);
-  expect(await page.locator('.break-changes li').textContent()).toContain('lost-reply');
+  expect(await page.locator('.break-changes li').textContent()).toBe('C1 · commit-offset: the reply is lost');
 });
