@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { filesBeside } from '../../src/app/scenario-files.js';
 import { toScenarioResult } from '../../src/app/scenario-result.js';
@@ -10,32 +9,20 @@ import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
 import { renderJson } from '../../src/report/stored/json-trace.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
 import { caseOf, caseOfVariant } from '../../src/suite/cases.js';
 import { compareSnapshot, type SnapshotFile } from '../../src/suite/snapshot.js';
 import { inFolder } from '../support/cli.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
-import { corrected } from './corrected.js';
 import { corrections } from './corrections.js';
-import { printed, withStoredKeys } from './trace.js';
+import { original, pathOf, stored } from './stored.js';
+import { printed, withoutPictures, withStoredKeys } from './trace.js';
 
 /** Each release whose output users have stored, by its commit, with the digest of its files: none of them ever changes. */
-const releases = [['229c51d', 'eb9222f7a2793b36642996d00e7accd29dbcf4a96585e202ae84220e5afb84f7']] as const;
-
-function pathOf(file: string): string {
-  return fileURLToPath(new URL(file, import.meta.url));
-}
-
-/** As a release printed it; Git may have written other line ends. */
-function original(file: string): string {
-  return normalizeSource(readFileSync(pathOf(file), 'utf8'));
-}
-
-/** What a stored file holds once its corrections are made. */
-function stored(file: string): string {
-  return corrected(file, original(file), corrections);
-}
+const releases = [
+  ['229c51d', 'eb9222f7a2793b36642996d00e7accd29dbcf4a96585e202ae84220e5afb84f7'],
+  ['077754c', 'ad11c49f9edd255394b8e22f688263e3a9994e97fa93a213eb22c96e18e03091'],
+] as const;
 
 function digestOf(folder: string): string {
   const files = readdirSync(pathOf(folder), { recursive: true, withFileTypes: true })
@@ -72,23 +59,23 @@ test('each correction is one of a stored file', () => {
   for (const { file } of corrections) stored(file);
 });
 
+test('the progress of the course is read and written as it was', async () => {
+  await inFolder(async (folder) => {
+    const path = join(folder, 'inbox-sim', 'progress.json');
+    mkdirSync(join(folder, 'inbox-sim'));
+    writeFileSync(path, stored('229c51d/progress.json'));
+    const file = openProgressFile({ XDG_STATE_HOME: folder });
+    const progress = file.read();
+    expect(progress).toEqual({ done: ['duplicate-900', 'two-events-901'], last: 'commit-lost-in-network' });
+    writeFileSync(path, '');
+    file.write(progress);
+    expect(readFileSync(path, 'utf8')).toBe(stored('229c51d/progress.json'));
+  });
+});
+
 describe.each(releases)('what users have stored of release %s', (release, digest) => {
   test('is as the release printed it; a wrong value is corrected in corrections.ts', () => {
     expect(digestOf(release), `test/releases/${release} has a file more, less or changed; put it back`).toBe(digest);
-  });
-
-  test('has the progress of the course, which is read and written as it was', async () => {
-    await inFolder(async (folder) => {
-      const path = join(folder, 'inbox-sim', 'progress.json');
-      mkdirSync(join(folder, 'inbox-sim'));
-      writeFileSync(path, stored(`${release}/progress.json`));
-      const file = openProgressFile({ XDG_STATE_HOME: folder });
-      const progress = file.read();
-      expect(progress).toEqual({ done: ['duplicate-900', 'two-events-901'], last: 'commit-lost-in-network' });
-      writeFileSync(path, '');
-      file.write(progress);
-      expect(readFileSync(path, 'utf8')).toBe(stored(`${release}/progress.json`));
-    });
   });
 
   /** `duplicate-900` and `duplicate-900.no-inbox`: a scenario by itself, and with a variant. */
@@ -120,7 +107,8 @@ describe.each(releases)('what users have stored of release %s', (release, digest
       if (!existsSync(pathOf(file))) continue;
       const now = trace();
       expect(printed(JSON.parse(now))).toBe(now);
-      expect(withStoredKeys(now, stored(file))).toBe(stored(file));
+      const then = withoutPictures(stored(file));
+      expect(withStoredKeys(now, then)).toBe(then);
     }
   });
 });

@@ -8,6 +8,13 @@ export function withStoredKeys(trace: string, stored: string): string {
   return printed(reduced(JSON.parse(trace), JSON.parse(stored)));
 }
 
+/** The trace as `runScenario()` has it. */
+export function withoutPictures(trace: string): string {
+  const { picture: _, ...document } = JSON.parse(trace);
+  const branches = document.branches.map(({ picture: _, ...branch }: Record<string, unknown>) => branch);
+  return printed({ ...document, branches });
+}
+
 /** A document as `run --format json` prints it. */
 export function printed(document: unknown): string {
   return `${escapedJson(document, 2)}\n`;

@@ -1,0 +1,93 @@
+// The files of release 077754c that a later release must understand, but may word differently.
+
+import { Ajv } from 'ajv';
+import { afterAll, expect, test } from 'vitest';
+import type { LabContext } from '../../src/app/lab/context.js';
+import { play } from '../../src/app/lab/play.js';
+import type { RunSpec } from '../../src/app/lab/run-spec.js';
+import { readTraceFile } from '../../src/app/trace-file.js';
+import { LabStore } from '../../src/page/lab/state/store.js';
+import type { Tab } from '../../src/page/lab/state/tab.js';
+import { traceSchema } from '../../src/trace/document-schema.js';
+import { picturesOf } from '../../src/trace/pictures.js';
+import { cli } from '../support/cli.js';
+import { openServer } from '../support/server.js';
+import { pathOf, stored } from './stored.js';
+import { printed, withStoredKeys } from './trace.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+const traceFile = '077754c/traces/pay-once.no-claim.en.json';
+
+test('a trace opens with its own picture, and fits the schema', () => {
+  const trace = readTraceFile(pathOf(traceFile));
+  expect(picturesOf(trace)).toEqual([JSON.parse(stored(traceFile)).picture]);
+  const validate = new Ajv({ allErrors: true }).compile(traceSchema);
+  validate(trace);
+  expect(validate.errors).toBeNull();
+});
+
+test('a picture keeps all but its sentences and suggestions', async () => {
+  const withoutWords = (trace: string) =>
+    printed(JSON.parse(trace, (key, value) => (['en', 'ru', 'next'].includes(key) ? '' : value)).picture);
+  const args = ['run', 'pay-once.yaml', '--variant', 'no-claim', '--format', 'json'];
+  const { out } = await cli(args, { cwd: pathOf('077754c/scenarios') });
+  const then = withoutWords(stored(traceFile));
+  expect(withStoredKeys(withoutWords(out), then)).toBe(then);
+});
+
+test('a link of the laboratory opens its text, files and edits', async () => {
+  const { address, ...shown } = JSON.parse(stored('077754c/link.json'));
+  const context: LabContext = {
+    lang: 'en',
+    signal: new AbortController().signal,
+    engine: async () => ({ server, about: null, warning: null, close: async () => {} }),
+    onProgress() {},
+  };
+  const tab: Tab = {
+    read: () => ({ address: Object.fromEntries(new URLSearchParams(address.slice(1))), state: {} }),
+    write() {},
+    storage: () => ({ getItem: () => null, setItem() {} }),
+  };
+  const lesson: RunSpec = { source: { lesson: 'duplicate-900' }, variant: null, branch: null, edits: [] };
+  const lab = { source: lesson.source, assets: '', variants: [], asWritten: true };
+  const page = { traces: [(await play(lesson, context)).trace], lang: 'en', lab } as const;
+  const store = new LabStore(page, tab, (spec) => play(spec, context));
+
+  await store.open();
+
+  expect(store.state).toMatchObject({ error: null, origin: 'link', address: { at: '3' } });
+  const { moments, end } = store.run.picture;
+  expect({
+    run: store.run.id,
+    moments: moments.map(({ step, actor, message }) =>
+      [step, actor, message?.operation, message?.fault].filter(Boolean).join(' '),
+    ),
+    invariants: end.invariants.map(({ name, verdict }) => `${name}: ${verdict}`),
+  }).toEqual(shown);
+});
+
+/** Each path to a value with the value's type, such as `.cases[].name: string`. */
+function typedPaths(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((each) => typedPaths(each, `${path}[]`))];
+  if (typeof value !== 'object' || value === null) return [`${path}: ${value === null ? null : typeof value}`];
+  return Object.entries(value).flatMap(([key, each]) => typedPaths(each, `${path}.${key}`));
+}
+
+test('the JSON of check keeps its keys', async () => {
+  const program = 'while read record; do echo applied; done';
+  const { code, out } = await cli([
+    'check',
+    program,
+    'duplicate-900',
+    'storage-unavailable',
+    '--bail',
+    '--reporter',
+    'json',
+  ]);
+  const [now, then] = [JSON.parse(out), JSON.parse(stored('077754c/check.json'))];
+  expect([code, now.format, now.version, now.endedBy]).toEqual([1, then.format, then.version, then.endedBy]);
+  const paths = typedPaths(now);
+  expect(typedPaths(then).filter((path) => !paths.includes(path))).toEqual([]);
+});
