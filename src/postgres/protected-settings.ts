@@ -29,5 +29,7 @@ export function findChangedSetting(
 ): string | null {
   // Inside a transaction, SET LOCAL may change the output formats. A driver may change them for its session.
   const checked = status === 'I' && !isDriver ? protectedSettings : protectedSettings.slice(0, alwaysCheckedCount);
-  return checked.find((_, index) => (before[index] || null) !== (current[index] || null)) ?? null;
+  // SET drops the quotes that a name of the search path does not need.
+  const valueIn = (row: Row, index: number) => (row[index] ?? '').replaceAll('"', '');
+  return checked.find((_, index) => valueIn(before, index) !== valueIn(current, index)) ?? null;
 }

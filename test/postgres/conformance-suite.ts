@@ -18,6 +18,7 @@ import { describeSessions } from './conformance/sessions.js';
 import { describeSettings } from './conformance/settings.js';
 import { describeTableKinds } from './conformance/table-kinds.js';
 import { describeTableLocks } from './conformance/table-locks.js';
+import { describeTransactionModes } from './conformance/transaction-modes.js';
 import { describeTransactions } from './conformance/transactions.js';
 import { describeValues } from './conformance/values.js';
 import { describeWaitOrder } from './conformance/wait-order.js';
@@ -58,6 +59,7 @@ const parts: readonly Part[] = [
     describeWaitsAcrossDatabases,
     describeSecondWaits,
     describeSettings,
+    describeTransactionModes,
     describeTableLocks,
     describeReplicas,
     describeDrivers,

@@ -3,6 +3,7 @@ import type { Row, SqlResult } from '../../model/sql.js';
 import type { TransactionStatus } from '../backend-reply.js';
 import { EngineRefusal } from '../ports.js';
 import { findChangedSetting, readSettingsSql, settingsIn } from '../protected-settings.js';
+import { literal } from '../sql/quote.js';
 import type { Backend } from './backend.js';
 import { authorizeSql, defaultReadOnlySql, serverRole, sessionIdentitySql, setClockSql } from './identity-sql.js';
 
@@ -83,9 +84,15 @@ export class BackendIdentity {
 
   /** Restores the role, the search path and the clock at once, after a driver has reset its settings. */
   restoreAfterReset(): void {
-    const [, clock] = this.#settings;
-    this.reapply('T');
-    if (clock) this.backend.runInternal(`SELECT ${setClockSql(clock)}`);
+    const [path, clock] = this.#settings;
+    // Unlike a SELECT, these statements let the transaction still choose its isolation level.
+    this.backend.runInternalBatch([
+      `SET search_path = ${path}`,
+      this.asSessionSql(),
+      ...(this.#current?.readOnly ? ['SET default_transaction_read_only = on'] : []),
+      ...(clock ? [`SET inbox_sim.now = ${literal(clock)}`] : []),
+    ]);
+    this.#clockSetting = null;
   }
 
   /** Wraps internal statements so that they run as the server, inside the session's transaction if one is open. */

@@ -36,7 +36,6 @@ export function finishCall(
   // COMMIT AND CHAIN commits but leaves a transaction open. A failed DO block may have committed part of its work.
   const committed = reply.status === 'I' ? result?.tag !== 'ROLLBACK' : result?.tag === 'COMMIT';
   const changes = committed ? captureReader.take(session.name, session.database, state, reply.status) : [];
-  // Check only if needed: the check is a query, and SET TRANSACTION must precede a transaction's first query.
   const mustCheckSettings = mayChangeSettings(call.text) || (state.changesSettings && !controlTags.includes(tag));
   if (mustCheckSettings) identity.markDirty();
   if (mustCheckSettings && !committed && reply.status === 'T') {

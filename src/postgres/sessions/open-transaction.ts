@@ -3,6 +3,7 @@ import type { Instant } from '../../base/time.js';
 import type { SessionCall } from '../session-call.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import type { TableLock, TransactionImage } from './transaction-image.js';
+import { takesSnapshot } from './transaction-modes.js';
 
 interface Savepoint {
   readonly name: string;
@@ -26,6 +27,8 @@ export class OpenTransaction {
   canOnlyEnd = false;
   /** Nothing has run since a plain BEGIN, so a new BEGIN restores it. */
   isUntouched: boolean;
+  /** The calls since BEGIN, as long as none was a query; null afterwards. */
+  callsBeforeQuery: SessionCall[] | null = [];
   /** It may have changed settings, for example with SET LOCAL. */
   changesSettings = false;
   /** It may have locked rows and then changed them. Finding those locks takes a scan of all pages of a table. */
@@ -47,8 +50,11 @@ export class OpenTransaction {
     this.isUntouched = plainBegin.test(beginText);
   }
 
-  /** Call after each statement, with its command tag (empty after an error). */
-  recordStatement(text: string, tag: string, nextXid: number): void {
+  /** `tag` is the call's command tag, empty after an error. */
+  recordCall(call: SessionCall, tag: string, nextXid: number): void {
+    const { text } = call;
+    if (takesSnapshot(call)) this.callsBeforeQuery = null;
+    this.callsBeforeQuery?.push(call);
     this.isUntouched = false;
     if (unrestorableTags.includes(tag)) this.canOnlyEnd = true;
     if (tag === 'SAVEPOINT' || lockingRead.test(text)) this.locksRows = true;

@@ -171,13 +171,13 @@ export class Parking {
     const facts = this.facts(session.database);
     this.finishPrepared(session, 'ROLLBACK');
     transaction.firstXid = backend.waitDetector.nextXid();
+    // A rollback restores the role that was current at BEGIN or at the savepoint, which must be the session's.
+    backend.runInternal(this.identity.asSessionSql());
     // The transaction may have overridden the session's default modes.
     backend.runInternal(transaction.isUntouched ? 'BEGIN' : 'BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE');
     for (const [level, content] of image.levels.entries()) {
       const savepoint = transaction.savepoints[level - 1];
       if (savepoint) {
-        // ROLLBACK TO restores the role that was current at the savepoint, which must be the session's.
-        if (level === 1) backend.runInternal(this.identity.asSessionSql());
         savepoint.xid = backend.waitDetector.nextXid();
         backend.runInternal(`SAVEPOINT ${identifier(savepoint.name)}`);
       }
@@ -189,6 +189,8 @@ export class Parking {
         backend.runInternal(`${this.identity.asServerSql()}; LOCK TABLE ONLY ${target} IN ${modeSql(mode)} MODE`);
     }
     this.#restoreState(session, image);
+    // After a query, SET TRANSACTION must still fail.
+    if (!transaction.callsBeforeQuery) backend.runInternal('SELECT');
     transaction.image = null;
     if (image.aborted) backend.script("DO $$ BEGIN RAISE 'aborted'; END $$");
   }

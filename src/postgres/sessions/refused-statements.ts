@@ -1,5 +1,8 @@
 import { SERVER_ONLY } from '../../model/refusal.js';
+import { EngineRefusal } from '../ports.js';
+import type { SessionCall } from '../session-call.js';
 import { describeStatement } from '../sql/statement.js';
+import type { SessionState } from './session-state.js';
 
 /** System views and functions that would show one backend and prepared transactions instead of the sessions. */
 const sessionViews =
@@ -10,6 +13,16 @@ const mayNeedSession = /advisory|currval|lastval|prepare|execute|deallocate|\bho
 
 /** Pools send this when they take a connection back. It is harmless, because no session can hold such a lock. */
 const unlockAll = /^\s*select\s+(?:pg_catalog\.)?pg_advisory_unlock_all\(\)[\s;]*$/i;
+
+/** @throws EngineRefusal if the statement's result would show that the sessions share a backend. */
+export function checkSupported(session: SessionState, call: SessionCall, sessions: Iterable<SessionState>): void {
+  if (call.kind !== 'execute') return;
+  const words = findServerOnlyWords(call.text, session.isDriver);
+  if (words !== null) throw new EngineRefusal('server-only', [session.name, words]);
+  const other = [...sessions].find((each) => each !== session && each.transaction);
+  const reason = other && concurrencyRefusalOf(call.text);
+  if (reason) throw new EngineRefusal(reason, [session.name, other.name]);
+}
 
 /** The words in `text` that need a dedicated backend, such as `currval`; null if there are none. */
 export function findServerOnlyWords(text: string, isDriver = false): string | null {

@@ -11,12 +11,13 @@ import { finishCall, transactionStates } from './finish-call.js';
 import type { LockTag } from './lock-wait-detector.js';
 import { isRollbackToSavepoint, OpenTransaction, transactionEndOf } from './open-transaction.js';
 import type { Parking } from './parking.js';
-import { concurrencyRefusalOf, findServerOnlyWords } from './refused-statements.js';
+import { checkSupported } from './refused-statements.js';
 import { readSequences, type SequenceState } from './sequences.js';
 import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
 import { probeMethodOf } from './table-locks.js';
 import { probeTableWait, type TableWait } from './table-probe.js';
+import { maySetModes, restartTransaction } from './transaction-modes.js';
 
 /** The result of running one call of a session. */
 export interface Turn {
@@ -134,8 +135,10 @@ export class SessionScheduler {
     const image = session.transaction?.image;
     if (image && call.kind === 'describe' && transactionEndOf({ ...call, kind: 'execute' }))
       return describeEnd(image.aborted);
-    this.#checkSupported(session, call);
+    checkSupported(session, call, this.services.sessions.values());
     this.switchTo(session, clock);
+    const prelude = this.#status === 'T' ? session.transaction?.callsBeforeQuery : null;
+    if (prelude && maySetModes(call)) restartTransaction(this.services.identity, prelude, this.services.limits);
     const { backend } = this.services;
     const xidBefore = backend.waitDetector.nextXid();
     const { reply, wait } = this.#execute(session, call);
@@ -156,21 +159,6 @@ export class SessionScheduler {
   raiseDeadlock(session: SessionState, clock: Instant): Turn {
     const parameters = session.isDriver ? ['deadlock detected'] : [];
     return this.run(session, { kind: 'raise', text: '40P01', parameters }, clock);
-  }
-
-  /** Refuses statements whose result would show that the sessions share a backend. */
-  #checkSupported(session: SessionState, { kind, text }: SessionCall): void {
-    const words = kind === 'execute' ? findServerOnlyWords(text, session.isDriver) : null;
-    if (words !== null) throw new EngineRefusal('server-only', [session.name, words]);
-    const other = kind === 'execute' ? this.#otherInTransaction(session) : null;
-    if (!other) return;
-    const reason = concurrencyRefusalOf(text);
-    if (reason) throw new EngineRefusal(reason, [session.name, other.name]);
-  }
-
-  #otherInTransaction(session: SessionState): SessionState | null {
-    for (const other of this.services.sessions.values()) if (other !== session && other.transaction) return other;
-    return null;
   }
 
   /** Commits or rolls back a parked transaction without unparking it. */
@@ -245,7 +233,7 @@ export class SessionScheduler {
   /** Updates `session.transaction` from the reply. `xidBefore` was the next transaction id before the call. */
   #trackTransaction(
     session: SessionState,
-    { text }: SessionCall,
+    call: SessionCall,
     reply: PgliteReply,
     xidBefore: number,
     clock: Instant,
@@ -256,6 +244,7 @@ export class SessionScheduler {
       session.transaction = null;
       return;
     }
+    const { text } = call;
     const nextXid = this.services.backend.waitDetector.nextXid();
     const tag = reply.failure ? '' : (reply.results.at(-1)?.tag ?? '');
     const chains = tag === 'COMMIT' || (tag === 'ROLLBACK' && !isRollbackToSavepoint(text));
@@ -266,7 +255,7 @@ export class SessionScheduler {
         chains ? 'AND CHAIN' : text,
       );
     } else {
-      session.transaction.recordStatement(text, tag, nextXid);
+      session.transaction.recordCall(call, tag, nextXid);
     }
     const state = this.services.stateOf(session.database);
     if (state.locksRows) session.transaction.locksRows = true;
