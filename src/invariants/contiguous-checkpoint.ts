@@ -1,3 +1,4 @@
+import { isApplied } from '../model/names.js';
 import { partitionKey, recordName } from '../model/record.js';
 import type { PartitionState } from '../trace/partition-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
@@ -5,8 +6,8 @@ import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './inv
 
 const texts = {
   explanation: {
-    en: 'A consumer commits an offset only if all earlier records are processed (applied or already-applied). One record with an unknown outcome blocks the offset of its partition, even if later records are done. inbox-sim checks this at every offset commit.',
-    ru: 'Консьюмер коммитит offset, только если все записи до него обработаны (applied или already-applied). Запись с неизвестным результатом не даёт сдвинуть offset партиции, даже если следующие уже обработаны. Проверяется при каждом коммите offset.',
+    en: 'A consumer commits an offset only if all earlier records are processed (applied, already-applied, or parked in the dead-letter topic of its group). One record with an unknown outcome blocks the offset of its partition, even if later records are done. inbox-sim checks this at every offset commit.',
+    ru: 'Консьюмер коммитит offset, только если все записи до него обработаны (applied, already-applied или отложены в DLQ группы). Запись с неизвестным результатом не даёт сдвинуть offset партиции, даже если следующие уже обработаны. Проверяется при каждом коммите offset.',
   },
   lesson: 'highest-offset-wins',
   notExercised: { en: 'No consumer committed an offset.', ru: 'Ни один консьюмер не коммитил offset.' },
@@ -24,7 +25,7 @@ type Code = keyof typeof texts.evidence;
 interface Prefix {
   /** The next offset to check. All records from the consumer's starting offset up to `next - 1` are resolved. */
   next: number;
-  /** Offsets with an `unknown` outcome since the consumer started. A seek past them does not resolve them. */
+  /** Offsets with an `unknown` or `rejected` outcome since the consumer started. A seek past them does not resolve them. */
   readonly unknown: Record<number, true>;
 }
 
@@ -38,7 +39,7 @@ export interface State {
 
 /**
  * Tracks the resolved records (applied or already-applied) of each group. At each offset commit, looks for an
- * unresolved record between the consumer's starting offset and the committed offset.
+ * record between the consumer's starting offset and the committed offset that is neither resolved nor parked.
  */
 export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   name: 'contiguous-checkpoint',
@@ -60,7 +61,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const { topic, partition, offset } = event.record;
         const resolved = resolvedOf(state, group, topic, partition);
         const { unknown } = prefixOf(state, event.process, topic, partition);
-        if (event.outcome !== 'unknown') {
+        if (isApplied(event.outcome)) {
           resolved[offset] = true;
           delete unknown[offset];
         } else if (!resolved[offset]) unknown[offset] = true;
@@ -85,7 +86,10 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         state.findings.exercised = true;
         const prefix = prefixOf(state, event.process, topic, partition);
         const resolved = resolvedOf(state, event.group, topic, partition);
-        const gap = findFirstUnresolved(prefix, resolved, world.partition(topic, partition), event.offset);
+        const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
+        const isResolved = (offset: number) =>
+          Boolean(resolved[offset] || (group && world.deadLetters.copyOf(group, log.at(offset))));
+        const gap = findFirstUnresolved(prefix, isResolved, log, event.offset);
         if (gap === null) return;
         addEvidence(state.findings, {
           code: 'offset-over-unresolved',
@@ -132,15 +136,15 @@ function resolvedOf(state: State, group: string, topic: string, partition: numbe
 /** Returns the first unresolved offset below `limit`, or null. Also advances `prefix.next`. */
 function findFirstUnresolved(
   prefix: Prefix,
-  resolved: Readonly<Record<number, true>>,
+  isResolved: (offset: number) => boolean,
   log: PartitionState,
   limit: number,
 ): number | null {
   const unknown = Object.keys(prefix.unknown)
     .map(Number)
-    .find((offset) => offset >= log.start && offset < limit && !resolved[offset]);
+    .find((offset) => offset >= log.start && offset < limit && !isResolved(offset));
   if (unknown !== undefined) return unknown;
   prefix.next = Math.max(prefix.next, log.start);
-  while (resolved[prefix.next]) prefix.next++;
+  while (isResolved(prefix.next)) prefix.next++;
   return prefix.next < Math.min(limit, log.end) ? prefix.next : null;
 }

@@ -1,5 +1,6 @@
+import { isApplied } from '../model/names.js';
 import { recordName } from '../model/record.js';
-import type { TraceEvent } from '../trace/event.js';
+import type { GroupInfo, TraceEvent } from '../trace/event.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
 import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
@@ -8,8 +9,8 @@ import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionar
 
 const texts = {
   explanation: {
-    en: 'After the faults stop and every process restarts once, no work remains. Every reachable record is processed, no "source" row waits to be published, and the lag is 0. No client is waiting or has an open transaction.',
-    ru: 'Когда сбои закончились и каждый процесс один раз перезапустился, работы не остаётся. Все доступные записи обработаны, строки в таблицах "source" не ждут отправки, лаг равен 0. Зависших запросов и открытых транзакций нет.',
+    en: 'After the faults stop and every process restarts once, no work remains. Every reachable record is processed or parked, no "source" row waits to be published, and the lag is 0. No client is waiting or has an open transaction.',
+    ru: 'Когда сбои закончились и каждый процесс один раз перезапустился, работы не остаётся. Все доступные записи обработаны или отложены в DLQ, строки в таблицах "source" не ждут отправки, лаг равен 0. Зависших запросов и открытых транзакций нет.',
   },
   lesson: 'history-first-refused',
   notExercised: {
@@ -53,10 +54,12 @@ export interface State {
   drained: boolean;
   /** Records that a group has resolved, by group and record. */
   readonly resolved: Record<string, true>;
-  /** The latest attempt with an `unknown` outcome, by group and record. */
+  /** The latest attempt with an `unknown` or `rejected` outcome, by group and record. */
   readonly unknown: Record<string, FailedAttempt>;
   /** The error codes that each process has received since its last outcome, by operation id. */
   readonly errors: Record<string, Record<number, string>>;
+  /** By process: the key in `unknown` of the record that it has rejected last and has to park. */
+  readonly rejected: Record<string, string>;
   readonly recordErrors: RecordErrors;
   unfinished: readonly string[];
 }
@@ -73,6 +76,7 @@ export const drained: BuiltInInvariant<State, Code> = {
     resolved: newDictionary(),
     unknown: newDictionary(),
     errors: newDictionary(),
+    rejected: newDictionary(),
     recordErrors: newRecordErrors(),
     unfinished: [],
   }),
@@ -83,7 +87,7 @@ export const drained: BuiltInInvariant<State, Code> = {
         state.drained = true;
         break;
       case 'operation':
-        if (event.error) state.errors[event.actor] = { ...state.errors[event.actor], [event.id]: event.error.code };
+        if (event.error) trackError(state, event, event.error.code);
         break;
       case 'log-truncated':
         // New records will reuse these offsets, so forget their outcomes.
@@ -118,13 +122,23 @@ export const drained: BuiltInInvariant<State, Code> = {
   interest: ({ kind }) => (kind === 'drain-began' || kind === 'run-ended' ? 'event' : 'nothing'),
 };
 
+function trackError(state: State, { actor, id, name }: TraceEvent & { kind: 'operation' }, code: string): void {
+  state.errors[actor] = { ...state.errors[actor], [id]: code };
+  // A rejected record blocks its group because of the failed send, not because of its content.
+  const key = name === 'produce' ? state.rejected[actor] : undefined;
+  const attempt = key === undefined ? undefined : state.unknown[key];
+  if (key !== undefined && attempt) state.unknown[key] = { ...attempt, code };
+}
+
 function trackOutcome(state: State, event: TraceEvent & { kind: 'concluded' }, world: WorldState): void {
   const group = world.processes.get(event.process)?.group;
   if (group == null) return;
   const key = `${group} ${recordName(event.record)}`;
   const errors = state.errors[event.process] ?? {};
   delete state.errors[event.process];
-  if (event.outcome === 'unknown') {
+  if (event.outcome === 'rejected') state.rejected[event.process] = key;
+  else delete state.rejected[event.process];
+  if (!isApplied(event.outcome)) {
     const code = typeof event.errorFrom === 'number' ? errors[event.errorFrom] : undefined;
     state.unknown[key] = { step: world.step, code: code ?? event.reason ?? '-' };
     return;
@@ -156,7 +170,7 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
         continue;
       }
       if (position === log.highWatermark) continue;
-      yield explainLag(state, world, group.name, log.topic, log.partition, position);
+      yield explainLag(state, world, group, log.partition, position);
     }
   }
 }
@@ -164,15 +178,18 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
 function explainLag(
   state: State,
   world: WorldState,
-  group: string,
-  topic: string,
+  info: GroupInfo,
   partition: number,
   position: number,
 ): Evidence<Code> {
+  const { name: group, topic } = info;
   const log = world.partition(topic, partition);
+  const isResolved = (offset: number) =>
+    state.resolved[`${group} ${recordName({ topic, partition, offset })}`] ||
+    world.deadLetters.copyOf(info, log.at(offset));
   for (let offset = position; offset < log.highWatermark; offset++) {
     const key = `${group} ${recordName({ topic, partition, offset })}`;
-    if (state.resolved[key]) continue;
+    if (isResolved(offset)) continue;
     const last = state.unknown[key];
     const evidence: Evidence<Code> = {
       code: 'record-unresolved',
@@ -187,7 +204,7 @@ function explainLag(
     if (last) return evidence;
     const unresolved = log.records
       .slice(offset - log.start, log.highWatermark - log.start)
-      .filter(({ record }) => !state.resolved[`${group} ${recordName(record)}`]);
+      .filter(({ record }) => !isResolved(record.offset));
     const errorOf = (record: string) =>
       state.recordErrors.codes[`${group} ${record}`] ?? state.unknown[`${group} ${record}`]?.code;
     const shownArgs = findBlockingRecord(unresolved, group, errorOf, world);

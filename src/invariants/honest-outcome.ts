@@ -1,3 +1,4 @@
+import { isApplied } from '../model/names.js';
 import { recordName } from '../model/record.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
@@ -22,14 +23,14 @@ const texts = {
 
 type Code = keyof typeof texts.evidence;
 
-/** At each outcome except `unknown`, looks for the event's committed row in the group's `effect` tables. */
+/** At each `applied` or `already-applied`, looks for the event's committed row in the group's `effect` tables. */
 export const honestOutcome: BuiltInInvariant<Findings<Code>, Code> = {
   name: 'honest-outcome',
   texts,
   isViolationFinal: true,
   initial: newFindings,
   step: (findings, event, world) => {
-    if (event.kind !== 'concluded' || event.outcome === 'unknown' || event.record.event === null) return;
+    if (event.kind !== 'concluded' || !isApplied(event.outcome) || event.record.event === null) return;
     const group = world.processes.get(event.process)?.group;
     const effects = group == null ? [] : world.effectTablesOf(group);
     if (effects.length === 0) return;

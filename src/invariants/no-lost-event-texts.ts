@@ -2,8 +2,8 @@ import type { InvariantTexts } from './invariant.js';
 
 export const texts = {
   explanation: {
-    en: 'Every event is processed or still on its way: a relay will publish its row, or the group will read its record. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.',
-    ru: 'Каждое событие либо обработано, либо ещё в пути: его опубликует relay или прочитает группа. События проверяются поштучно, потому что одна потеря и один дубль в сумме незаметны. Нарушается, когда консьюмер коммитит offset дальше необработанной записи.',
+    en: 'Every event is processed or still on its way: a relay will publish its row, or the group will read its record. A record that the broker has stored in the dead-letter topic of the group is parked, not lost. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.',
+    ru: 'Каждое событие либо обработано, либо ещё в пути: его опубликует relay или прочитает группа. Запись, которую брокер сохранил в DLQ группы (dead-letter), не потеряна. События проверяются поштучно, потому что одна потеря и один дубль в сумме незаметны. Нарушается, когда консьюмер коммитит offset дальше необработанной записи.',
   },
   lesson: 'relay-marks-first',
   notExercised: {
@@ -26,6 +26,14 @@ export const texts = {
     'lost-with-record': ({ event, record, group }) => ({
       en: `group ${group} never applied ${event}, and ${record} is gone from the log.`,
       ru: `Группа ${group} не обработала ${event}, а его запись (${record}) уже удалена из лога.`,
+    }),
+    'lost-unparked': ({ record, group, topic }) => ({
+      en: `group ${group} will not read ${record} again, but has neither applied it nor parked it in ${topic}.`,
+      ru: `Группа ${group} больше не прочитает ${record}, хотя не обработала эту запись и не отложила её в ${topic}.`,
+    }),
+    'lost-after-parking': ({ record, group, topic }) => ({
+      en: `group ${group} parked ${record} in ${topic}, but that copy was deleted before any group applied it.`,
+      ru: `Группа ${group} отложила ${record} в ${topic}, но копия удалена раньше, чем её обработали.`,
     }),
     'lost-before-publish': ({ event, table }) => ({
       en: `${event} counts as published in ${table}, but it is not in Kafka.`,

@@ -1,12 +1,19 @@
 import { partitionKey, recordName } from '../model/record.js';
-import { sourceEventOf } from '../model/sql.js';
-import type { GroupInfo, RecordRef, TraceEvent } from '../trace/event.js';
+import type { GroupInfo, RecordRef } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.js';
 import { texts } from './no-lost-event-texts.js';
+import {
+  concludesWithoutId,
+  findParked,
+  type OutcomesWithoutId,
+  trackOutcomeWithoutId,
+  unreadableRecords,
+} from './parking.js';
+import { type SourceRows, trackSourceRows } from './source-rows.js';
 
 type Code = keyof typeof texts.evidence;
 
@@ -26,22 +33,13 @@ export interface State {
   readonly truncatedAt: Record<string, number>;
   /** By group and partition: the latest step at which a consumer crashed or stopped, and so lost its position. */
   readonly consumerStoppedAt: Record<string, number>;
-  /** Every event that has ever had a row in a `source` table. */
-  readonly sourceRows: Record<string, SourceRow>;
-}
-
-interface SourceRow {
-  readonly table: string;
-  /** The step that last wrote or deleted the row. */
-  readonly step: number;
-  readonly exists: boolean;
-  /** True if the row is deleted or its table has `pendingColumns`. A loss is then reported as `lost-before-publish`. */
-  readonly canCountAsPublished: boolean;
+  readonly sourceRows: SourceRows;
+  readonly outcomesWithoutId: OutcomesWithoutId;
 }
 
 /**
  * Judges each event in two stages. An event from a `source` table must be pending or have reached Kafka. An event that
- * reached Kafka must, for each group, have an `effect` row, be pending, or have a record that the group would still
+ * reached Kafka must, for each group, have an `effect` row, be pending or parked, or have a record that the group would still
  * read. Most of the state serves only to name the step and the cause of a loss.
  */
 export const noLostEvent: BuiltInInvariant<State, Code> = {
@@ -55,8 +53,10 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
     truncatedAt: newDictionary(),
     consumerStoppedAt: newDictionary(),
     sourceRows: newDictionary(),
+    outcomesWithoutId: newDictionary(),
   }),
   step: (state, event, world) => {
+    trackOutcomeWithoutId(state.outcomesWithoutId, event, world);
     if (event.kind === 'offset-committed' && event.process === null)
       state.initialOffsets[partitionKey(event.group, event.topic, event.partition)] = event.offset;
     switch (event.kind) {
@@ -108,7 +108,7 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
         break;
       }
       case 'rows-committed':
-        trackSourceRows(state, event, world);
+        trackSourceRows(state.sourceRows, event, world);
         break;
     }
   },
@@ -119,8 +119,11 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
     return verdictOf(findings);
   },
   // The rest of the state is constant or affects only the evidence.
-  fingerprint: ({ sourceRows, lastRecords }) => ({ sourceRows, lastRecords }),
-  interest: ({ kind }) => (kind === 'rows-committed' || kind === 'record-appended' ? 'event' : 'nothing'),
+  fingerprint: ({ sourceRows, lastRecords, outcomesWithoutId }) => ({ sourceRows, lastRecords, outcomesWithoutId }),
+  interest: (event) =>
+    ['rows-committed', 'record-appended', 'log-truncated'].includes(event.kind) || concludesWithoutId(event)
+      ? 'event'
+      : 'nothing',
 };
 
 /**
@@ -155,27 +158,6 @@ function appendOffset(histories: Record<string, OffsetHistory>, key: string, ent
   histories[key] = history;
   if (history.at(-1)?.step === entry.step) history[history.length - 1] = entry;
   else history.push(entry);
-}
-
-function trackSourceRows(state: State, event: TraceEvent & { kind: 'rows-committed' }, world: WorldState): void {
-  for (const { table, kind, before, after } of event.changes) {
-    const { info } = world.table(event.database, table);
-    const qualifiedTable = `${event.database}.${table}`;
-    if (kind === 'truncate') trackTableTruncation(state, qualifiedTable, world.step);
-    const id = sourceEventOf(info, after ?? before);
-    if (id === null) continue;
-    const exists = after !== null;
-    const canCountAsPublished = !exists || info.binding?.pendingColumns !== undefined;
-    state.sourceRows[id] = { table: qualifiedTable, step: world.step, exists, canCountAsPublished };
-  }
-}
-
-/** TRUNCATE lists no rows, so mark all rows of the table as deleted. */
-function trackTableTruncation(state: State, qualifiedTable: string, step: number): void {
-  for (const [id, { table, exists }] of Object.entries(state.sourceRows)) {
-    if (exists && table === qualifiedTable)
-      state.sourceRows[id] = { table, step, exists: false, canCountAsPublished: true };
-  }
 }
 
 /** Reports source events that are missing from Kafka. Returns the events that a relay will still publish. */
@@ -224,7 +206,14 @@ function judgeGroup(
     if (effects.some(({ table }) => table.ofEvent(event).length > 0) || pending.has(event)) continue;
     if (records.some((each) => isReachable(world, group, each))) continue;
     if ([...records, record].some((each) => wasReadBeforeRun(state, group, each))) continue;
-    addEvidence(findings, explainLoss(state, world, group, event, record));
+    const parked = findParked(world, group, event, records);
+    if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, event, record, parked?.copy));
+  }
+  for (const { record } of unreadableRecords(state.outcomesWithoutId, world, group)) {
+    findings.exercised = true;
+    if (isReachable(world, group, record) || wasReadBeforeRun(state, group, record)) continue;
+    const parked = findParked(world, group, null, [record]);
+    if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, null, record, parked?.copy));
   }
 }
 
@@ -240,12 +229,20 @@ function isReachable(
   return offset >= world.partition(topic, partition).start && offset >= nextReadOffsetOf(world, group, partition);
 }
 
+function deletionStep(
+  { logStarts }: State,
+  { topic, partition, offset }: Omit<RecordRef, 'event'>,
+): number | undefined {
+  return logStarts[partitionKey('', topic, partition)]?.find((entry) => entry.offset > offset)?.step;
+}
+
 function explainLoss(
   state: State,
   world: WorldState,
   group: GroupInfo,
-  event: string,
+  event: string | null,
   { topic, partition, offset }: Omit<RecordRef, 'event'>,
+  deletedCopy: Omit<RecordRef, 'event'> | undefined,
 ): Evidence<Code> {
   const committed = world.committed(group.name, topic, partition);
   const key = partitionKey(group.name, topic, partition);
@@ -253,16 +250,23 @@ function explainLoss(
   // The event was lost when the group last moved past the record or when the record was removed, whichever came first.
   const lastReachable = history.findLastIndex((entry) => entry.offset <= offset);
   const passedAt = history[lastReachable + 1]?.step;
-  const logStarts = state.logStarts[partitionKey('', topic, partition)];
-  const deletedAt = logStarts?.find((entry) => entry.offset > offset)?.step;
-  const removedAt = world.recordsOf(event).length === 0 ? state.truncatedAt[event] : deletedAt;
+  const isTruncated = event !== null && world.recordsOf(event).length === 0;
+  const removedAt = isTruncated ? state.truncatedAt[event] : deletionStep(state, { topic, partition, offset });
   const args = {
-    event,
+    event: event ?? '-',
     record: recordName({ topic, partition, offset }),
     group: group.name,
     committed: committed === null ? '-' : String(committed),
     reset: group.reset,
   };
+  if (deletedCopy) {
+    const step = deletionStep(state, deletedCopy) ?? world.step;
+    return { code: 'lost-after-parking', step, args: { ...args, topic: deletedCopy.topic } };
+  }
+  if (event === null) {
+    const step = Math.min(passedAt ?? world.step, removedAt ?? world.step);
+    return { code: 'lost-unparked', step, args: { ...args, topic: group.deadLetter ?? '' } };
+  }
   if (removedAt !== undefined && removedAt <= (passedAt ?? removedAt))
     return { code: 'lost-with-record', step: removedAt, args };
   const position = restartPosition(world, group, partition);

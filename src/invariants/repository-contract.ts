@@ -1,4 +1,4 @@
-import { isSqlOperation } from '../model/names.js';
+import { isApplied, isSqlOperation } from '../model/names.js';
 import { ownVariantName } from '../model/own-program.js';
 import { recordName } from '../model/record.js';
 import type { TraceEvent } from '../trace/event.js';
@@ -166,7 +166,7 @@ function nextPhaseOf(phase: Phase, event: TraceEvent & { kind: 'operation' }, fa
 function judgeOutcome(state: State, unit: UnitProgress, event: TraceEvent & { kind: 'concluded' }): Code | null {
   if (unit.phase === 'violated') return null;
   // A record that cannot be decoded never reaches the repository.
-  if (unit.phase === 'new') return event.outcome === 'unknown' ? null : 'contract-wrong-outcome';
+  if (unit.phase === 'new') return isApplied(event.outcome) ? 'contract-wrong-outcome' : null;
   state.findings.exercised = true;
   if (unit.phase === 'duplicate' || unit.phase === 'failed') return 'contract-no-clean-up';
   const expected = {

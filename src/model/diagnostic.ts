@@ -77,7 +77,7 @@ export type FileProblem =
   | 'not-available';
 
 /** A prerequisite of a step that the actor does not have. */
-export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record';
+export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter';
 
 /** The message arguments for each error code. An error makes the scenario invalid. */
 export interface ErrorArgs {

@@ -67,6 +67,7 @@ export const PLAIN_EXPECTATIONS = [
   'only-lag-beside-replica',
   'lag-of-replica',
   'other-primary',
+  'other-topic',
   'no-cascade',
   'some-lag',
   'lsn',

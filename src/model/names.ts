@@ -85,9 +85,14 @@ export const RESET_POLICIES = ['earliest', 'latest', 'none'] as const;
 /** Kafka's `auto.offset.reset`; `by_duration:` carries an ISO 8601 duration (KIP-1106). */
 export type ResetPolicy = (typeof RESET_POLICIES)[number] | `by_duration:${string}`;
 
-export const OUTCOMES = ['applied', 'already-applied', 'unknown'] as const;
-/** A consumer's conclusion about one record. */
+export const OUTCOMES = ['applied', 'already-applied', 'unknown', 'rejected'] as const;
+/** A consumer's conclusion about one record. A `rejected` record belongs in its group's dead-letter topic. */
 export type Outcome = (typeof OUTCOMES)[number];
+
+/** Whether the outcome claims that the event's data is stored. */
+export function isApplied(outcome: Outcome): outcome is 'applied' | 'already-applied' {
+  return outcome === 'applied' || outcome === 'already-applied';
+}
 
 export const INVARIANTS = [
   'one-row-per-event',

@@ -1,4 +1,5 @@
 import { present } from '../base/assert.js';
+import { isApplied } from '../model/names.js';
 import { ownVariantName } from '../model/own-program.js';
 import {
   type ConsumerMemory,
@@ -22,7 +23,7 @@ export const ownVariant = asVariant<ConsumerMemory>({
     const handler = present(ports.ownHandler, 'handler of the own program');
     const end = await consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, async (record) => {
       const { outcome, reason } = await handler.handle(record);
-      return outcome === 'unknown' ? { outcome, error: new Error(reason ?? '') } : { outcome };
+      return isApplied(outcome) ? { outcome } : { outcome, error: new Error(reason ?? '') };
     });
     if (end === 'handled') await handler.cleanUp();
     return end;

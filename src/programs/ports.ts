@@ -147,6 +147,8 @@ export interface Ports {
   readonly sql: SqlClient;
   readonly consumer: ConsumerClient;
   readonly producer: ProducerClient;
+  /** The producer for the dead-letter topic of the consumer's group, if the group has one. */
+  readonly deadLetters?: ProducerClient | undefined;
   readonly effects: EffectClient;
   readonly changes: ChangeStream;
   readonly requests: RequestQueue;
@@ -158,4 +160,4 @@ export interface Ports {
   conclude(record: ConsumedRecord, outcome: Outcome, error?: unknown): void;
 }
 
-export type ConsumerPorts = Pick<Ports, 'sql' | 'consumer' | 'conclude'>;
+export type ConsumerPorts = Pick<Ports, 'sql' | 'consumer' | 'deadLetters' | 'conclude'>;

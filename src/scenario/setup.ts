@@ -91,6 +91,8 @@ export interface GroupSpec {
   readonly name: string;
   readonly topic: string;
   readonly reset: ResetPolicy;
+  /** The topic in which the group parks the records that it rejects. */
+  readonly deadLetter?: string;
   /** The committed offsets at the start of the scenario. */
   readonly committed: readonly { readonly partition: number; readonly offset: number }[];
 }

@@ -125,7 +125,12 @@ export const traceSchema = {
         ledger: list(ref('effect')),
         blocked: list(text),
       },
-      { replicas: map(object({ of: text, replayLsn: text, currentLsn: text })) },
+      {
+        replicas: map(object({ of: text, replayLsn: text, currentLsn: text })),
+        parked: list(
+          object({ ...recordRef, group: text, copy: object({ topic: text, partition: count, offset: count }) }),
+        ),
+      },
     ),
     partition: object({ committed: countOrNull, logStart: count, logEnd: count, lag: { type: ['integer', 'null'] } }),
     logRecord: object({

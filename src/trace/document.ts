@@ -172,6 +172,11 @@ export interface FinalDocument {
   readonly memberships: Readonly<Record<string, MembershipDocument>>;
   /** The replay progress of each replica. Absent if the scenario has no replicas. */
   readonly replicas?: Readonly<Record<string, ReplicaDocument>>;
+  /** The records whose copies are in a dead-letter topic. Absent if no group has one. */
+  readonly parked?: readonly (RecordRefDocument & {
+    readonly group: string;
+    readonly copy: Omit<RecordRefDocument, 'event'>;
+  })[];
   /** The calls to outside systems, in order. */
   readonly ledger: readonly EffectDocument[];
   /** Sessions that are still blocked by another session. */

@@ -82,6 +82,7 @@ export interface GroupInfo {
   readonly name: string;
   readonly topic: string;
   readonly reset: ResetPolicy;
+  readonly deadLetter?: string;
 }
 
 /** A process, which runs a program, or an actor, which the steps script. */
@@ -118,7 +119,6 @@ export interface StepBegan {
   readonly actor: string | null;
   readonly action: WorldStep | ActorStep | 'arrivals' | 'drain';
   readonly subject: StepSubject;
-  /** The question shown to the user before the step. */
   readonly ask: LocalText | null;
   /** Absent if the scenario gives no answers. */
   readonly quiz?: Quiz;

@@ -29,6 +29,7 @@ export const outcomeWords: Readonly<Record<Outcome, LocalText>> = {
   applied: { en: 'applied', ru: 'обработано' },
   'already-applied': { en: 'already applied', ru: 'уже обработано' },
   unknown: { en: 'unknown', ru: 'неизвестно' },
+  rejected: { en: 'rejected', ru: 'отклонено' },
 };
 
 export const invariantWords: Readonly<Record<InvariantVerdict, LocalText>> = {

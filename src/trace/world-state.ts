@@ -2,11 +2,12 @@ import { present } from '../base/assert.js';
 import type { Instant } from '../base/time.js';
 import { type LogRecord, partitionKey } from '../model/record.js';
 import type { TableRole } from '../model/sql.js';
-import type { GroupInfo, ParticipantInfo, ReplicaInfo, TraceEvent } from './event.js';
+import { DeadLetters } from './dead-letters.js';
+import type { GroupInfo, ParticipantInfo, ReplicaInfo, TraceEvent, WorldBegan } from './event.js';
 import { fetchedRecords } from './fetched-records.js';
 import type { GroupChanged } from './group-event.js';
 import { PartitionState, type StoredRecord } from './partition-state.js';
-import type { EffectDone } from './store-event.js';
+import type { EffectDone, RecordAppended } from './store-event.js';
 import { TableRows } from './table-rows.js';
 
 /** The state of tables, logs, groups and participants, rebuilt from trace events for invariants and reports. */
@@ -25,6 +26,7 @@ export class WorldState {
   readonly commitCounts = new Map<string, number>();
   /** The calls to outside systems, in order. */
   readonly ledger: (EffectDone & { readonly step: number })[] = [];
+  readonly deadLetters = new DeadLetters();
   /** The partitions that each consumer got from its group or discovered, by participant name. */
   readonly #assigned = new Map<string, readonly number[]>();
   readonly #committed = new Map<string, number>();
@@ -38,19 +40,7 @@ export class WorldState {
   apply(event: TraceEvent): void {
     switch (event.kind) {
       case 'world-began':
-        this.clock = event.clock;
-        for (const { name, tables, replica } of event.databases) {
-          this.databases.set(name, new Map(tables.map((info) => [info.name, new TableRows(info)])));
-          if (!replica) continue;
-          this.replicas.set(name, replica);
-          for (const each of [name, replica.of]) this.commitCounts.set(each, 1);
-        }
-        for (const { name, partitions } of event.topics) {
-          this.partitions.set(name, []);
-          this.#addPartitions(name, partitions);
-        }
-        for (const group of event.groups) this.groups.set(group.name, group);
-        for (const process of event.processes) this.processes.set(process.name, { ...process, alive: false });
+        this.#begin(event);
         break;
       case 'step-began':
         this.step = event.step;
@@ -69,7 +59,7 @@ export class WorldState {
         for (const change of event.changes) this.table(event.database, change.table).apply(change, this.step);
         break;
       case 'record-appended':
-        this.#append(event.record, event.event);
+        this.#append(event);
         break;
       case 'log-start-moved': {
         const partition = this.partition(event.topic, event.partition);
@@ -107,11 +97,31 @@ export class WorldState {
         this.#everPositioned.add(partitionKey(event.process, event.topic, event.partition));
         break;
       case 'operation':
+        if (event.name === 'produce') this.deadLetters.claim(this.groupOf(event.actor));
         for (const { topic, partition, offset } of fetchedRecords(event)) {
           this.#moveTo(event.actor, topic, partition, offset + 1);
         }
         break;
     }
+  }
+
+  #begin(event: WorldBegan): void {
+    this.clock = event.clock;
+    for (const { name, tables, replica } of event.databases) {
+      this.databases.set(name, new Map(tables.map((info) => [info.name, new TableRows(info)])));
+      if (!replica) continue;
+      this.replicas.set(name, replica);
+      for (const each of [name, replica.of]) this.commitCounts.set(each, 1);
+    }
+    for (const { name, partitions } of event.topics) {
+      this.partitions.set(name, []);
+      this.#addPartitions(name, partitions);
+    }
+    for (const group of event.groups) {
+      this.groups.set(group.name, group);
+      this.deadLetters.watch(group);
+    }
+    for (const process of event.processes) this.processes.set(process.name, { ...process, alive: false });
   }
 
   /** Only discovery changes a manual assignment. */
@@ -144,6 +154,15 @@ export class WorldState {
 
   partition(topic: string, partition: number): PartitionState {
     return present(this.partitions.get(topic)?.[partition], `partition ${topic}-${partition}`);
+  }
+
+  /** False once retention or `delete-records` has removed the record. */
+  holds({ topic, partition, offset }: Pick<LogRecord, 'topic' | 'partition' | 'offset'>): boolean {
+    return offset >= this.partition(topic, partition).start;
+  }
+
+  groupOf(participant: string): GroupInfo | undefined {
+    return this.groups.get(this.processes.get(participant)?.group ?? '');
   }
 
   committed(group: string, topic: string, partition: number): number | null {
@@ -201,7 +220,7 @@ export class WorldState {
     const logs = [...this.partitions.values()].flat().map(({ start, records }) => [start, records.map(plainRecord)]);
     const effects = this.ledger.map(({ effect, event }) => JSON.stringify([effect, event])).sort();
     const maps = [this.#committed, this.memberships, this.commitCounts];
-    return [logs, effects, maps.map((map) => Object.fromEntries(map)), this.clock];
+    return [logs, effects, maps.map((map) => Object.fromEntries(map)), this.clock, this.deadLetters.fingerprint()];
   }
 
   /** Like `fingerprint`, for the state of one participant. */
@@ -225,11 +244,14 @@ export class WorldState {
       if (index >= 0) eventRecords?.splice(index, 1);
     }
     partition.end = end;
+    this.deadLetters.truncate(topic, number, end);
   }
 
-  #append(record: LogRecord, event: string | null): void {
+  #append({ record, event, initial }: RecordAppended): void {
     const partition = this.partition(record.topic, record.partition);
-    partition.records.push({ record, event, step: this.step });
+    const stored = { record, event, step: this.step };
+    partition.records.push(stored);
+    this.deadLetters.append(stored, initial === true);
     partition.end = record.offset + 1;
     if (event === null) return;
     const eventRecords = this.#recordsByEvent.get(event);
@@ -238,7 +260,7 @@ export class WorldState {
   }
 
   #clearConsumerState(process: string): void {
-    const topic = this.groups.get(this.processes.get(process)?.group ?? '')?.topic;
+    const topic = this.groupOf(process)?.topic;
     if (topic === undefined) return;
     this.#fetchPositions.delete(process);
     this.#assigned.delete(process);

@@ -253,6 +253,7 @@ describe('list and show', () => {
         'rollback-after-commit',
         'no-rollback',
         'wrapped-error',
+        'park-unreadable',
       ],
     });
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { present } from '../../src/base/assert.js';
-import type { Outcome } from '../../src/model/names.js';
+import { isApplied, type Outcome } from '../../src/model/names.js';
 import {
   type ConsumerDesign,
   consumeHistoryOnce,
@@ -35,7 +35,7 @@ function concluding(outcomes: readonly Outcome[], design: ConsumerDesign = right
     ...design,
     handle: async () => {
       const outcome = present(left.shift(), 'outcome');
-      return outcome === 'unknown' ? { outcome, error: new Error('no reply') } : { outcome };
+      return isApplied(outcome) ? { outcome } : { outcome, error: new Error('no reply') };
     },
   };
 }

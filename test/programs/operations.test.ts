@@ -10,7 +10,7 @@ describe('the statements of programs', () => {
     ).toMatchInlineSnapshot(`
       {
         "billing": "begin tryInbox commit rollback fetch commit-offset join effect",
-        "history": "begin tryInbox saveHistory commit rollback sql fetch commit-offset join",
+        "history": "begin tryInbox saveHistory commit rollback sql fetch commit-offset produce join",
         "inventory": "begin tryInbox reserve mark commit rollback sql fetch commit-offset join",
         "order-service": "begin saveOrder saveOutbox commit rollback produce",
         "relay": "begin poll mark commit rollback produce read-changes confirm",

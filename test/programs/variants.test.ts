@@ -30,11 +30,12 @@ test.each([
   ['rollback-after-commit', { handle: wrong.rollbackAfterCommit }, true],
   ['no-rollback', { handle: wrong.noRollback }, true],
   ['wrapped-error', { handle: wrong.wrappedError }, true],
+  ['park-unreadable', { unreadable: 'rejected' }, true],
 ])('%s differs from inbox in one thing, and claims the contract or does not', (name, differs, claimsContract) => {
   const variant = historyVariants.find((each) => each.name === name);
   expect(differences(name)).toEqual(differs);
   expect(variant?.claims).toEqual(claimsContract ? ['repository-contract'] : []);
-  expect(variant?.correct).toBe(name === 'inbox');
+  expect(variant?.correct).toBe(name === 'inbox' || name === 'park-unreadable');
 });
 
 test('only no-inbox brings a schema, in which nothing would notice a second row', () => {

@@ -34,10 +34,12 @@ async function reported(
 }
 
 /** Together they show every kind of result that a run can have. */
-const own = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced'].map((id) => ({
-  id,
-  text: readFileSync(new URL(`scenarios/${id}.yaml`, import.meta.url), 'utf8'),
-}));
+const own = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced', 'parked'].map(
+  (id) => ({
+    id,
+    text: readFileSync(new URL(`scenarios/${id}.yaml`, import.meta.url), 'utf8'),
+  }),
+);
 
 describe.each(own)('$id', ({ id, text }) => {
   test('as JSON', async () => {

@@ -245,5 +245,6 @@ test('how often each variant of history sends each operation in one unit of work
     ['rollback-after-commit', 1, 1, 1, 1, 1, 1, 1, 0],
     ['no-rollback', 1, 1, 1, 1, 0, 1, 1, 0],
     ['wrapped-error', 1, 1, 1, 1, 1, 1, 1, 0],
+    ['park-unreadable', 1, 1, 1, 1, 1, 1, 1, 0],
   ]);
 });

@@ -53,10 +53,12 @@ type Send = (call: ServerCall) => Promise<unknown>;
 /** Builds a program's ports. Every request goes through `send`, so the engine decides when it runs. */
 export function portsOf(owner: Owner, clients: Clients, send: Send): Omit<Ports, 'conclude'> {
   const { name, world } = owner;
+  const deadLetter = clients.consumer?.group.deadLetter;
   return {
     sql: sqlClient(owner, clients, send),
     consumer: consumerClient(owner, clients, send),
     producer: producerClient(owner, clients, send),
+    deadLetters: deadLetter === undefined ? undefined : producerClient({ ...owner, topic: deadLetter }, clients, send),
     changes: changeStream(owner, clients, send),
     effects: { perform: async (effect, event) => void (await send(new EffectCall(world, name, effect, event))) },
     requests: {

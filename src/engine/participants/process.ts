@@ -69,7 +69,7 @@ export class Process extends Participant<ProcessLife> {
       gate,
       memory: this.program.variant.newMemory(),
       host: spec.ownProgram && database ? new ProgramHost(world, spec, spec.ownProgram, database) : null,
-      producer: spec.topic === null ? null : new ProducerSession(world, spec.producer),
+      producer: (spec.topic ?? this.group?.deadLetter) ? new ProducerSession(world, spec.producer) : null,
       request: null,
       stream: { slot: null, position: 0 },
       ids: [],

@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js';
+import { isApplied } from '../../model/names.js';
 import { recordName } from '../../model/record.js';
 import type { Until } from '../../scenario/steps/world/run.js';
 import type { FaultPlan } from '../operations/fault-plan.js';
@@ -47,7 +48,7 @@ export async function runUnits(process: Process, plan: FaultPlan): Promise<'busy
     const hadFault = recorder.events.slice(from).some((event) => event.kind === 'operation' && event.fault !== null);
     if (end !== 'handled' && !(end === 'idle' && hadFault)) return unit > 0 ? 'busy' : 'idle';
     const concluded = end === 'handled' ? recorder.lastConcluded.get(process.name) : undefined;
-    const unresolved = concluded?.outcome === 'unknown' && !hadFault ? recordName(concluded.record) : '';
+    const unresolved = concluded && !isApplied(concluded.outcome) && !hadFault ? recordName(concluded.record) : '';
     attempts = unresolved !== '' && unresolved === stuckAt ? attempts + 1 : 1;
     stuckAt = unresolved;
     if (unresolved !== '' && attempts >= limits.attemptsPerRecord) return 'endless';

@@ -17,7 +17,7 @@ export function worldBeganEvent(
     clock,
     databases,
     topics: scenario.topics.map(({ name, partitions }) => ({ name, partitions })),
-    groups: branch.groups.map(({ name, topic, reset }) => ({ name, topic, reset })),
+    groups: branch.groups.map(({ committed, ...group }) => group),
     processes: [
       ...scenario.processes.map((spec) => processInfo(spec, variant)),
       ...scenario.actors.map((spec) => actorInfo(spec)),

@@ -10,6 +10,7 @@ import type { World } from '../../engine/world/world.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
+import { isApplied } from '../../model/names.js';
 import { recordName } from '../../model/record.js';
 import { sessionName } from '../../model/session-name.js';
 import { rowCountOf } from '../../model/sql.js';
@@ -262,10 +263,10 @@ export class FreeRun {
     return this.#lastUnitWithRows.get(event.actor) === event.unit;
   }
 
-  /** The name of the process's last concluded record if its outcome is `unknown`, otherwise an empty string. */
+  /** The name of the process's last concluded record if it was not applied, otherwise an empty string. */
   #unknownRecord({ name }: Process): string {
     const last = this.world.recorder.events.findLast((event) => event.kind === 'concluded' && event.process === name);
-    return last?.kind === 'concluded' && last.outcome === 'unknown' ? recordName(last.record) : '';
+    return last?.kind === 'concluded' && !isApplied(last.outcome) ? recordName(last.record) : '';
   }
 
   #afterRun(loop: ProcessLoop, end: RunEnd): void {

@@ -81,7 +81,8 @@ export class ReplyCache {
   }
 
   rowsIdOf(state: number): number {
-    return this.#stateById(state).rowsId;
+    // The initial state is added only with the first query, and gets the first id.
+    return state === initialStateId ? 0 : this.#stateById(state).rowsId;
   }
 
   /** Returns the stored state equal to `state`, adding it if it is new. */

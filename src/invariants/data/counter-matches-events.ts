@@ -7,12 +7,12 @@ import { formatDecimal, parseDecimal } from './decimal.js';
 import { type Fields, fieldsOf, keyOf, rowsOf, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import { type CounterSpec, tableName } from './spec.js';
-import { changesTopic, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
+import { changesTopic, distinctEvents, parkedEvents, type TopicHistory, trackTopic } from './topic-events.js';
 
 export const counterTexts = {
   explanation: {
-    en: 'A counter equals its initial value plus the amounts of the events in a topic, each event id counted once. A redelivery that is applied again violates this, and so does a lost update. An event whose offset is not committed may or may not be counted yet.',
-    ru: 'Счётчик равен начальному значению плюс сумма по событиям топика, причём каждый event_id учтён один раз. Нарушается, когда дубль обработан повторно или обновление потеряно. Пока offset события не закоммичен, оно может быть как учтено, так и нет.',
+    en: 'A counter equals its initial value plus the amounts of the events in a topic, each event id counted once. A redelivery that is applied again violates this, and so does a lost update. An event whose offset is not committed may or may not be counted yet, and so may a parked one.',
+    ru: 'Счётчик равен начальному значению плюс сумма по событиям топика, причём каждый event_id учтён один раз. Нарушается, когда дубль обработан повторно или обновление потеряно. Пока offset события не закоммичен, оно может быть как учтено, так и нет. То же с событием, отложенным в DLQ.',
   },
   example:
     'invariants:\n  - counter-matches-events:\n      { counter: shop.stock.reserved, topic: orders, add: amount, key: sku }',
@@ -43,17 +43,31 @@ interface State extends TopicHistory {
   unfinished: readonly string[];
 }
 
+/** Bounds the search for the parked events that a counter includes. */
+const maxSums = 65_536;
+
 /** The sums for one key of the counter. */
 class Tally {
   start = 0n;
   found = 0n;
   step = 0;
   readonly events: { readonly amount: bigint; readonly inTransit: InTransit | undefined }[] = [];
+  /** The amounts of the events in a dead-letter topic, which are not in `events`. */
+  readonly parked: bigint[] = [];
 
   constructor(readonly key: string) {}
 
   get expected(): bigint {
     return this.events.reduce((sum, { amount }) => sum + amount, this.start);
+  }
+
+  /** A parked event may have been applied before it was parked, or after it was sent back. */
+  get matches(): boolean {
+    const sums = new Set([this.expected]);
+    for (const amount of this.parked) {
+      if (sums.size < maxSums) for (const sum of [...sums]) sums.add(sum + amount);
+    }
+    return sums.has(this.found) || this.found === this.parked.reduce((sum, amount) => sum + amount, this.expected);
   }
 
   /** An event on its way, if such events can account for the difference. */
@@ -99,7 +113,7 @@ function judge(spec: CounterSpec, state: State, world: WorldState): Verdict<Code
   const text = values.find((value) => parseDecimal(value) === null);
   if (text !== undefined) return notJudged({ code: 'counter-not-a-number', args: { counter, found: text } });
   const tallies = addUp(spec, state, world);
-  if (tallies.every(({ events }) => events.length === 0)) {
+  if (tallies.every(({ events, parked }) => events.length + parked.length === 0)) {
     const names = [...spec.key.map(({ from }) => from), spec.add ?? [], spec.subtract ?? []].flat().join(', ');
     return notJudged({ code: 'no-event-to-count', args: { topic, names } });
   }
@@ -111,8 +125,8 @@ function judge(spec: CounterSpec, state: State, world: WorldState): Verdict<Code
     (isConsumer ? undefined : unpublishedEvent(world, database, state.isDrained));
   const findings = newFindings<Code>();
   let waiting: InTransit | undefined;
-  for (const { key, start, found, expected, events, step, inTransit = delay } of tallies) {
-    if (found === expected) continue;
+  for (const { key, start, found, expected, events, step, matches, inTransit = delay } of tallies) {
+    if (matches) continue;
     waiting ??= inTransit;
     if (inTransit) continue;
     const numbers = { start: formatDecimal(start), found: formatDecimal(found), expected: formatDecimal(expected) };
@@ -144,11 +158,14 @@ function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
     tally.step = Math.max(tally.step, step);
   }
   const unread = unreadEvents(world);
+  const parked = parkedEvents(world, database);
   for (const { id, record } of distinctEvents(state)) {
     if (record.value === null || record.offset < (state.initialOffsets[record.partition] ?? 0)) continue;
     const fields = fieldsOf(record.value);
     const amount = amountOf(spec, fields);
-    if (amount !== null) tallyOf(fields, 'from').events.push({ amount, inTransit: unread.get(id) });
+    if (amount === null) continue;
+    if (parked.has(id)) tallyOf(fields, 'from').parked.push(amount);
+    else tallyOf(fields, 'from').events.push({ amount, inTransit: unread.get(id) });
   }
   return [...tallies.values()];
 }

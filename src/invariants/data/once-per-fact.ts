@@ -12,6 +12,7 @@ import {
   trackFacts,
 } from './missing-facts.js';
 import { type FactSource, type FactSpec, type TableRef, tableName } from './spec.js';
+import { parkedEvents } from './topic-events.js';
 
 export const factTexts = {
   explanation: {
@@ -128,7 +129,12 @@ function addMissing(
   );
   const delayOf = createDelayLookup(spec, state, world);
   let undecided: Verdict<Code> | undefined;
+  const parked = parkedEvents(world, isTable ? target.database : undefined);
   for (const fact of facts.filter(({ key }) => !handled.has(key))) {
+    if (fact.events.some(({ id }) => parked.has(id))) {
+      findings.exercised = true;
+      continue;
+    }
     const args = { ...where, topic, fact: fact.text, events: [...new Set(fact.events.map(({ id }) => id))].join(', ') };
     const delay = delayOf(fact);
     if (delay) undecided ??= notJudged(delay);

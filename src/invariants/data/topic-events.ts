@@ -1,5 +1,7 @@
 import { type LogRecord, recordName } from '../../model/record.js';
 import type { TraceEvent } from '../../trace/event.js';
+import { parkedRecords } from '../../trace/parked-records.js';
+import type { WorldState } from '../../trace/world-state.js';
 
 export interface TopicEvent {
   /** The event id. A record without one is an event of its own, named after the record. */
@@ -31,4 +33,13 @@ export function distinctEvents({ appended }: TopicHistory): TopicEvent[] {
   const first = new Map<string, TopicEvent>();
   for (const event of appended) if (!first.has(event.id)) first.set(event.id, event);
   return [...first.values()];
+}
+
+/** The ids of the events that the groups which write to `database`, or all groups, have parked. */
+export function parkedEvents(world: WorldState, database?: string): Set<string> {
+  const counts = (group: string) =>
+    database === undefined || world.consumersOf(group).some((consumer) => consumer.database === database);
+  return new Set(
+    parkedRecords(world).flatMap(({ group, event, record }) => (counts(group) ? (event ?? recordName(record)) : [])),
+  );
 }

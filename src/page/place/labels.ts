@@ -1,7 +1,12 @@
 const en = {
   roles: { producer: 'producer', relay: 'relay', consumer: 'consumer', client: 'client' },
   states: { crashed: '✕ crashed', stopped: '■ stopped', frozen: '‖ frozen', down: '✕ unavailable' },
-  outcomes: { applied: 'Event applied', 'already-applied': 'Already applied', unknown: 'Outcome unknown' },
+  outcomes: {
+    applied: 'Event applied',
+    'already-applied': 'Already applied',
+    unknown: 'Outcome unknown',
+    rejected: 'Record rejected',
+  },
   request: { arrived: 'request', lost: 'request lost', hanging: 'request delayed', none: 'not sent' },
   reply: { arrived: 'reply', lost: 'reply lost', hanging: 'reply delayed', none: 'no reply' },
   error: 'error',
@@ -57,7 +62,12 @@ export type Labels = typeof en;
 const ru: Labels = {
   roles: { producer: 'продюсер', relay: 'relay', consumer: 'консьюмер', client: 'клиент' },
   states: { crashed: '✕ упал', stopped: '■ остановлен', frozen: '‖ завис', down: '✕ недоступна' },
-  outcomes: { applied: 'Событие обработано', 'already-applied': 'Уже обработано', unknown: 'Результат неизвестен' },
+  outcomes: {
+    applied: 'Событие обработано',
+    'already-applied': 'Уже обработано',
+    unknown: 'Результат неизвестен',
+    rejected: 'Запись отклонена',
+  },
   request: { arrived: 'запрос', lost: 'запрос потерян', hanging: 'запрос в пути', none: 'запрос не ушёл' },
   reply: { arrived: 'ответ', lost: 'ответ потерян', hanging: 'ответ в пути', none: 'ответа нет' },
   error: 'ошибка',

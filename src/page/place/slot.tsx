@@ -1,5 +1,6 @@
 // What a client knows and what a server has.
 
+import { isApplied } from '../../model/names.js';
 import type { Moment } from '../../trace/picture.js';
 import { Steady } from './parts.js';
 import { shortenIds } from './short-id.js';
@@ -30,7 +31,7 @@ export function clientFact({ lang, words }: View, moment: Moment | undefined): F
       tone: message.oneWay ? 'unknown' : clientTones[message.client],
       text: shortenIds(message.clientKnows[lang]),
     };
-  return outcome && { tone: outcome === 'unknown' ? 'unknown' : 'done', text: words.outcomes[outcome] };
+  return outcome && { tone: isApplied(outcome) ? 'done' : 'unknown', text: words.outcomes[outcome] };
 }
 
 export function serverFact({ lang }: View, moment: Moment | undefined): Fact | undefined {

@@ -17,6 +17,8 @@ export interface OffsetDesign {
 
 /** The parts in which the variants of the History consumer differ. See `variants.ts`. */
 export interface ConsumerDesign extends OffsetDesign {
+  /** The outcome of a record that is not a valid event. */
+  readonly unreadable: 'unknown' | 'rejected';
   handle(repository: HistoryRepository, event: HistoryEvent): Promise<HandlerResult>;
   repository(sql: SqlClient): HistoryRepository;
 }
@@ -45,10 +47,11 @@ export function consumeHistoryOnce(
 
 /**
  * One unit of work: fetches a record, handles it, and commits the offset as `design` specifies. A failed offset commit
- * is not retried, because the next commit covers it.
+ * is not retried, because the next commit covers it. A rejected record is resolved once the broker acknowledges its copy
+ * in the dead-letter topic. Without that ack or without such a topic, it is treated like an unknown outcome.
  */
 export async function consume(
-  ports: Pick<Ports, 'consumer' | 'conclude'>,
+  ports: Pick<Ports, 'consumer' | 'deadLetters' | 'conclude'>,
   memory: ConsumerMemory,
   design: OffsetDesign,
   onUnknown: OnUnknown,
@@ -66,14 +69,16 @@ export async function consume(
   if (design.commitOffset === 'before') await tryCommitOffset(ports, record, offset + 1);
 
   const result = await handleRecord(record);
-  ports.conclude(record, result.outcome, result.outcome === 'unknown' ? result.error : undefined);
+  const outcome = result.outcome === 'rejected' && !ports.deadLetters ? 'unknown' : result.outcome;
+  ports.conclude(record, outcome, 'error' in result ? result.error : undefined);
+  const isResolved = outcome === 'rejected' ? await tryPark(ports, record) : outcome !== 'unknown';
 
-  if (result.outcome !== 'unknown' || design.unknownResolves) markResolved(checkpoint, offset, design.checkpoint);
+  if (isResolved || design.unknownResolves) markResolved(checkpoint, offset, design.checkpoint);
   if (design.commitOffset === 'after' && checkpoint.next > checkpoint.sent) {
     checkpoint.sent = checkpoint.next;
     await tryCommitOffset(ports, record, checkpoint.next);
   }
-  if (result.outcome === 'unknown') {
+  if (!isResolved) {
     if (onUnknown === 'seek-back') trySeekBack(ports, record);
     if (onUnknown === 'stop') memory.stopped = true;
   }
@@ -98,9 +103,23 @@ async function decodeAndHandle(
   try {
     event = decodeHistoryEvent(record.value);
   } catch (error) {
-    return { outcome: 'unknown', error };
+    return { outcome: design.unreadable, error };
   }
   return design.handle(design.repository(ports.sql), event);
+}
+
+/** Returns whether the broker has acknowledged the copy. */
+async function tryPark(
+  { deadLetters }: Pick<Ports, 'deadLetters'>,
+  { key, value, headers }: ConsumedRecord,
+): Promise<boolean> {
+  if (!deadLetters) return false;
+  try {
+    await deadLetters.send({ topic: deadLetters.topic, partition: null, key, value, headers });
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 async function tryCommitOffset(ports: Pick<Ports, 'consumer'>, record: ConsumedRecord, offset: number): Promise<void> {

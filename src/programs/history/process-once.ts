@@ -3,7 +3,7 @@ import type { HistoryEvent, HistoryRepository } from './repository.js';
 /** `error` is exactly the value that the repository threw, not a wrapper. */
 export type HandlerResult =
   | { readonly outcome: 'applied' | 'already-applied' }
-  | { readonly outcome: 'unknown'; readonly error: unknown };
+  | { readonly outcome: 'unknown' | 'rejected'; readonly error: unknown };
 
 /**
  * Handles one delivery of `event`: writes the inbox marker and the history row in one transaction.

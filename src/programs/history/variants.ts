@@ -11,6 +11,7 @@ type HistoryVariant = Omit<ProgramVariant, 'newMemory' | 'unit'> & { readonly de
 const correctDesign: ConsumerDesign = {
   handle: processHistoryOnce,
   repository: sqlHistoryRepository,
+  unreadable: 'unknown',
   commitOffset: 'after',
   checkpoint: 'contiguous',
   unknownResolves: false,
@@ -153,5 +154,16 @@ export const historyVariants: readonly HistoryVariant[] = [
     },
     design: { ...correctDesign, handle: wrong.wrappedError },
     claims: contract,
+  },
+  {
+    name: 'park-unreadable',
+    correct: true,
+    summary: {
+      en: 'works like inbox, and parks a record that it cannot read if its group has a dead-letter topic',
+      ru: 'работает как inbox, а нечитаемую запись откладывает в DLQ, если у группы задан dead-letter',
+    },
+    design: { ...correctDesign, unreadable: 'rejected' },
+    claims: contract,
+    sends: { produce: 1 },
   },
 ];

@@ -36,6 +36,7 @@ export const aliases: Readonly<Partial<Record<Word | Identifier | Outcome | Inva
   'sticky session': ['sticky sessions'],
   'read-your-writes': ['read-after-write'],
   applied: ['OutcomeApplied'],
+  rejected: ['DLQ', 'poison pill'],
   'already-applied': ['OutcomeAlreadyApplied', 'AlreadyApplied'],
   event: ['logical event', 'логическое событие'],
   record: ['message', 'сообщение'],

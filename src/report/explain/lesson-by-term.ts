@@ -3,7 +3,9 @@ import type { Identifier } from '../wording/en/explain-identifiers.js';
 import type { Word } from '../wording/en/explain-words.js';
 
 /** The lesson that demonstrates each term. Most terms that are specific to the simulator have none. */
-export const lessonByTerm: Readonly<Partial<Record<Word, string>> & Record<Identifier | Outcome, string>> = {
+export const lessonByTerm: Readonly<
+  Partial<Record<Word | Outcome, string>> & Record<Identifier | Exclude<Outcome, 'rejected'>, string>
+> = {
   event: 'two-events-901',
   record: 'duplicate-900',
   'committed offset': 'crash-before-offset-commit',

@@ -9,6 +9,7 @@ import { problemsOf } from '../findings/problems.js';
 import { notExercisedReason } from '../findings/run-findings.js';
 import type { Report } from '../report.js';
 import { overriddenProcesses } from '../run-facts/running-variants.js';
+import { parkedTexts } from '../story/parked.js';
 import { suggestionsFor } from '../story/suggestions.js';
 import { evidenceTexts, invariantReasons } from '../story/verdicts.js';
 import { formats, sentence, sentences } from './local-text.js';
@@ -24,7 +25,9 @@ export function endOf(report: Report, run: Run): PictureEnd {
     .join(', ');
   return {
     summary: sentence((_, { wording }) => (hasOwnProgram ? wording.programReport.verdict : wording.run)[run.verdict]),
-    invariants: run.invariants.filter(({ applies }) => applies).map((invariant) => verdictOf(invariant, hasOwnProgram)),
+    invariants: run.invariants
+      .filter(({ applies }) => applies)
+      .map((invariant) => verdictOf(invariant, run, hasOwnProgram)),
     problems: sentences((_, format) => [
       ...problemsOf(run, format.wording, limits.report).map(({ text }) => text),
       ...invariantReasons(run, format),
@@ -36,7 +39,7 @@ export function endOf(report: Report, run: Run): PictureEnd {
   };
 }
 
-function verdictOf(invariant: CheckedInvariant, hasOwnProgram: boolean): PictureEnd['invariants'][number] {
+function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean): PictureEnd['invariants'][number] {
   const { name, verdict, announced } = invariant;
   const builtIn = INVARIANTS.find((each) => each === name);
   const text = sentence(({ invariants, world }, { words }) => {
@@ -50,6 +53,7 @@ function verdictOf(invariant: CheckedInvariant, hasOwnProgram: boolean): Picture
     verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
     hasOwnProgram && announced && format.wording.programReport.unavoidable(name),
     skipped && format.words.skippedColumns(skipped),
+    ...(name === 'no-lost-event' ? parkedTexts(run.world, format) : []),
   ]);
   return { name, verdict, expected: (verdict === 'violated') === announced, text, evidence };
 }

@@ -35,7 +35,7 @@ export function outcomeMoment(
       source
         ? returnsError(words.errorOf(operationName(source), errorText(source)))
         : reason && returnsError(words.programError(reason)),
-      status === 'stays' && !isPaused && words.offsetStays(outcome === 'unknown'),
+      status === 'stays' && !isPaused && outcome !== 'rejected' && words.offsetStays(outcome === 'unknown'),
       outcome === 'unknown' && typeof status === 'object' && wording.checkpointPasses(status.past),
     ]),
     outcome,

@@ -101,7 +101,7 @@ function candidatesFor(step: StepEvents, before: StateBefore, world: WorldState)
     ...inboxQuestion(step, operations),
     ...sqlQuestions(began, operations, before),
     ...faultQuestions(operations),
-    ...outcomeQuestion(step),
+    ...outcomeQuestion(step, world),
     ...rowsQuestion(step, before, world),
     ...recordsQuestion(operations, before, world),
     ...offsetQuestion(step, before, world),
@@ -170,7 +170,7 @@ function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
   ];
 }
 
-function outcomeQuestion({ began, events }: StepEvents): QuestionBody[] {
+function outcomeQuestion({ began, events }: StepEvents, world: WorldState): QuestionBody[] {
   const [concluded, ...more] = eventsOf(events, 'concluded').filter(({ process }) => process === began.actor);
   // The author scripts an actor's outcome, so the user cannot deduce it.
   if (!concluded || more.length > 0 || concluded.unit === 0) return [];
@@ -178,7 +178,7 @@ function outcomeQuestion({ began, events }: StepEvents): QuestionBody[] {
     {
       kind: 'outcome',
       subject: concluded.record.event ?? recordName(concluded.record),
-      options: OUTCOMES,
+      options: OUTCOMES.filter((each) => each !== 'rejected' || world.groupOf(concluded.process)?.deadLetter),
       right: concluded.outcome,
     },
   ];

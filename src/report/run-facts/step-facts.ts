@@ -1,5 +1,7 @@
 /** Facts derived from one step's events. Snapshots use them too, so a change here can change stored output. */
+
 import { present } from '../../base/assert.js';
+import { isApplied } from '../../model/names.js';
 import type { Row } from '../../model/sql.js';
 import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
@@ -21,7 +23,7 @@ export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitLookup, l
     if (unit === null) continue;
     all.add(unit);
     const failed = event.kind === 'operation' && (event.fault !== null || event.client !== 'ok');
-    if (failed || (event.kind === 'concluded' && event.outcome === 'unknown')) notable.add(unit);
+    if (failed || (event.kind === 'concluded' && !isApplied(event.outcome))) notable.add(unit);
   }
   const first = [...all].slice(0, limit);
   const others = [...notable].filter((unit) => !first.includes(unit)).slice(0, limit);

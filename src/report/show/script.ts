@@ -82,10 +82,11 @@ function labelledLines(label: string, text: string, columns: number): string[] {
 function branchLines(scenario: Scenario, branch: BranchSpec, language: Language, columns: number): string[] {
   const wording = wordings[language];
   const { script, subjects } = wording;
-  const groups = branch.groups.flatMap(({ name, topic, reset, committed }) => {
+  const groups = branch.groups.flatMap(({ name, topic, reset, deadLetter, committed }) => {
     const offsets = committed.map(({ partition, offset }) => `${partition}:${offset}`).join(' ');
     const rest = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
-    return paragraph(`${name} <- ${topic}, auto.offset.reset=${reset}${rest}`, 3, columns);
+    const parksIn = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;
+    return paragraph(`${name} <- ${topic}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
   });
   const lines = [...(groups.length > 0 ? [script.groups, ...groups, ''] : []), script.steps];
   for (const [index, step] of branch.steps.entries()) {

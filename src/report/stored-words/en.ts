@@ -13,6 +13,8 @@ export const storedWords: StoredWords = {
   branch: (name, number, of) => `branch ${number} of ${of}: ${name}`,
   question: (text) => `Question: ${text}`,
   end: 'end',
+  parked: (group, record, event, copy) =>
+    `parked by group ${group}: ${record}${event === null ? '' : ` (${event})`} in ${copy}`,
   noRows: 'no rows',
   nothingCommitted: 'nothing in the log and nothing committed',
   // Snapshots never truncate texts.

@@ -38,6 +38,10 @@ export const evidenceEn: EvidenceSentences = {
     `${event} is applied nowhere, and its record ${record} is gone from the log before group ${group} handled it.`,
   'lost-before-publish': ({ event, table }) =>
     `${event} no longer waits in ${table} (marked or deleted), and no record carries it.`,
+  'lost-unparked': ({ record, group, topic }) =>
+    `group ${group} will not read ${record} again, but has neither applied it nor parked it in ${topic}.`,
+  'lost-after-parking': ({ record, group, topic }) =>
+    `group ${group} parked ${record} in ${topic}, but that copy was deleted before any group applied it.`,
   'never-published': ({ event, table }) => `${event} has a row in ${table}, and no record carries it.`,
   'event-without-fact': ({ event, record, table }) =>
     `${record} tells of ${event}, of which ${table} never had a committed row.`,
@@ -90,6 +94,10 @@ export const evidenceRu: EvidenceSentences = {
     `${event} нигде не применено, а его запись ${record} исчезла из лога раньше, чем группа ${group} её обработала.`,
   'lost-before-publish': ({ event, table }) =>
     `${event} больше не ждёт в ${table} (отмечено или удалено), но ни одна запись его не несёт.`,
+  'lost-unparked': ({ record, group, topic }) =>
+    `Группа ${group} больше не прочитает ${record}, хотя не обработала эту запись и не отложила её в ${topic}.`,
+  'lost-after-parking': ({ record, group, topic }) =>
+    `Группа ${group} отложила ${record} в ${topic}, но копия удалена раньше, чем её обработали.`,
   'never-published': ({ event, table }) => `У ${event} есть строка в ${table}, но ни одна запись его не несёт.`,
   'event-without-fact': ({ event, record, table }) =>
     `${record} сообщает о ${event}, а закоммиченной строки о нём в ${table} никогда не было.`,

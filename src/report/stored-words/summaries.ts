@@ -19,6 +19,7 @@ export const storedSummaries: Readonly<Record<string, Readonly<Record<string, st
     'rollback-after-commit': 'rolls back on every way out, after a successful commit too',
     'no-rollback': 'never rolls back; a transaction stays open behind every duplicate',
     'wrapped-error': 'wraps the error of the repository in another one',
+    'park-unreadable': 'like inbox, and parks a record that it cannot read in the dead-letter topic',
   },
   relay: {
     'after-ack': 'takes rows whose published_at is NULL, marks each one after the ack',

@@ -83,6 +83,7 @@ export type ReportWords = TraceWords &
 export type StoredWords = ReportWords & {
   readonly again: string;
   readonly asExpected: string;
+  readonly parked: (group: string, record: string, event: string | null, copy: string) => string;
   readonly ofProcesses: (names: string) => string;
   readonly checkpointWaits: (partition: string) => string;
   readonly note: { readonly resumed: (rows: number | null) => string };

@@ -1,6 +1,7 @@
 import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
 import { lsnText } from '../../model/lsn.js';
+import type { LogRecord } from '../../model/record.js';
 import type { Row, TableInfo } from '../../model/sql.js';
 import type { Language } from '../../model/text.js';
 import { overallVerdict } from '../../suite/play.js';
@@ -15,6 +16,7 @@ import type {
   TraceDocument,
 } from '../../trace/document.js';
 import type { OperationDone } from '../../trace/event.js';
+import { parkedRecords } from '../../trace/parked-records.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { programSummaries, runsOwnProgram } from '../findings/own-program.js';
@@ -123,6 +125,16 @@ function replicaDocuments(world: WorldState): NonNullable<FinalDocument['replica
   return Object.fromEntries(
     [...world.replicas].map(([name, { of }]) => [name, { of, replayLsn: lsn(name), currentLsn: lsn(of) }]),
   );
+}
+
+function parkedDocuments(world: WorldState): NonNullable<FinalDocument['parked']> {
+  const place = ({ topic, partition, offset }: LogRecord) => ({ topic, partition, offset });
+  return parkedRecords(world).map(({ group, event, record, copy }) => ({
+    group,
+    ...place(record),
+    event,
+    copy: place(copy),
+  }));
 }
 
 function resultDocument({ result, error }: OperationDone): ResultDocument | null {
@@ -237,6 +249,7 @@ function finalDocument({ world, trace }: Run): FinalDocument {
     log: Object.fromEntries(log),
     memberships: Object.fromEntries(memberships),
     ...(world.replicas.size > 0 ? { replicas: replicaDocuments(world) } : {}),
+    ...([...world.groups.values()].some(({ deadLetter }) => deadLetter) && { parked: parkedDocuments(world) }),
     ledger: world.ledger.map(({ effect, event, actor }) => ({ effect, event, actor })),
     blocked: eventsOf(trace, 'run-ended').flatMap(({ blocked }) => blocked),
   };

@@ -1,9 +1,12 @@
 /** The layout of snapshots and of the text of `runScenario`. Users compare these byte for byte, so it never changes. */
+
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { recordName } from '../../model/record.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { SuiteCase } from '../../suite/cases.js';
 import { overallVerdict } from '../../suite/play.js';
+import { parkedRecords } from '../../trace/parked-records.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
 import { problemsOf, unmetInStepText } from '../findings/problems.js';
@@ -89,9 +92,19 @@ function endLines(run: Run): string[] {
       ...(isUnexercised(invariant) ? [line(5, notExercisedReason(invariant, wording))] : []),
     ]),
     ...(run.invariants.some(isUnexercised) ? [line(3, wording.atEnd.howToExercise)] : []),
+    ...parkedLines(run),
     ...problemLines(run),
   ];
   return lines.length === 0 ? [] : [wording.end, ...lines];
+}
+
+function parkedLines({ world }: Run): string[] {
+  const all = parkedRecords(world);
+  const texts = all
+    .slice(0, limits.stored.evidence)
+    .map(({ group, event, record, copy }) => wording.parked(group, recordName(record), event, recordName(copy)));
+  const omitted = all.length - texts.length;
+  return [...texts, ...(omitted > 0 ? [wording.atEnd.furtherUnmet(omitted)] : [])].map((text) => line(3, text));
 }
 
 function invariantLines(

@@ -41,7 +41,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
   const flows: Flows = new Map();
   const add = (from: string, to: string) => flows.set(from, (flows.get(from) ?? new Set()).add(to));
   const steps = branches.flatMap((branch) => branch.steps);
-  const topicOf = new Map(branches.flatMap(({ groups }) => groups.map(({ name, topic }) => [name, topic])));
+  const groups = new Map(branches.flatMap((branch) => branch.groups.map((group) => [group.name, group])));
   const actorByName = new Map(actors.map((actor) => [actor.name, actor]));
   const processByName = new Map(processes.map((process) => [process.name, process]));
   /** The first access sets the direction. If it is a read, data flows from the database, as for a relay. */
@@ -55,10 +55,12 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
     if (!('actor' in step)) continue;
     const [node, actor, process] = [`actor ${step.actor}`, actorByName.get(step.actor), processByName.get(step.actor)];
     const consumer = (process ?? actor)?.consumer;
-    if (consumer) add(`topic ${topicOf.get(consumer.group)}`, node);
+    if (consumer) add(`topic ${groups.get(consumer.group)?.topic}`, node);
     if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
     if (process?.topic && variantOf(process, undefined).variant.sends?.produce !== 0)
       add(node, `topic ${process.topic}`);
+    const deadLetter = process && groups.get(process.consumer?.group ?? '')?.deadLetter;
+    if (deadLetter) add(node, `topic ${deadLetter}`);
     if (step.action === 'produce' || step.action === 'enqueue') add(node, `topic ${step.record.topic}`);
     if (step.action === 'sql' && step.operation === 'sql') {
       // A database counts as a source only if the actor consumes no topic and uses no other database.

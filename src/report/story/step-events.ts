@@ -143,11 +143,14 @@ class EventWriter {
       );
     else if (outcome === 'unknown')
       this.#addLines(format.item(words.returnsUnknown(process, this.#errorOf(concluded))).map(paint.warning));
+    else if (outcome === 'rejected' && unit > 0)
+      this.#addLines(format.item(format.truncate(words.rejects(process, concluded.reason))).map(paint.warning));
     else if (!this.inHeading.has(concluded))
       this.#addSuccess(process, `${unit === 0 && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`);
     const status = checkpointStatus(concluded, step.events, world);
     const isPaused = step.began.subject.until === 'commit-offset';
-    if (status === 'stays' && !isPaused)
+    // The offset of a rejected record depends on the send that follows.
+    if (status === 'stays' && !isPaused && outcome !== 'rejected')
       this.#addLines(format.item(words.offsetStays(outcome === 'unknown')).map(paint.warning));
     else if (outcome === 'unknown' && typeof status === 'object')
       this.#addLines(format.item(wording.checkpointPasses(status.past)).map(paint.bad));

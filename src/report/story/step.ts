@@ -1,3 +1,4 @@
+import { isApplied } from '../../model/names.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import { headingFetch } from '../../scenario/steps/world/run.js';
 import type { TraceEvent } from '../../trace/event.js';
@@ -98,6 +99,6 @@ function resultOf(step: StepEvents, world: WorldState, format: Formatter): Headi
     parts.push(format.words.outcome[concluded.outcome]);
   }
   const { warning, good } = format.paint;
-  const paint = concluded ? (concluded.outcome === 'unknown' ? warning : good) : (text: string) => text;
+  const paint = concluded ? (isApplied(concluded.outcome) ? good : warning) : (text: string) => text;
   return { text: parts.filter(Boolean).join(' · '), paint, events };
 }

@@ -35,6 +35,11 @@ const group = {
   committed: optional(entries(partitionKey, offset)),
 };
 
+const deadLetter = described(
+  'The topic in which the group parks the records that it cannot process. A record that the broker has stored there is not lost.',
+  topicName,
+);
+
 /** Binds a table to a role. */
 export const binding = shorthand(
   'table',
@@ -128,7 +133,9 @@ export const scenario = mapping({
   events: optional(
     entries(name, mapping({ ...recordFields, topic: required(topicName), value: required(recordFields.value.rule) })),
   ),
-  groups: optional(entries(name, mapping({ topic: required(topicName), ...group }))),
+  groups: optional(
+    entries(name, mapping({ topic: required(topicName), ...group, 'dead-letter': optional(deadLetter) })),
+  ),
   processes: optional(entries(actorName, process)),
   actors: optional(entries(actorName, actor)),
   invariants: optional(invariants),

@@ -8,6 +8,7 @@ import type { ProcessSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
 import { checkReserved, linkConsumer } from './actors.js';
 import { linkConfig } from './config.js';
+import { requireDeadLetter } from './groups.js';
 import { checkSharedDatabases } from './shared-databases.js';
 import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
@@ -63,6 +64,8 @@ function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable):
   const knobs: KnobValues = Object.fromEntries(value.knobs.map((knob) => [knob.name.value, knob.value.value]));
   const resolved = resolveVariant(program, value.variant?.value ?? null, knobs);
   checkKnobs(value, program, resolved, symbols);
+  if (value.variant && consumer && resolved.variant.sends?.produce)
+    requireDeadLetter(value.variant, name.value, consumer.group, symbols);
   return {
     name: name.value,
     program: program.name,

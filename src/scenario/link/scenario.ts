@@ -1,7 +1,7 @@
 import { limits } from '../../base/limits.js';
 import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/spec.js';
 import type { Span } from '../../model/diagnostic.js';
-import { INVARIANTS, type InvariantName, RESERVED_WORDS, type ResetPolicy } from '../../model/names.js';
+import { INVARIANTS, type InvariantName, RESERVED_WORDS } from '../../model/names.js';
 import type { Headers } from '../../model/record.js';
 import { isQuery } from '../../postgres/sql/statement.js';
 import { programOf } from '../../programs/registry.js';
@@ -11,16 +11,17 @@ import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
 import { constantPayload, type Payload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
-import type { ActorSpec, CustomInvariantSpec, EventSpec, GroupSpec } from '../setup.js';
+import type { ActorSpec, CustomInvariantSpec, EventSpec } from '../setup.js';
 import { defaultVariantName } from '../variants.js';
-import { type Entry, toLocalText } from '../yaml/collections.js';
-import type { Located, Reader } from '../yaml/reader.js';
+import { toLocalText } from '../yaml/collections.js';
+import type { Reader } from '../yaml/reader.js';
 import { unsignedInteger } from '../yaml/rules.js';
 import { linkActors } from './actors.js';
 import { linkConfig } from './config.js';
 import { linkDataInvariant } from './data-invariants.js';
 import { linkDatabases, type ReadFile } from './databases.js';
 import { linkState } from './expectation.js';
+import { linkGroups, overrideGroups } from './groups.js';
 import { withInitialRecords } from './initial-records.js';
 import { linkProcesses, withAddedTables } from './processes.js';
 import { linkStatement } from './statement.js';
@@ -28,7 +29,6 @@ import { StepLinker } from './steps.js';
 import { SymbolTable } from './symbol-table.js';
 
 type ReadInvariant = NonNullable<ReadBranch['invariants']>[number];
-type ReadGroup = NonNullable<ReadBranch['groups']>[number]['value'];
 
 /** Turns the grammar's output into a `Scenario`: resolves names and applies defaults. Errors go to `reader`. */
 export class Linker {
@@ -57,7 +57,7 @@ export class Linker {
     const { databases, files } = linkDatabases(read, symbols, this.readFile);
     symbols.events = (read.events ?? []).flatMap((entry) => this.#linkEvent(entry) ?? []);
     symbols.topics = withInitialRecords(read, symbols);
-    symbols.groups = (read.groups ?? []).flatMap((entry) => this.#linkGroup(entry) ?? []);
+    symbols.groups = linkGroups(read, symbols);
     symbols.processes = linkProcesses(read, symbols);
     symbols.databases = symbols.databases.map((database) => withAddedTables(database, symbols.processes));
     symbols.actors = linkActors(read, symbols);
@@ -111,7 +111,7 @@ export class Linker {
   #linkBranch(read: ReadScenario, name: string | null, branch: Omit<ReadBranch, 'span'>): BranchSpec {
     const { symbols } = this;
     const end = branch.end ?? read.end;
-    const groups = this.#overrideGroups(branch.groups ?? []);
+    const groups = overrideGroups(branch.groups ?? [], symbols);
     const invariants = this.#linkInvariants([...(read.invariants ?? []), ...(branch.invariants ?? [])]);
     // Partitions added in one branch must not carry over to the next.
     symbols.forgetAddedPartitions();
@@ -126,20 +126,6 @@ export class Linker {
       ...(this.expanded.hasDefinitions ? { stepNodes: written.map(({ node }) => node) } : {}),
       end: end ? linkState(end, symbols) : emptyStateExpectation,
     };
-  }
-
-  /** The scenario's groups with a branch's overrides applied. */
-  #overrideGroups(changes: readonly Entry<ReadGroup>[]): GroupSpec[] {
-    for (const { name } of changes) this.symbols.group(name);
-    return this.symbols.groups.map((group) => {
-      const change = changes.find(({ name }) => name.value === group.name)?.value;
-      if (!change) return group;
-      return {
-        ...group,
-        reset: (change.reset?.value as ResetPolicy | undefined) ?? group.reset,
-        committed: change.committed ? this.#linkCommitted(change.committed, group.topic) : group.committed,
-      };
-    });
   }
 
   #linkEvent({ name, value }: NonNullable<ReadScenario['events']>[number]): EventSpec | undefined {
@@ -171,23 +157,6 @@ export class Linker {
       ),
       timestamp: value.timestamp ? Date.parse(value.timestamp.value) : null,
     };
-  }
-
-  #linkGroup({ name, value }: NonNullable<ReadScenario['groups']>[number]): GroupSpec | undefined {
-    if (!this.symbols.topic(value.topic)) return this.reader.markBroken(name.value);
-    return {
-      name: name.value,
-      topic: value.topic.value,
-      reset: (value.reset?.value as ResetPolicy | undefined) ?? 'latest',
-      committed: this.#linkCommitted(value.committed ?? [], value.topic.value),
-    };
-  }
-
-  #linkCommitted(committed: readonly Entry<Located<number>>[], topic: string): GroupSpec['committed'] {
-    return committed.map(({ name, value }) => {
-      this.symbols.checkPartitionName(name, topic);
-      return { partition: Number(name.value), offset: value.value };
-    });
   }
 
   /** The names that produce or enqueue in some step but have no definition. */

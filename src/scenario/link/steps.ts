@@ -20,6 +20,7 @@ import { toLocalText } from '../yaml/collections.js';
 import { nearest } from '../yaml/nearest.js';
 import { type Located, pairsOf, type Reader, spanOf } from '../yaml/reader.js';
 import { linkStepExpectation, type ReadStepExpectation } from './expectation.js';
+import { requireDeadLetter } from './groups.js';
 import { RememberedNames } from './remembered-names.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
@@ -230,9 +231,9 @@ export class StepLinker {
     each: Located<string> | null,
     span: ReadStep['span'],
   ): Conclusion {
-    if (!this.symbols.actor(actor)?.consumer) {
-      this.#reader.report('actor-lacks', key.span, { actor, lack: 'record', action: key.value });
-    }
+    const consumer = this.symbols.actor(actor)?.consumer;
+    if (!consumer) this.#reader.report('actor-lacks', key.span, { actor, lack: 'record', action: key.value });
+    else if (read.outcome.value === 'rejected') requireDeadLetter(read.outcome, actor, consumer.group, this.symbols);
     if (!read.record) return { outcome: read.outcome.value, record: null };
     this.#remembered.checkAll(actor, read.record.template, span, each);
     return { outcome: read.outcome.value, record: read.record.template };

@@ -36,7 +36,7 @@ describe('completion', () => {
     ['define:\n  send: { produce: { topic: ^ } }', ['tickets.v1']],
     ['steps:\n  - A: { do: ^ }\ndefine: { send: COMMIT }', ['send']],
     ['end:\n  tables:\n    ^', ['shop.orders']],
-    ['groups:\n  g:\n    ^\n    topic: t', ['reset', 'committed']],
+    ['groups:\n  g:\n    ^\n    topic: t', ['reset', 'committed', 'dead-letter']],
     ['actors:\n  B: { consumer: { enable.auto.commit: ^ } }', ['true', 'false']],
     ['steps:\n  - crash: A # ^', []],
     ['steps:\n  - A: SELECT ^', []],

@@ -70,6 +70,7 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'only-lag-beside-replica': 'only "lag" with "replica-of": a replica gets its schema and rows from the primary',
   'lag-of-replica': '"lag" only with "replica-of"',
   'other-primary': 'the name of another database: a database cannot replicate itself',
+  'other-topic': 'another topic than the one that the group reads',
   'no-cascade': 'a primary database: cascading replication is not simulated',
   'some-lag': 'a lag above 0, such as 500ms, or manual',
   lsn: 'an LSN such as 0/2',

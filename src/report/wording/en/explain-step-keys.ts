@@ -44,7 +44,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'effect.name': 'The name of the outside call, such as mail.',
   'effect.event':
     'The event that the call is for. By default, that of the current record of "each", or else of the last record fetched.',
-  'concludes.outcome': 'The outcome that the actor declares: applied, already-applied or unknown.',
+  'concludes.outcome': 'The outcome that the actor declares: applied, already-applied, unknown or rejected.',
   'concludes.record': 'The saved record or batch that the outcome is for.',
   'writes.item': 'The item that the step writes, such as order-42.',
   'writes.value': 'The new value of the item; ~ if it is deleted.',
@@ -57,7 +57,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
     'When PostgreSQL notices that the client is gone after lost-request or lost-reply: a duration, a label or "later". Until then, the transaction keeps its locks.',
   'fault.connection': 'With "kept", a commit with lost-reply times out with 08007, and the client keeps its session.',
   'fault.occurrence': 'Which occurrence of the operation in this step the fault hits, from 1.',
-  'expect.outcome': 'The expected outcome: applied, already-applied or unknown.',
+  'expect.outcome': 'The expected outcome: applied, already-applied, unknown or rejected.',
   'expect.rows':
     'The rows that the statement must return, in order. Write values as PostgreSQL prints them, and NULL as ~.',
   'expect.count': 'The number of rows that the statement must return or change.',

@@ -53,7 +53,7 @@ export const words = {
   },
   outcome: {
     name: 'outcome',
-    text: 'The result that a handler returns for one record: applied, already-applied or unknown.',
+    text: 'The result that a handler returns for one record: applied, already-applied, unknown or rejected.',
   },
   invariant: {
     name: 'invariant',

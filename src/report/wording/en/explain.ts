@@ -71,6 +71,8 @@ export const en = {
       'The handler found the marker, so an earlier delivery stored the data of the event. INSERT ... ON CONFLICT DO NOTHING returns no row in this case, which is not an error. The record counts as processed. In Go code this is OutcomeAlreadyApplied.',
     unknown:
       'The handler got an error and does not know whether the data is stored: a COMMIT without a reply may have succeeded or failed. The record does not count as processed and blocks the checkpoint. A redelivery shows what happened. In Go code this is OutcomeUnknown.',
+    rejected:
+      'The handler can never process the record, for example because it is not JSON. The consumer sends it to the topic that its group names in "dead-letter". The record counts as processed only once the broker has stored that copy, so wait for the ack before you commit the offset.',
   } satisfies Record<Outcome, string>,
   words,
   identifiers,

@@ -59,6 +59,7 @@ export const picture = {
     applied: (name: string, event: string) => `${name} reports ${event} as applied`,
     'already-applied': (name: string, event: string) => `${name} reports ${event} as already applied`,
     unknown: (name: string, event: string) => `${name} cannot confirm that ${event} is stored, and returns unknown`,
+    rejected: (name: string, event: string) => `${name} rejects ${event}, which belongs in the dead-letter topic`,
   },
   does: {
     begin: (name: string) => `${name} opens a transaction`,

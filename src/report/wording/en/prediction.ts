@@ -40,6 +40,7 @@ const because: Readonly<Record<string, string>> = {
   'outcome applied': 'The server has confirmed the commit',
   'outcome already-applied': 'An earlier delivery has stored the event',
   'outcome unknown': 'No reply tells the consumer whether anything is stored',
+  'outcome rejected': 'No retry can make this record readable',
   count: 'A statement sees what was committed before it began, and its own transaction',
   rows: 'Only committed rows count',
   records: 'Each request that the broker accepts adds one, whether its answer comes or not',

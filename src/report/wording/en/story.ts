@@ -20,7 +20,9 @@ export const story = {
   nothingChanged: 'no rows changed',
   markerNew: 'true: new event',
   markerKnown: 'false: already seen',
-  outcome: { applied: 'applied', 'already-applied': 'already applied', unknown: 'unknown' },
+  outcome: { applied: 'applied', 'already-applied': 'already applied', unknown: 'unknown', rejected: 'rejected' },
+  rejects: (process: string, reason: string | null) => `${process} rejects the record${reason ? `: ${reason}` : ''}`,
+  parked: (group: string, record: string, copy: string) => `Group ${group} has parked ${record} as ${copy}.`,
   returnsUnknown: (process: string, error: string | null) =>
     `${process} returns unknown${error === null ? '' : ` with ${error}`}`,
   errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,

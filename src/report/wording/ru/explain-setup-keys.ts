@@ -46,6 +46,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'groups.reset':
     'Откуда группа читает, если подходящего offset нет (auto.offset.reset): "earliest" — с начала лога, "latest" — с конца, "by_duration:PT1H" — за последний час. При "none" fetch вернёт ошибку.',
   'groups.committed': 'Закоммиченные offset по партициям до первого шага: {0: 5}.',
+  'groups.dead-letter':
+    'Топик (DLQ), куда группа откладывает записи, которые не может обработать. Запись, которую брокер там сохранил, не потеряна.',
   'processes.program': 'Встроенная программа, которую выполняет процесс.',
   'processes.variant': 'Какой вариант выполнять. Список вариантов для сценария покажет "inbox-sim show".',
   'processes.database': 'База, к которой подключается участник.',

@@ -83,7 +83,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'effect.name': 'Название внешнего вызова, например mail.',
   'effect.event':
     'К какому событию относится вызов. По умолчанию берётся текущая запись "each" или последняя прочитанная.',
-  'concludes.outcome': 'Результат, который объявляет актор: applied, already-applied или unknown.',
+  'concludes.outcome': 'Результат, который объявляет актор: applied, already-applied, unknown или rejected.',
   'concludes.record': 'Сохранённая запись или батч, к которым относится результат.',
   'writes.item': 'Объект, который меняет шаг, например order-42.',
   'writes.value': 'Новое значение объекта; ~, если он удалён.',
@@ -99,7 +99,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
     'Когда PostgreSQL заметит обрыв после lost-request или lost-reply: длительность, метка шага или "later". До этого транзакция держит блокировки.',
   'fault.connection': 'При "kept" commit со сбоем lost-reply завершается таймаутом 08007, а сессия остаётся открытой.',
   'fault.occurrence': 'На какой по счёту такой операции шага сработает сбой, начиная с 1.',
-  'expect.outcome': 'Ожидаемый результат обработки: applied, already-applied или unknown.',
+  'expect.outcome': 'Ожидаемый результат обработки: applied, already-applied, unknown или rejected.',
   'expect.rows':
     'Какие строки должен вернуть запрос, по порядку. Значения пишутся так, как их печатает PostgreSQL, NULL — как ~.',
   'expect.count': 'Сколько строк запрос должен вернуть или изменить.',

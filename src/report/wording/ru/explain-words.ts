@@ -53,7 +53,7 @@ export const words = {
   },
   outcome: {
     name: 'результат обработки',
-    text: 'Ответ обработчика по одной записи: applied (обработана), already-applied (дубль) или unknown (результат неизвестен).',
+    text: 'Ответ обработчика по одной записи: applied (обработана), already-applied (дубль), unknown (результат неизвестен) или rejected (уходит в DLQ).',
   },
   invariant: {
     name: 'инвариант',

@@ -54,6 +54,7 @@ export const picture = {
     applied: (name, event) => `${name} сообщает, что событие ${event} обработано`,
     'already-applied': (name, event) => `${name} сообщает, что событие ${event} уже было обработано`,
     unknown: (name, event) => `${name} не может подтвердить, что событие ${event} сохранено, и возвращает unknown`,
+    rejected: (name, event) => `${name} отклоняет ${event}: эту запись нужно отложить в DLQ`,
   },
   does: {
     begin: (name) => `${name} открывает транзакцию`,

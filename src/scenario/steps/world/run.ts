@@ -9,7 +9,7 @@ import { programOf } from '../../../programs/registry.js';
 import type { OperationDone } from '../../../trace/event.js';
 import { fetchedRecords } from '../../../trace/fetched-records.js';
 import { eventsOf, ownOperations, type StepEvents } from '../../../trace/steps.js';
-import { findByName } from '../../link/symbol-table.js';
+import { findByName, type SymbolTable } from '../../link/symbol-table.js';
 import type { ProcessSpec } from '../../setup.js';
 import { type Entry, entries, mapping, optional, required, shorthand } from '../../yaml/collections.js';
 import type { Located, Reader } from '../../yaml/reader.js';
@@ -36,14 +36,14 @@ export const run = defineWorldWord({
     const process = findProcess(name, context);
     if (!process) return undefined;
     const program = programOf(process);
-    const until = writtenUntil ? linkUntil(writtenUntil, program, context.reader) : null;
+    const until = writtenUntil ? linkUntil(writtenUntil, targetsOf(process, context.symbols), context.reader) : null;
     const linkedRequest = request ? linkRequest(request, name, program, context.reader) : null;
     if (until === undefined || linkedRequest === undefined) return undefined;
     return { actor: process.name, until, request: linkedRequest };
   },
   modifiers: ['fault'],
   expects: RESULT_KEYS,
-  operations: ({ actor }, { processes }) => targetsOf(programOf(present(findByName(processes, actor), 'process'))),
+  operations: ({ actor }, symbols) => targetsOf(present(findByName(symbols.processes, actor), 'process'), symbols),
   script: ({ actor, until, request }) =>
     `run ${actor}${until ? ` until ${untilText(until)}` : ''}${request ? ` request ${requestText(request)}` : ''}`,
   subject: ({ until, request }) => ({
@@ -90,10 +90,15 @@ export function headingFetch(step: StepEvents): OperationDone | undefined {
   return ownOperations(step).find(({ name, client, error }) => name === 'fetch' && client === 'ok' && !error);
 }
 
-/** The operations that a fault or a pause can name. An own program may replace any consumer and send any SQL. */
-function targetsOf(program: Program): readonly Operation[] {
-  const sent = operationsOf(program);
-  return program.ports.includes('consumer') ? [...new Set([...sent, 'sql'])] : sent;
+/**
+ * The operations that a fault or a pause can name. An own program may replace any consumer, send any SQL and reject
+ * records. A consumer produces only to the dead-letter topic of its group.
+ */
+function targetsOf(process: ProcessSpec, { groups }: SymbolTable): readonly Operation[] {
+  const sent = operationsOf(programOf(process));
+  if (!process.consumer) return sent;
+  const parks = findByName(groups, process.consumer.group)?.deadLetter !== undefined;
+  return [...new Set([...sent, 'sql', 'produce'])].filter((operation) => operation !== 'produce' || parks);
 }
 
 function findProcess(name: Located<string>, { symbols, reader }: LinkContext): ProcessSpec | undefined {
@@ -105,12 +110,11 @@ function findProcess(name: Located<string>, { symbols, reader }: LinkContext): P
 
 function linkUntil(
   { operation, occurrence }: Read<typeof untilRule>,
-  program: Program,
+  sent: readonly Operation[],
   reader: Reader,
 ): Until | undefined {
   if (operation.value === 'idle')
     return occurrence ? reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
-  const sent = targetsOf(program);
   if (!sent.includes(operation.value)) return reader.unknownName('end-of-run', operation, ['idle', ...sent]);
   return { operation: operation.value, occurrence: occurrence?.value ?? 1 };
 }

@@ -1,0 +1,65 @@
+// The part of no-lost-event about groups with a dead-letter topic.
+
+import { isApplied } from '../model/names.js';
+import { type LogRecord, recordName } from '../model/record.js';
+import type { GroupInfo, TraceEvent } from '../trace/event.js';
+import type { StoredRecord } from '../trace/partition-state.js';
+import type { WorldState } from '../trace/world-state.js';
+
+/** Whether a record without an event id was ever applied, by group and record. No row can show that. */
+export type OutcomesWithoutId = Record<string, boolean>;
+
+export function concludesWithoutId(event: TraceEvent): event is TraceEvent & { kind: 'concluded' } {
+  return event.kind === 'concluded' && event.record.event === null;
+}
+
+export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: TraceEvent, world: WorldState): void {
+  if (event.kind === 'log-truncated') {
+    // New records will reuse these offsets.
+    for (const group of world.groups.keys()) {
+      for (let offset = event.offset; offset < event.from; offset++)
+        delete outcomes[keyOf(group, { ...event, offset })];
+    }
+  }
+  if (!concludesWithoutId(event)) return;
+  const group = world.groupOf(event.process);
+  if (group?.deadLetter !== undefined) outcomes[keyOf(group.name, event.record)] ||= isApplied(event.outcome);
+}
+
+/**
+ * The records without an event id that the group has to park: those that it failed on, and those that differ from the
+ * rest of the topic in having no id. A tombstone has no id by nature.
+ */
+export function unreadableRecords(outcomes: OutcomesWithoutId, world: WorldState, group: GroupInfo): StoredRecord[] {
+  const all = world.deadLetters.recordsOf(group);
+  const hasIds = all.some(({ event }) => event !== null);
+  return all.filter((stored) => {
+    if (stored.event !== null) return false;
+    const wasApplied = outcomes[keyOf(group.name, stored.record)];
+    if (wasApplied !== undefined) return !wasApplied;
+    return (hasIds && stored.record.value !== null) || world.deadLetters.copyOf(group, stored) !== undefined;
+  });
+}
+
+/**
+ * Looks for a copy of one of an event's records in the dead-letter topic. A copy that is deleted from there no longer
+ * saves the event, unless a group that reads the dead-letter topic has stored it.
+ */
+export function findParked(
+  world: WorldState,
+  group: GroupInfo,
+  event: string | null,
+  records: readonly LogRecord[],
+): { readonly copy: LogRecord; readonly isSafe: boolean } | undefined {
+  if (group.deadLetter === undefined) return undefined;
+  const copies = records.flatMap((record) => world.deadLetters.copyOf(group, { record, event }) ?? []);
+  const [copy] = copies;
+  if (!copy) return undefined;
+  const isStoredBy = ({ name, topic }: GroupInfo) =>
+    topic === copy.topic && world.effectTablesOf(name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
+  return { copy, isSafe: copies.some((each) => world.holds(each)) || [...world.groups.values()].some(isStoredBy) };
+}
+
+function keyOf(group: string, record: Pick<LogRecord, 'topic' | 'partition' | 'offset'>): string {
+  return `${group} ${recordName(record)}`;
+}
