@@ -2,6 +2,7 @@ import { relative } from 'node:path';
 import type { LimitOptions } from '../app/limits.js';
 import { formatDuration } from '../base/time.js';
 import { shellWord } from '../report/text/visible.js';
+import { localServer } from './engine.js';
 import type { ProgramFlags } from './own-program/program-options.js';
 
 interface RepeatedFlags extends LimitOptions, ProgramFlags {
@@ -63,6 +64,7 @@ function programWords(env: NodeJS.ProcessEnv): string {
 
 /** Credentials must not reach a log. Names the variable that holds the URL, or else leaves them out. */
 function serverWord(url: string, env: NodeJS.ProcessEnv): string {
+  if (url === localServer) return url;
   const variable = Object.keys(env)
     .sort()
     .find((name) => env[name] === url && /^[a-z]\w*$/i.test(name));

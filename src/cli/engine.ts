@@ -1,17 +1,39 @@
 import { type EngineOptions, openEngine, type PostgresEngine } from '../app/engine.js';
+import { UsageError } from '../app/errors.js';
+import { words } from '../app/words.js';
+import { present } from '../base/assert.js';
 import { onInterrupt } from './interrupt.js';
 import { writeStderr } from './stderr.js';
 import { postponeOptimisation } from './wasm-tiering.js';
 
-/** Runs {@link openEngine} in the background, prints its warning, and cleans up a server on Ctrl-C. */
-export function startEngine(flags: EngineOptions, worker = 0): Promise<PostgresEngine> {
-  if (flags.postgres === undefined) postponeOptimisation();
-  const starting = openEngine(flags, worker).then((engine) => {
-    if (engine.warning !== null) writeStderr(`${engine.warning}\n`);
-    if (flags.postgres !== undefined) onInterrupt(() => engine.close());
-    return engine;
+/** The value of `--postgres` that starts a throw-away server. */
+export const localServer = 'local';
+
+/** Starts PostgreSQL in the background. The caller must close the engine if it is a server. */
+export function startEngine(flags: EngineOptions): Promise<PostgresEngine> {
+  return present(startEngines(flags, 1)[0], 'engine');
+}
+
+/** One engine for each worker. @throws UsageError if the workers would have to share a database. */
+export function startEngines(flags: EngineOptions, workers: number): Promise<PostgresEngine>[] {
+  const isLocal = flags.postgres === localServer;
+  if (flags.postgres !== undefined && !isLocal && workers > 1) throw new UsageError(words().noWorkersOnServer);
+  const local = isLocal
+    ? import('./local-postgres/local-engines.js').then(({ openLocalEngines }) => openLocalEngines(flags, workers))
+    : null;
+  return Array.from({ length: workers }, (_, worker) => {
+    const starting = local?.then((engines) => present(engines[worker], 'engine')) ?? openWatched(flags, worker);
+    // It may fail before the caller awaits it; that is not an unhandled rejection.
+    starting.catch(() => {});
+    return starting;
   });
-  // It may fail before the caller awaits it; that is not an unhandled rejection.
-  starting.catch(() => {});
-  return starting;
+}
+
+/** Prints the engine's warning, and cleans up a server on Ctrl-C. */
+async function openWatched(flags: EngineOptions, worker: number): Promise<PostgresEngine> {
+  if (flags.postgres === undefined) postponeOptimisation();
+  const engine = await openEngine(flags, worker);
+  if (engine.warning !== null) writeStderr(`${engine.warning}\n`);
+  if (flags.postgres !== undefined) onInterrupt(() => engine.close());
+  return engine;
 }

@@ -25,7 +25,7 @@ import type { ValidateFlags } from './commands/validate.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
 import { programOption, programTimeoutOption } from './own-program/program-options.js';
-import { addEngineOptions, languageOption } from './shared-options.js';
+import { addEngineOptions, languageOption, postgresOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { languageOf } from './terminal/terminal.js';
 import { version } from './version.js';
@@ -262,7 +262,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .addOption(languageOption())
     .option('--no-pager', help.shared.noPager)
     .option('--out <file>', help.shared.out)
-    .option('--postgres <url>', help.shared.postgres)
+    .addOption(postgresOption())
     .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
     .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
     .addHelpText('after', exitCodesHelp('explore'))
@@ -280,6 +280,7 @@ function addPlay(program: Command, setExitCode: (code: number) => void): void {
     .option('--variant <name>', help.play.variant)
     .option('--plain', help.play.plain)
     .addOption(languageOption())
+    .addOption(postgresOption())
     .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
     .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
     .action(async (scenario: string | undefined, flags: PlayFlags) =>

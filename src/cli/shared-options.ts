@@ -6,11 +6,13 @@ import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js'
 export function addEngineOptions(command: Command): Command {
   const { help } = words();
   return command
-    .option('--postgres <url>', help.shared.postgres)
+    .addOption(postgresOption())
     .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
     .option('--scenario-timeout <duration>', help.shared.scenarioTimeout, parseTimeout)
     .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
     .option('--max-rows <n>', help.shared.maxRows, parseMaxRows);
 }
+
+export const postgresOption = () => new Option('--postgres <local|url>', words().help.shared.postgres);
 
 export const languageOption = () => new Option('--lang <language>', words().help.shared.lang).choices(LANGUAGES);

@@ -1,7 +1,8 @@
 /**
  * Runs `work` on the items concurrently, one per worker, and delivers the results in item order. Starts no more work
  * once `deliver` returns false or `signal` is aborted. Work in flight is not cancelled, and after an abort it is not
- * awaited. Returns the number of results delivered.
+ * awaited. An item for which `needsAll` is true runs on the first worker while the others are idle. Returns the number
+ * of results delivered.
  */
 export async function runInOrder<Item, Worker, Result>(
   items: readonly Item[],
@@ -9,6 +10,7 @@ export async function runInOrder<Item, Worker, Result>(
   work: (item: Item, worker: Worker) => Promise<Result>,
   deliver: (result: Result) => boolean,
   signal: AbortSignal,
+  needsAll: (item: Item) => boolean = () => false,
 ): Promise<number> {
   const ready = new Map<number, Result>();
   let next = 0;
@@ -20,8 +22,8 @@ export async function runInOrder<Item, Worker, Result>(
       resolve();
     });
   });
-  const runWorker = async (worker: Worker) => {
-    while (isRunning && next < items.length) {
+  const runUpTo = async (end: number, worker: Worker) => {
+    while (isRunning && next < end) {
       const index = next++;
       ready.set(index, await work(items[index] as Item, worker));
       for (; isRunning && ready.has(delivered); delivered++) {
@@ -30,6 +32,13 @@ export async function runInOrder<Item, Worker, Result>(
       }
     }
   };
-  if (isRunning) await Promise.race([Promise.all(workers.map(runWorker)), aborted]);
+  const runAll = async () => {
+    const alone = items.flatMap((item, index) => (needsAll(item) ? [index] : []));
+    for (const end of [...alone, items.length]) {
+      await Promise.all(workers.map((worker) => runUpTo(end, worker)));
+      if (end < items.length) await runUpTo(end + 1, workers[0] as Worker);
+    }
+  };
+  if (isRunning) await Promise.race([runAll(), aborted]);
   return delivered;
 }

@@ -130,7 +130,7 @@ describe('run', () => {
       const { code, err } = await cli(['run', './two.yaml'], { cwd: folder });
       expect(code).toBe(2);
       expect(err).toBe(
-        'inbox-sim: ./two.yaml:19: step 6: B sends a statement while A has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. Run it on a real server: --postgres URL.\n',
+        'inbox-sim: ./two.yaml:19: step 6: B sends a statement while A has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. Run it on a real server: --postgres local.\n',
       );
     });
   });

@@ -125,7 +125,7 @@ describe('a server that cannot be used', () => {
       const { code, out, err } = await cli([command, 'duplicate-900', '--postgres', url()]);
       expect([code, out]).toEqual([2, '']);
       expect(err).toContain(message);
-      expect(err).not.toMatch(/wrong-one|secret-of-the-tests/);
+      expect(err).not.toMatch(new RegExp(`wrong-one|${new URL(embedded.url).password}`));
     }
   });
 

@@ -67,8 +67,8 @@ it('advises no flag as if the page could take it', async () => {
   expect(await report(page, sqlRun(['SELECT generate_series(1, 100001)']))).toMatch(/more than \d+ rows\n/);
   const run = sqlRun(['SELECT pg_advisory_lock(1)']);
   const problems = await page.evaluate(`client.call('diagnose', ${JSON.stringify(run)}, { lang: 'en' })`);
-  expect(JSON.stringify(problems)).toContain('(“inbox-sim run FILE --postgres URL” in a terminal)');
-  expect(JSON.stringify(await report(page, run, 'ru'))).toContain('«inbox-sim run ФАЙЛ --postgres URL» в терминале.');
+  expect(JSON.stringify(problems)).toContain('(“inbox-sim run FILE --postgres local” in a terminal)');
+  expect(JSON.stringify(await report(page, run, 'ru'))).toContain('«inbox-sim run ФАЙЛ --postgres local» в терминале.');
 });
 
 it('stops a runaway statement, and answers other calls meanwhile', async () => {

@@ -79,7 +79,7 @@ branches:
   - A: COMMIT`);
     expect(underlined(text, await diagnoseRun({ source: { text }, variant: null }, context))).toMatchInlineSnapshot(`
       [
-        "error «B: INSERT INTO t VALUES (1)» B sends a statement while A has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. Run it on a real server: --postgres URL.",
+        "error «B: INSERT INTO t VALUES (1)» B sends a statement while A has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. Run it on a real server: --postgres local.",
       ]
     `);
   });

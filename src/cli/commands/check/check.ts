@@ -5,7 +5,7 @@ import { gradedLessons } from '../../../grade/lessons.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
 import { advisedCommand, pathWord } from '../../advised-command.js';
-import { startEngine } from '../../engine.js';
+import { startEngines } from '../../engine.js';
 import { isYaml } from '../../scenario-paths.js';
 import { languageOf } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
@@ -16,9 +16,8 @@ export async function check(command: string, named: readonly string[], flags: Ch
   if (command.trim() === '' || isLesson(command)) throw new UsageError(words().grade.noCommand);
   const unknown = named.find((id) => !gradedLessons.includes(id));
   if (unknown !== undefined) throw new UsageError(whyNotGraded(unknown, command, named, flags));
-  if (flags.postgres !== undefined && flags.workers > 1) throw new UsageError(words().noWorkersOnServer);
   const lessons = named.length > 0 ? [...new Set(named)] : gradedLessons;
-  const engines = lessons.slice(0, flags.workers).map((_, worker) => startEngine(flags, worker));
+  const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
   try {
     const { checkLessons } = await import('./check-lessons.js');
     return await checkLessons({ command, lessons, flags, lang }, engines);

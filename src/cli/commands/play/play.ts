@@ -1,5 +1,7 @@
 import { createInterface } from 'node:readline';
-import { type LimitOptions, withoutScenarioTimeout } from '../../../app/limits.js';
+import type { EngineOptions, PostgresEngine } from '../../../app/engine.js';
+import { withoutScenarioTimeout } from '../../../app/limits.js';
+import type { LoadedScenario } from '../../../app/load.js';
 import { readScenario, type ScenarioFile } from '../../../app/scenario-files.js';
 import { checkVariant } from '../../../app/variants.js';
 import { words } from '../../../app/words.js';
@@ -13,7 +15,7 @@ import { displayOf, languageOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { programTemplate } from '../new/templates/program.js';
 
-export interface PlayFlags extends LimitOptions {
+export interface PlayFlags extends EngineOptions {
   readonly variant?: string;
   readonly lang?: string;
   readonly plain?: boolean;
@@ -23,10 +25,22 @@ export interface PlayFlags extends LimitOptions {
 export async function play(target: string | undefined, flags: PlayFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const file = target === undefined ? defaultScenario(lang) : readScenario(target);
-  const { scenario } = await loadAndWarn(file, lang);
-  checkVariant(scenario, flags.variant);
+  const loaded = await loadAndWarn(file, lang);
+  checkVariant(loaded.scenario, flags.variant);
+  const engine = await startEngine(withoutScenarioTimeout(flags));
+  try {
+    return await playTyped(loaded, engine, flags);
+  } finally {
+    await engine.close();
+  }
+}
+
+async function playTyped(
+  { file, scenario, lang }: LoadedScenario,
+  { server, about }: PostgresEngine,
+  flags: PlayFlags,
+): Promise<number> {
   const { Sandbox } = await import('./sandbox.js');
-  const { server } = await startEngine(withoutScenarioTimeout(flags));
   const output = standardOutput(process.stdout);
   const guestDatabase = scenario.databases.find(({ replica }) => replica === null)?.name;
   const base = {
@@ -39,7 +53,7 @@ export async function play(target: string | undefined, flags: PlayFlags): Promis
     guest: guestDatabase,
     guestGroup: scenario.branches[0]?.groups[0]?.name,
   };
-  const options = { target: file.target, variant: base.variant, lang, server: null };
+  const options = { target: file.target, variant: base.variant, lang, server: about };
   const textOptions = { ...displayOf(process.stdout, process.env, false), tables: 'changed' as const };
   const sandbox = new Sandbox(base, server, options, textOptions, output);
   output.write(`${words().sandbox.welcome}\n`);

@@ -12,6 +12,7 @@ import { wordings } from '../../../report/wording/wordings.js';
 import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { playCase } from '../../../suite/play-case.js';
+import { seesWholeServer } from '../../../suite/server-wide.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
 import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -67,11 +68,15 @@ export async function runEntries(
   signal: AbortSignal,
 ): Promise<SuiteSummary> {
   const results: CaseResult[] = [];
+  const isShared = flags.postgres !== undefined && servers.length > 1;
+  const needsAll = (entry: SuiteEntry) => isShared && entry.kind === 'case' && seesWholeServer(entry.suiteCase);
   outputs.begin(entries.length);
   await runInOrder(
     entries,
     servers,
     async (entry, server) => {
+      // A finished case keeps its transactions open until its worker's next reset.
+      if (needsAll(entry)) await Promise.allSettled(servers.map((each) => each.reset()));
       const start = performance.now();
       const result = await runEntry(entry, flags, lang, server);
       return { ...result, durationMs: Math.round(performance.now() - start) };
@@ -82,6 +87,7 @@ export async function runEntries(
       return !(flags.bail && result.status !== 'passed');
     },
     signal,
+    needsAll,
   );
   const notRun = entries.slice(results.length);
   const endedBy = signal.aborted ? 'interrupted' : notRun.length > 0 ? 'bail' : null;

@@ -1,6 +1,6 @@
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
-import { startEngine } from '../../engine.js';
+import { startEngines } from '../../engine.js';
 import { expandTargets } from '../../scenario-paths.js';
 import { languageOf } from '../../terminal/terminal.js';
 import type { TestFlags } from './test-flags.js';
@@ -14,13 +14,12 @@ export async function test(given: TestFlags): Promise<number> {
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {
     throw new UsageError(words().needsTerminal('--watch'));
   }
-  if (flags.postgres !== undefined && flags.workers > 1) throw new UsageError(words().noWorkersOnServer);
   if (flags.list) {
     const { listCases } = await import('./test-list.js');
     return listCases(expandTargets(paths), flags, lang);
   }
   // PostgreSQL is slow to start, so start it before reading the scenarios.
-  const engines = Array.from({ length: flags.workers }, (_, worker) => startEngine(flags, worker));
+  const engines = startEngines(flags, flags.workers);
   try {
     if (flags.watch) {
       const { watchSuite } = await import('./test-watch.js');

@@ -3,8 +3,8 @@ import { diagnosticWordings } from '../../../report/errors/diagnostics.js';
 import { wordings } from '../../../report/wording/wordings.js';
 
 const serverCommand = {
-  en: '“inbox-sim run FILE --postgres URL” in a terminal',
-  ru: '«inbox-sim run ФАЙЛ --postgres URL» в терминале',
+  en: '“inbox-sim run FILE --postgres local” in a terminal',
+  ru: '«inbox-sim run ФАЙЛ --postgres local» в терминале',
 };
 
 type Sentence = (...args: never[]) => string;
@@ -16,7 +16,7 @@ export function adaptAdviceToPage(): void {
     Object.assign(failure, { raise: () => '' });
     for (const table of [failure.engine, diagnosticWordings[lang].sentences]) {
       for (const [key, write] of Object.entries<Sentence>(table)) {
-        const reworded: Sentence = (...args) => write(...args).replace('--postgres URL', serverCommand[lang]);
+        const reworded: Sentence = (...args) => write(...args).replace(/--postgres (?:local|URL)/, serverCommand[lang]);
         Object.assign(table, { [key]: reworded });
       }
     }

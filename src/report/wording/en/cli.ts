@@ -84,7 +84,7 @@ export const en = {
   noCaseOfVariant: (variant: string) => `none of these scenarios has a program with the variant "${variant}"`,
   needsTerminal: (flag: string) => `${flag} needs a terminal`,
   noWorkersOnServer:
-    'scenarios run one at a time on a server, because advisory locks and open transactions of one would affect the others; remove --workers or --postgres',
+    'scenarios run one at a time on a server, because advisory locks and open transactions of one would affect the others; remove --workers, or use --postgres local',
   watching: 'Watching. Keys: a runs all, f reruns failures, u updates snapshots, q quits.',
   noArchive:
     'warning: no prebuilt data directory matches this PGlite version, so initdb must run, which takes a few seconds; reinstall inbox-sim, or in a clone run "npm run build".',

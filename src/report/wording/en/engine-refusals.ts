@@ -1,7 +1,7 @@
 import type { WaitObstacle } from '../../../model/refusal.js';
 import type { EngineRefusal } from '../../../postgres/ports.js';
 
-const useRealServer = 'Run it on a real server: --postgres URL.';
+const useRealServer = 'Run it on a real server: --postgres local.';
 
 /** Why a database engine rejects a request. `why` is a text from {@link waitObstacles}, or empty. */
 export const engineRefusals: Readonly<
@@ -18,7 +18,7 @@ export const engineRefusals: Readonly<
   'not-parked': (session) =>
     `the transaction of ${session} has state that the embedded PostgreSQL cannot keep while another session runs a statement. ${useRealServer}`,
   'too-many': (session) =>
-    `${session} exceeds the embedded PostgreSQL's limit on open transactions. End some of them first, or run it on a real server: --postgres URL.`,
+    `${session} exceeds the embedded PostgreSQL's limit on open transactions. End some of them first, or run it on a real server: --postgres local.`,
   waits: (session, other, why) => {
     const blocker = other === '' ? 'another session' : other;
     const reason = why === '' ? 'might give a different result than on a real server' : why;

@@ -22,7 +22,8 @@ export const help = {
     noPager: 'do not pause when the screen is full',
     out: 'write the output to a file',
     lang: 'output language',
-    postgres: 'use this server instead of the embedded PostgreSQL: postgres://user@host/database',
+    postgres:
+      'use a real PostgreSQL: local starts a throw-away server, postgres://user@host/database connects to yours',
     statementTimeout: 'time limit for one SQL statement (default: 5s)',
     scenarioTimeout: 'time limit for all SQL of one scenario (default: 30s)',
     memoryLimit: 'memory limit for inbox-sim (default: 1536)',

@@ -1,6 +1,6 @@
 import type * as en from '../en/engine-refusals.js';
 
-const useRealServer = 'Выполните сценарий на настоящем сервере: --postgres URL.';
+const useRealServer = 'Выполните сценарий на настоящем сервере: --postgres local.';
 
 export const engineRefusals = {
   setting: (session, setting) =>
@@ -14,7 +14,7 @@ export const engineRefusals = {
   'not-parked': (session) =>
     `встроенный PostgreSQL не может сохранить состояние транзакции ${session} на время запроса другой сессии. ${useRealServer}`,
   'too-many': (session) =>
-    `${session} превышает лимит открытых транзакций во встроенном PostgreSQL. Сначала завершите часть из них или выполните сценарий на настоящем сервере: --postgres URL.`,
+    `${session} превышает лимит открытых транзакций во встроенном PostgreSQL. Сначала завершите часть из них или выполните сценарий на настоящем сервере: --postgres local.`,
   waits: (session, other, why) => {
     const blocker = other === '' ? 'другую сессию' : other;
     const reason = why === '' ? 'такой запрос мог бы закончиться не так, как на сервере' : why;

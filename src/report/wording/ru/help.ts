@@ -22,7 +22,7 @@ export const help = {
     noPager: 'не останавливаться, когда экран заполнен',
     out: 'записать вывод в файл',
     lang: 'язык вывода',
-    postgres: 'использовать этот сервер вместо встроенного PostgreSQL: postgres://user@host/database',
+    postgres: 'настоящий PostgreSQL: local запускает временный сервер, postgres://user@host/database подключает ваш',
     statementTimeout: 'таймаут одного SQL-запроса (по умолчанию: 5s)',
     scenarioTimeout: 'лимит времени на все SQL-запросы сценария (по умолчанию: 30s)',
     memoryLimit: 'лимит памяти для inbox-sim (по умолчанию: 1536)',

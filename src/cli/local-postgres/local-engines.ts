@@ -1,0 +1,73 @@
+import { type EngineOptions, openEngine, type PostgresEngine } from '../../app/engine.js';
+import { UsageError } from '../../app/errors.js';
+import { serverErrorText, words } from '../../app/words.js';
+import { readAddress } from '../../postgres/server/address.js';
+import { ServerConnection } from '../../postgres/server/connection.js';
+import { commonSettings } from '../../postgres/server/settings.js';
+import { ServerUnavailable } from '../../postgres/server/unavailable.js';
+import { StatusLine } from '../terminal/status-line.js';
+import { findInstallation } from './installation.js';
+import { type LocalServer, startLocalServer } from './local-server.js';
+import { serverUser } from './server-user.js';
+
+/** PostgreSQL's default for a whole server. */
+const connectionsPerWorker = 100;
+
+/**
+ * Starts one server, with a database for each worker. Closing the last engine removes the server.
+ * @throws UsageError if there is no PostgreSQL, or it does not start.
+ */
+export async function openLocalEngines(options: EngineOptions, workers: number): Promise<PostgresEngine[]> {
+  const local = await withProgress(() => {
+    const user = serverUser();
+    const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user });
+    return startLocalServer(installation, user, workers * connectionsPerWorker);
+  });
+  const open = new Set<PostgresEngine>();
+  try {
+    for (let worker = 1; worker <= workers; worker++) open.add(await openWorkerEngine(local, worker, options));
+  } catch (error) {
+    await local.stop();
+    throw error;
+  }
+  return [...open].map((engine) => ({
+    ...engine,
+    close: async () => {
+      try {
+        await engine.close();
+      } finally {
+        if (open.delete(engine) && open.size === 0) await local.stop();
+      }
+    },
+  }));
+}
+
+/** Advisory locks and extensions belong to a database, so workers cannot share one. */
+async function openWorkerEngine({ url }: LocalServer, worker: number, options: EngineOptions): Promise<PostgresEngine> {
+  // Without `sslmode`, PGSSLMODE would apply.
+  const urlOf = (database: string) => new URL(`/${database}?sslmode=disable`, url).href;
+  const database = worker === 1 ? 'postgres' : `worker_${worker}`;
+  if (worker > 1) await createDatabase(urlOf('postgres'), database);
+  return openEngine({ ...options, postgres: urlOf(database) });
+}
+
+async function createDatabase(url: string, name: string): Promise<void> {
+  try {
+    const admin = await ServerConnection.open(readAddress(url), 'inbox_sim', commonSettings);
+    const { failure } = await admin.script(`CREATE DATABASE ${name}`).finally(() => admin.close());
+    if (failure) throw new ServerUnavailable('other', '--postgres local', failure.message);
+  } catch (error) {
+    throw error instanceof ServerUnavailable ? new UsageError(serverErrorText(error)) : error;
+  }
+}
+
+async function withProgress<T>(work: () => Promise<T>): Promise<T> {
+  const status = new StatusLine();
+  const timer = setInterval(() => status.update(() => words().server.local.starting), 250);
+  try {
+    return await work();
+  } finally {
+    clearInterval(timer);
+    status.clear();
+  }
+}

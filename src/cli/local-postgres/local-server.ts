@@ -1,0 +1,133 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { UsageError } from '../../app/errors.js';
+import { fileErrorText, words } from '../../app/words.js';
+import { visible } from '../../report/text/visible.js';
+import type { Installation } from './installation.js';
+import { canEnter, type ServerUser } from './server-user.js';
+
+/** What the keeper gets on its command line, so it must hold no secret. */
+export interface ServerPlan {
+  /** Holds every file of the server. */
+  readonly folder: string;
+  readonly data: string;
+  readonly passwordFile: string;
+  readonly installation: Installation;
+  readonly user: ServerUser | null;
+  readonly settings: Readonly<Record<string, string | number>>;
+}
+
+/** The one line that the keeper prints. */
+export type KeeperReport = { readonly port: number } | { readonly failure: string };
+
+/** A throw-away server on 127.0.0.1. It ends with this process at the latest. */
+export interface LocalServer {
+  readonly port: number;
+  /** The URL of the database `postgres`, with the superuser's password. Never print it. */
+  readonly url: string;
+  readonly data: string;
+  /** Stops the server and removes its files. */
+  stop(): Promise<void>;
+}
+
+const settings = {
+  listen_addresses: '127.0.0.1',
+  unix_socket_directories: '',
+  fsync: 'off',
+  shared_buffers: '32MB',
+  // Its transactions would show in a scenario's snapshots.
+  autovacuum: 'off',
+  // Scenarios provoke errors, which would fill the log.
+  log_min_messages: 'log',
+  log_min_error_statement: 'panic',
+};
+
+/** How long an exit waits for the keeper. The keeper finishes its work in any case. */
+const exitMilliseconds = 3000;
+
+/** @throws UsageError if the server does not start. */
+export async function startLocalServer(
+  installation: Installation,
+  user: ServerUser | null,
+  maxConnections = 100,
+): Promise<LocalServer> {
+  const password = randomBytes(24).toString('hex');
+  const files = createFolder(password, user);
+  const plan: ServerPlan = { ...files, installation, user, settings: { ...settings, max_connections: maxConnections } };
+  const { keeper, stop } = startKeeper(plan);
+  const report = await reportOf(keeper);
+  if ('failure' in report) {
+    await stop();
+    throw new UsageError(words().server.local.notStarted(visible(installation.bin), visible(report.failure)));
+  }
+  // A server that was not stopped must not keep this process alive.
+  for (const handle of [keeper, keeper.stdin as Socket, keeper.stdout as Socket]) handle.unref();
+  const url = `postgres://postgres:${password}@127.0.0.1:${report.port}/postgres`;
+  return { port: report.port, url, data: plan.data, stop };
+}
+
+function createFolder(password: string, user: ServerUser | null): Pick<ServerPlan, 'folder' | 'data' | 'passwordFile'> {
+  let parent = resolve(tmpdir());
+  let folder: string | null = null;
+  try {
+    // Root may have a private temporary folder.
+    if (user && !canEnter(user, parent)) parent = '/tmp';
+    folder = mkdtempSync(join(parent, 'inbox-sim-postgres-'));
+    const [data, passwordFile] = [join(folder, 'data'), join(folder, 'password')];
+    mkdirSync(data, { mode: 0o700 });
+    writeFileSync(passwordFile, `${password}\n`, { mode: 0o600 });
+    if (user) {
+      for (const path of [data, passwordFile]) chownSync(path, user.uid, user.gid);
+      chmodSync(folder, 0o755);
+    }
+    return { folder, data, passwordFile };
+  } catch (error) {
+    if (folder !== null) rmSync(folder, { recursive: true, force: true });
+    throw new UsageError(words().server.local.noFolder(visible(parent), fileErrorText(error)));
+  }
+}
+
+function startKeeper(plan: ServerPlan): { keeper: ChildProcess; stop(): Promise<void> } {
+  // PGDATA, PGPORT and the like are meant for the user's own server.
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(?:PG|LC_|LANG|NODE_OPTIONS$)/.test(name));
+  const script = fileURLToPath(new URL('./keeper.js', import.meta.url));
+  const keeper = spawn(process.execPath, [script, JSON.stringify(plan)], {
+    cwd: join(plan.folder, '..'),
+    env: { ...Object.fromEntries(inherited), LC_ALL: 'C' },
+    stdio: ['pipe', 'pipe', 'ignore'],
+    // Ctrl-C goes to the whole foreground process group.
+    detached: true,
+    windowsHide: true,
+  });
+  // This blocks, so that an interrupted run cannot go on to report that its server is gone.
+  const stopAtExit = () => {
+    keeper.stdin.destroy();
+    const deadline = performance.now() + exitMilliseconds;
+    const never = new Int32Array(new SharedArrayBuffer(4));
+    while (existsSync(plan.folder) && performance.now() < deadline) Atomics.wait(never, 0, 0, 10);
+  };
+  process.on('exit', stopAtExit);
+  const closed = new Promise((done) => keeper.on('exit', done).on('error', done));
+  const stop = async () => {
+    keeper.ref();
+    keeper.stdin.destroy();
+    await closed;
+    process.off('exit', stopAtExit);
+    rmSync(plan.folder, { recursive: true, force: true, maxRetries: 5 });
+  };
+  return { keeper, stop };
+}
+
+function reportOf(keeper: ChildProcess): Promise<KeeperReport> {
+  return new Promise((done) => {
+    createInterface(keeper.stdout as Socket).once('line', (line) => done(JSON.parse(line)));
+    keeper.on('error', ({ message }) => done({ failure: message }));
+    keeper.on('close', (code, signal) => done({ failure: signal ?? `exit code ${code}` }));
+  });
+}

@@ -1,0 +1,49 @@
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { UsageError } from '../../app/errors.js';
+import { words } from '../../app/words.js';
+
+/** The user that a server runs as when root starts it. PostgreSQL refuses to run as root. */
+export interface ServerUser {
+  readonly name: string;
+  readonly uid: number;
+  readonly gid: number;
+}
+
+/** `nobody` comes first, because `postgres` can read the machine's real databases. */
+const preferredNames = ['nobody', 'daemon', 'postgres'];
+
+/** Null unless this process is root. Never creates a user. @throws UsageError if root is the only one. */
+export function serverUser(): ServerUser | null {
+  if (process.geteuid?.() !== 0) return null;
+  const user = unprivilegedUserIn(readUsers());
+  if (!user) throw new UsageError(words().server.local.noUser);
+  return user;
+}
+
+function readUsers(): string {
+  try {
+    return readFileSync('/etc/passwd', 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** `passwd` is a text in the format of `/etc/passwd`. */
+export function unprivilegedUserIn(passwd: string): ServerUser | null {
+  const users = [...passwd.matchAll(/^([^#:\n]+):[^:\n]*:(-?\d+):(-?\d+):/gm)]
+    // Node takes signed 32-bit ids.
+    .map(([, name = '', uid, gid]) => ({ name, uid: Number(uid) | 0, gid: Number(gid) | 0 }))
+    .filter(({ uid, gid }) => uid !== 0 && gid !== 0);
+  return preferredNames.flatMap((wanted) => users.filter(({ name }) => name === wanted))[0] ?? users[0] ?? null;
+}
+
+/** Whether the user may enter `folder` and every folder above it. */
+export function canEnter(user: ServerUser, folder: string): boolean {
+  for (let path = realpathSync(folder); ; path = dirname(path)) {
+    const { mode, uid, gid } = statSync(path);
+    const bit = uid === user.uid ? 0o100 : gid === user.gid ? 0o010 : 0o001;
+    if ((mode & bit) === 0) return false;
+    if (dirname(path) === path) return true;
+  }
+}
