@@ -76,6 +76,8 @@ export interface HostRequest {
   readonly statement: string;
   readonly parameters: readonly SqlValue[];
   readonly parameterTypes: readonly number[];
+  /** A flag for each column, if some must come in the binary format. Their values are then hexadecimal text. */
+  readonly binaryColumns?: readonly boolean[];
   /** Set on the BEGIN, COMMIT and ROLLBACK of the implicit transaction around a pipeline or a multi-statement query. */
   readonly isImplicit?: true;
 }
@@ -102,4 +104,6 @@ export interface TypedColumn {
 export interface HostResult extends Pick<StatementShape, 'columns'> {
   readonly tag: string;
   readonly rows: readonly Row[];
+  /** The settings for which PostgreSQL sent ParameterStatus. */
+  readonly reportedSettings?: Readonly<Record<string, string>>;
 }

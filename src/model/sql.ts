@@ -14,6 +14,8 @@ export interface SqlResult {
   readonly rawRows?: readonly Row[];
   /** Only in a driver session: the columns with their type OIDs; null if the statement returns no rows. */
   readonly typedColumns?: readonly { readonly name: string; readonly type: number }[] | null;
+  /** Only in a driver session: the settings for which PostgreSQL sent ParameterStatus after the statement. */
+  readonly reportedSettings?: Readonly<Record<string, string>>;
   /** Only from `describe`: the type OIDs of `$1`, `$2`, ... */
   readonly parameterTypes?: readonly number[];
 }

@@ -1,6 +1,6 @@
 import type { SqlValue } from '../model/sql.js';
 import { executeOnStandby } from './changes/hot-standby.js';
-import { type Conversion, convertToBinary, convertToText } from './driver/binary-format.js';
+import { type Conversion, convertToBinary, convertToText, withTextRows } from './driver/binary-format.js';
 import type { DriverSql } from './driver/driver-sql.js';
 import type { Converted, SessionResult } from './ports.js';
 import type { SessionCall } from './session-call.js';
@@ -22,8 +22,13 @@ export abstract class BaseSession {
     return this.call({ kind: 'begin', text: '', parameters: [] });
   }
 
-  execute(text: string, parameters: readonly SqlValue[] = [], types: readonly number[] = []): Promise<SessionResult> {
-    const send = () => this.#send({ kind: 'execute', text, parameters, types });
+  execute(
+    text: string,
+    parameters: readonly SqlValue[] = [],
+    types: readonly number[] = [],
+    binaryColumns: readonly boolean[] = [],
+  ): Promise<SessionResult> {
+    const send = () => this.#send({ kind: 'execute', text, parameters, types, binaryColumns });
     if (!this.standby) return send();
     return executeOnStandby(text, send, (code, message) =>
       this.call({ kind: 'raise', text: code, parameters: [message] }),
@@ -55,6 +60,9 @@ export abstract class BaseSession {
   }
 
   #send(call: SessionCall): Promise<SessionResult> {
-    return this.driver ? this.driver.run(this.name, call, (adapted) => this.call(adapted)) : this.call(call);
+    if (!this.driver) return this.call(call);
+    return this.driver
+      .run(this.name, call, (adapted) => this.call(adapted))
+      .then((sent) => withTextRows(sent, call.binaryColumns ?? [], (conversion) => this.convert(conversion)));
   }
 }

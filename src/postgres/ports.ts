@@ -140,11 +140,15 @@ export interface Session {
  * `fields`. Its SQL was not checked at load time, so it is checked here; that refusal leaves the transaction as it was.
  */
 export interface DriverSession extends Session {
-  /** `parameterTypes` are OIDs. PostgreSQL infers a type that is 0 or missing. */
+  /**
+   * `parameterTypes` are OIDs. PostgreSQL infers a type that is 0 or missing. `binaryColumns` is empty or has a flag for
+   * each column: those values come in the binary format, as hexadecimal text in `rawRows ?? rows`.
+   */
   execute(
     statement: string,
     parameters?: readonly SqlValue[],
     parameterTypes?: readonly number[],
+    binaryColumns?: readonly boolean[],
   ): Promise<SessionResult>;
   /** Parses a statement without running it. Like `execute`, it may abort the transaction or wait for a table lock. */
   describe(statement: string, parameterTypes?: readonly number[]): Promise<SessionResult>;

@@ -9,6 +9,8 @@ export interface SessionCall {
   readonly parameters: readonly SqlValue[];
   /** The type OIDs that a driver declared for the parameters. */
   readonly types?: readonly number[];
+  /** The result columns that a driver wants in the binary format. */
+  readonly binaryColumns?: readonly boolean[];
 }
 
 /** The context of a raised error would only show our DO block to a driver. */
@@ -19,14 +21,20 @@ export function hasErrorFields({ kind }: SessionCall): boolean {
 /** PGlite's synchronous backend or an asynchronous server connection. */
 interface SqlRunner<Reply> {
   script(text: string): Reply;
-  statement(text: string, values: readonly SqlValue[], limits: ReplyLimits, types: readonly number[]): Reply;
+  statement(
+    text: string,
+    values: readonly SqlValue[],
+    limits: ReplyLimits,
+    types: readonly number[],
+    binaryColumns?: readonly boolean[],
+  ): Reply;
   describe(text: string, types: readonly number[]): Reply;
 }
 
 /** `backend` must already have the session's role and search path. */
 export function sendCall<Reply>(
   backend: SqlRunner<Reply>,
-  { kind, text, parameters, types = [] }: SessionCall,
+  { kind, text, parameters, types = [], binaryColumns }: SessionCall,
   limits: ReplyLimits,
 ): Reply {
   switch (kind) {
@@ -37,7 +45,7 @@ export function sendCall<Reply>(
     case 'rollback':
       return backend.script('ROLLBACK');
     case 'execute':
-      return backend.statement(text, parameters, limits, types);
+      return backend.statement(text, parameters, limits, types, binaryColumns);
     case 'describe':
       return backend.describe(text, types);
     case 'raise':

@@ -1,6 +1,6 @@
 import type { HostReply, HostSession, SqlHost } from '../../src/model/own-program.js';
 import type { SqlResult } from '../../src/model/sql.js';
-import { shapeOf } from '../../src/postgres/driver/driver-reply.js';
+import { hostResultOf, shapeOf } from '../../src/postgres/driver/driver-reply.js';
 import {
   type Database,
   type DriverSession,
@@ -57,12 +57,8 @@ function hostSession(session: DriverSession, waiters: Waiters): HostSession {
       return transaction;
     },
     describe: (statement, types) => reply(session.describe(statement, types), shapeOf),
-    execute: ({ statement, parameters, parameterTypes }) =>
-      reply(session.execute(statement, parameters, parameterTypes), ({ tag, rows, typedColumns = null }) => ({
-        tag,
-        rows,
-        columns: typedColumns,
-      })),
+    execute: ({ statement, parameters, parameterTypes, binaryColumns }) =>
+      reply(session.execute(statement, parameters, parameterTypes, binaryColumns), hostResultOf),
     toText: (type, value) => session.toText(type, value),
     toBinary: (type, value) => session.toBinary(type, value),
     abort,

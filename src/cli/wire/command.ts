@@ -1,5 +1,6 @@
 import type { Token } from '../../postgres/sql/lexer.js';
 import { isWord, splitStatements } from '../../postgres/sql/split.js';
+import { type CursorCommand, cursorCommandOf } from './cursor-command.js';
 
 /** One statement of a client's query. */
 export interface Command {
@@ -8,6 +9,7 @@ export interface Command {
   /** The part of the query before `text`. Error positions count from the start of the query. */
   readonly prefix: string;
   readonly kind: 'begin' | 'end' | 'savepoint' | 'rollback-to' | 'deallocate' | 'discard' | 'copy' | 'other';
+  readonly cursor: CursorCommand | null;
 }
 
 export function commandsOf(query: string): Command[] {
@@ -16,6 +18,7 @@ export function commandsOf(query: string): Command[] {
     tokens,
     prefix: query.slice(0, start),
     kind: kindOf(tokens),
+    cursor: cursorCommandOf(tokens),
   }));
 }
 

@@ -1,21 +1,26 @@
-import { present } from '../../base/assert.js';
-import type { Row, SqlValue } from '../../model/sql.js';
+import type { SqlValue } from '../../model/sql.js';
 import * as backend from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
 import { commandsOf } from './command.js';
+import { Cursors } from './cursors.js';
 import { decodeText, type MessageBody } from './message-body.js';
+import { sendRows } from './result-rows.js';
 import { sqlError } from './wire-error.js';
-import type { Portal, WireSession } from './wire-session.js';
+import type { WireSession } from './wire-session.js';
 
 /** Drivers close a portal and a statement between Execute and Sync. Past this many, the batch counts as a pipeline. */
 const maxSkippedCloses = 4;
 
 /** Answers the messages of the extended query protocol. */
 export class ExtendedQuery {
+  private readonly cursors: Cursors;
+
   constructor(
     private readonly client: ClientSocket,
     private readonly session: WireSession,
-  ) {}
+  ) {
+    this.cursors = new Cursors(session);
+  }
 
   async parse(body: MessageBody): Promise<void> {
     const name = body.string();
@@ -25,7 +30,7 @@ export class ExtendedQuery {
     const { statements } = this.session;
     if (name === '') statements.delete(name);
     if (second) throw sqlError('42601', 'cannot insert multiple commands into a prepared statement');
-    const shape = command ? await this.session.describe(command, parameterTypes) : { parameterTypes, columns: null };
+    const shape = command ? await this.cursors.describe(command, parameterTypes) : { parameterTypes, columns: null };
     if (statements.has(name)) throw sqlError('42P05', `prepared statement "${name}" already exists`);
     statements.set(name, { ...shape, command });
     this.client.send(backend.parseComplete);
@@ -38,58 +43,59 @@ export class ExtendedQuery {
     const values = body.list(() => body.value());
     const resultFormats = body.list(() => body.uint16());
     body.expectEnd();
-    const { parameterTypes, columns, command } = statement;
+    const { parameterTypes, command } = statement;
     const isBinaryValue = binaryFlags(parameterFormats, values.length, 'parameters');
     if (values.length !== parameterTypes.length) {
       const required = `prepared statement "${statementName}" requires ${parameterTypes.length}`;
       throw sqlError('08P01', `bind message supplies ${values.length} parameters, but ${required}`);
     }
     this.session.refuseIfAborted(command);
-    if (name !== '' && this.session.portals.has(name)) throw sqlError('42P03', `cursor "${name}" already exists`);
     const parameters: SqlValue[] = [];
     for (const [index, type] of parameterTypes.entries()) {
       const value = values[index];
       if (!value) parameters.push(null);
       else parameters.push(isBinaryValue[index] ? await this.session.host.toText(type, value) : decodeText(value));
     }
+    // The name in a FETCH may belong to another cursor by now.
+    const { columns } = command?.cursor?.kind === 'fetch' ? await this.cursors.describe(command, []) : statement;
     const isBinary = columns ? binaryFlags(resultFormats, columns.length, 'columns') : [];
-    const portal = { statement, values: { parameters, parameterTypes }, isBinary, result: null, sentRows: 0 };
-    this.session.portals.set(name, portal);
+    await this.cursors.open(name, { command, columns, values: { parameters, parameterTypes }, isBinary });
     this.client.send(backend.bindComplete);
   }
 
   async describe(body: MessageBody): Promise<void> {
     const { isPortal, name } = readTarget(body, 'DESCRIBE');
-    const cursorColumns = isPortal && (await this.session.cursorColumns(name));
-    if (cursorColumns) return this.client.send(backend.rowDescription(cursorColumns));
-    const portal = isPortal ? this.session.portal(name) : null;
-    const { columns, command, parameterTypes } = portal?.statement ?? this.session.statement(name);
-    if (columns) this.session.refuseIfAborted(command);
-    if (!portal) this.client.send(backend.parameterDescription(parameterTypes));
-    this.client.send(backend.rowDescription(columns, portal?.isBinary));
+    const statement = isPortal ? (await this.cursors.find(name)).statement : this.session.statement(name);
+    if (statement.columns) this.session.refuseIfAborted(statement.command);
+    if ('parameterTypes' in statement) this.client.send(backend.parameterDescription(statement.parameterTypes));
+    this.client.send(backend.rowDescription(statement.columns, 'isBinary' in statement ? statement.isBinary : []));
   }
 
   async execute(body: MessageBody): Promise<void> {
     const [name, maxRows] = [body.string(), body.int32()];
     body.expectEnd();
-    const portal = this.session.portal(name);
-    const { command, columns } = portal.statement;
+    const portal = await this.cursors.find(name, maxRows);
+    const { command, columns, isBinary } = portal.statement;
     if (!command) return this.client.send(backend.emptyQueryResponse);
     this.session.refuseIfAborted(command);
-    if (portal.result && !columns) throw sqlError('55000', `portal "${name}" cannot be run`);
-    portal.result ??= await this.session.run(command, portal.values, () => this.isSyncNext());
-    const { tag, rows } = portal.result;
-    const page = rows.slice(portal.sentRows, maxRows > 0 ? portal.sentRows + maxRows : undefined);
-    portal.sentRows += page.length;
-    for (const row of page) this.client.send(await this.encodeRow(row, portal));
-    if (maxRows > 0 && page.length === maxRows) return this.client.send(backend.portalSuspended);
+    const isHostCursor = portal !== this.session.portals.get(name);
+    const count = maxRows > 0 ? maxRows : Number.POSITIVE_INFINITY;
+    const page = await this.cursors.use(
+      portal,
+      () => this.isSyncNext(),
+      () => portal.take(count),
+    );
+    await sendRows(this.session.host, page, isBinary, (row) => this.client.send(row));
+    if (page.rows.length === count) return this.client.send(backend.portalSuspended);
+    const tag = isHostCursor ? 'SELECT 0' : page.tag;
     // The tag counts only the rows of this Execute.
-    this.client.send(backend.commandComplete(columns ? tag.replace(/\d+$/, String(page.length)) : tag));
+    this.client.send(backend.commandComplete(columns ? tag.replace(/\d+$/, String(page.rows.length)) : tag));
   }
 
-  close(body: MessageBody): void {
+  async close(body: MessageBody): Promise<void> {
     const { isPortal, name } = readTarget(body, 'CLOSE');
-    (isPortal ? this.session.portals : this.session.statements).delete(name);
+    if (isPortal) await this.cursors.close(name);
+    else this.session.statements.delete(name);
     this.client.send(backend.closeComplete);
   }
 
@@ -100,15 +106,6 @@ export class ExtendedQuery {
       if (type !== 'C') return type === 'S';
     }
     return false;
-  }
-
-  private async encodeRow(row: Row, { statement, isBinary }: Portal): Promise<Buffer> {
-    const values: (Uint8Array | SqlValue)[] = [...row];
-    for (const [index, value] of row.entries()) {
-      if (value === null || !isBinary[index]) continue;
-      values[index] = await this.session.host.toBinary(present(statement.columns?.[index], 'column').type, value);
-    }
-    return backend.dataRow(values);
   }
 }
 

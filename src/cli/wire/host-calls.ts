@@ -1,18 +1,23 @@
 import type { HostReply, HostRequest, HostResult, HostSession, StatementShape } from '../../model/own-program.js';
 import { closesSession } from '../../model/sql.js';
 import type { Command } from './command.js';
+import { type ConnectionNames, withConnectionNames } from './connection-names.js';
 import { Disconnected, WireError } from './wire-error.js';
 
 type QueryPart = Pick<Command, 'text' | 'prefix'>;
-export type BoundValues = Pick<HostRequest, 'parameters' | 'parameterTypes'>;
+export type BoundValues = Pick<HostRequest, 'parameters' | 'parameterTypes' | 'binaryColumns'>;
 
 export const noValues: BoundValues = { parameters: [], parameterTypes: [] };
 
 /** Calls a host session and throws its errors. After the server has closed, it makes no further call. */
 export class HostCalls {
+  /** The latest value of each setting that the host has reported. The caller may clear it. */
+  readonly reportedSettings = new Map<string, string>();
+
   constructor(
     private readonly session: HostSession,
     private readonly serverClosed: AbortSignal,
+    private readonly names: ConnectionNames,
   ) {}
 
   get transaction(): HostSession['transaction'] {
@@ -20,15 +25,22 @@ export class HostCalls {
   }
 
   async describe({ text, prefix }: QueryPart, parameterTypes: readonly number[]): Promise<StatementShape> {
-    return unwrap(await this.openSession().describe(text, parameterTypes), prefix);
+    const statement = withConnectionNames(text, this.names);
+    return unwrap(await this.openSession().describe(statement, parameterTypes), statement === text ? prefix : null);
   }
 
   async execute({ text, prefix }: QueryPart, values = noValues): Promise<HostResult> {
-    return unwrap(await this.openSession().execute({ statement: text, ...values }), prefix);
+    const statement = withConnectionNames(text, this.names);
+    return this.send({ statement, ...values }, statement === text ? prefix : null);
+  }
+
+  async setting(name: string): Promise<string> {
+    const { rows } = await this.send({ statement: `SHOW ${name}`, ...noValues }, null);
+    return rows[0]?.[0] ?? '';
   }
 
   async executeImplicit(statement: 'BEGIN' | 'COMMIT' | 'ROLLBACK'): Promise<void> {
-    unwrap(await this.openSession().execute({ statement, ...noValues, isImplicit: true }));
+    await this.send({ statement, ...noValues, isImplicit: true }, null);
   }
 
   async toText(type: number, value: Uint8Array): Promise<string> {
@@ -54,16 +66,23 @@ export class HostCalls {
     this.openSession().close();
   }
 
+  private async send(request: HostRequest, prefix: string | null): Promise<HostResult> {
+    const result = unwrap(await this.openSession().execute(request), prefix);
+    for (const [name, value] of Object.entries(result.reportedSettings ?? {})) this.reportedSettings.set(name, value);
+    return result;
+  }
+
   private openSession(): HostSession {
     if (this.serverClosed.aborted) throw new Disconnected();
     return this.session;
   }
 }
 
-function unwrap<Value>(reply: HostReply<Value>, prefix = ''): Value {
+/** `prefix` is null if the client did not write the statement, so that a position would mean nothing to it. */
+function unwrap<Value>(reply: HostReply<Value>, prefix: string | null = null): Value {
   if (reply.kind === 'done') return reply.value;
   if (reply.kind === 'lost') throw new Disconnected();
   const { failure, hint } = reply;
-  const position = failure.position === null ? null : failure.position + [...prefix].length;
+  const position = failure.position === null || prefix === null ? null : failure.position + [...prefix].length;
   throw new WireError({ ...failure, position }, closesSession(failure.code) ? 'FATAL' : 'ERROR', hint);
 }

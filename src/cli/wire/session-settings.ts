@@ -29,19 +29,14 @@ const changeable = {
   TimeZone: 'UTC',
 };
 
-/** The reported settings by a word of the SET statement that changes them. */
-const settingByWord = new Map([
-  ...Object.keys(changeable).map((name) => [name.toLowerCase(), name] as const),
-  ['zone', 'TimeZone'],
-  ['names', 'client_encoding'],
-  ['characteristics', 'default_transaction_read_only'],
-]);
+/** With `--postgres`, the default of `application_name` is the simulator's name for the session. */
+const serverSessionName = /^inbox_sim_[0-9a-f]{8} /;
 
 /** Applies the settings of the startup message, and follows the ones that ParameterStatus reports. */
 export class SessionSettings {
   private readonly current: Map<string, string>;
   private readonly reported = new Map<string, string>();
-  /** Settings to read from the host. They stay here until the transaction ends, because its end may undo a SET. */
+  /** Settings to read from the host. They stay here until the transaction ends, which may undo them without a report. */
   private readonly stale = new Set<string>();
 
   constructor(
@@ -60,11 +55,8 @@ export class SessionSettings {
 
   /** Call it after the host has run `command`. */
   async follow({ tokens }: Command): Promise<void> {
-    if (!isWord(tokens[0], 'set', 'reset', 'discard')) return;
+    if (!isWord(tokens[0], 'reset', 'discard')) return;
     const words = tokens.slice(1).map(({ value }) => value.toLowerCase());
-    for (const word of words.slice(0, 3)) this.markStale(word);
-    if (isWord(tokens[0], 'set')) return;
-    for (const [name, value] of Object.entries(changeable)) if (this.current.get(name) !== value) this.stale.add(name);
     // The host does not know that the startup values are this session's defaults.
     await this.applyStartup(words.join(''));
   }
@@ -72,9 +64,13 @@ export class SessionSettings {
   /** The settings that have changed since the last call; at first, all of them. */
   async takeChanges(): Promise<[name: string, value: string][]> {
     if (this.host.transaction === 'aborted') return [];
+    for (const [name, value] of this.host.reportedSettings) {
+      if (Object.hasOwn(changeable, name) && value !== this.current.get(name)) this.stale.add(name);
+    }
+    this.host.reportedSettings.clear();
     for (const name of this.stale) {
-      const { rows } = await this.host.execute({ text: `SHOW ${name}`, prefix: '' });
-      this.current.set(name, rows[0]?.[0] ?? '');
+      const value = await this.host.setting(name);
+      this.current.set(name, serverSessionName.test(value) ? '' : value);
     }
     if (this.host.transaction === 'none') this.stale.clear();
     const changes = [...this.current].filter(([name, value]) => this.reported.get(name) !== value);
@@ -88,13 +84,7 @@ export class SessionSettings {
       if (ignoredAtStartup.includes(name) || (target !== 'all' && target !== name)) continue;
       const text = `SET ${name.split('.').map(identifier).join('.')} TO ${literal(value)}`;
       await this.host.execute({ text, prefix: '' });
-      this.markStale(name);
     }
-  }
-
-  private markStale(word: string): void {
-    const name = settingByWord.get(word);
-    if (name) this.stale.add(name);
   }
 
   private checkEncoding(encoding = 'UTF8'): void {

@@ -90,12 +90,13 @@ class Connections {
     if (this.sessions.size >= wireLimits.connections) {
       throw fatalError('53300', 'sorry, too many clients already', this.hints.connections);
     }
-    const calls = new HostCalls(this.host.connect(), this.closing.signal);
     const [processId, secret] = [++this.lastProcessId, randomInt(2 ** 31)];
+    const { user, database } = this.credentials;
+    const calls = new HostCalls(this.host.connect(), this.closing.signal, { user, database, processId });
     this.sessions.set(processId, { secret, calls });
     try {
       client.send(authenticationOk);
-      const settings = new SessionSettings(calls, startup, this.credentials.user, this.hints);
+      const settings = new SessionSettings(calls, startup, user, this.hints);
       await settings.start();
       for (const [name, value] of await settings.takeChanges()) client.send(parameterStatus(name, value));
       client.send(backendKeyData(processId, secret));

@@ -1,8 +1,8 @@
 import type { HostResult, StatementShape } from '../../model/own-program.js';
-import { identifier } from '../../postgres/sql/quote.js';
 import { isWord } from '../../postgres/sql/split.js';
 import { type Command, needsTransactionBlock } from './command.js';
 import type { BoundValues, HostCalls } from './host-calls.js';
+import { PortalTable } from './portal-table.js';
 import type { SessionSettings } from './session-settings.js';
 import { sqlError, WireError } from './wire-error.js';
 import type { WireHints } from './wire-words.js';
@@ -12,15 +12,8 @@ export interface PreparedStatement extends StatementShape {
   readonly command: Command | null;
 }
 
-export interface Portal {
-  readonly statement: PreparedStatement;
-  readonly values: BoundValues;
-  /** The format of each result column. */
-  readonly isBinary: readonly boolean[];
-  /** The first Execute runs the whole statement; later ones page through its rows. */
-  result: HostResult | null;
-  sentRows: number;
-}
+/** Whether the statement is the last of its batch. It may wait for the client's next message, so call it only if needed. */
+export type EndsBatch = () => Promise<boolean>;
 
 /**
  * The state of a connection that the host does not keep: prepared statements, portals and the implicit transaction.
@@ -30,7 +23,7 @@ export interface Portal {
  */
 export class WireSession {
   readonly statements = new Map<string, PreparedStatement>();
-  readonly portals = new Map<string, Portal>();
+  readonly portals = new PortalTable();
   private isImplicit = false;
 
   constructor(
@@ -45,18 +38,6 @@ export class WireSession {
     throw sqlError('26000', `${name ? `prepared statement "${name}"` : 'unnamed prepared statement'} does not exist`);
   }
 
-  portal(name: string): Portal {
-    const portal = this.portals.get(name);
-    if (!portal) throw sqlError('34000', `portal "${name}" does not exist`);
-    return portal;
-  }
-
-  /** The columns of a portal that DECLARE has opened on the host; null if there is no such cursor. */
-  async cursorColumns(name: string): Promise<StatementShape['columns']> {
-    if (name === '' || this.portals.has(name) || this.host.transaction === 'aborted') return null;
-    return (await this.host.describe({ text: `FETCH FROM ${identifier(name)}`, prefix: '' }, [])).columns;
-  }
-
   /** An aborted transaction accepts only the commands that end it or roll it back. */
   refuseIfAborted(command: Command | null): void {
     if (this.host.transaction !== 'aborted' || command?.kind === 'end' || command?.kind === 'rollback-to') return;
@@ -68,8 +49,7 @@ export class WireSession {
     return runsLocally(command) ? { parameterTypes, columns: null } : this.host.describe(command, parameterTypes);
   }
 
-  /** `endsBatch` may wait for the client's next message, so it is called only if the answer matters. */
-  async run(command: Command, values: BoundValues, endsBatch: () => Promise<boolean>): Promise<HostResult> {
+  async run(command: Command, values: BoundValues, endsBatch: EndsBatch): Promise<HostResult> {
     const { kind, tokens } = command;
     if (runsLocally(command)) return withoutRows(await this.runLocally(command));
     if (this.isImplicit && needsTransactionBlock(command)) {
@@ -89,7 +69,7 @@ export class WireSession {
       throw opensTransaction ? beginError(error) : error;
     });
     if (kind === 'begin' || kind === 'end') this.isImplicit = false;
-    if (kind === 'end') this.portals.clear();
+    this.portals.follow(command);
     await this.settings.follow(command);
     return result;
   }
@@ -97,7 +77,7 @@ export class WireSession {
   async finishBatch(): Promise<void> {
     if (this.isImplicit) await this.host.executeImplicit('COMMIT');
     this.isImplicit = false;
-    if (this.host.transaction === 'none') this.portals.clear();
+    if (this.host.transaction === 'none') this.portals.endTransaction();
   }
 
   /** After an error, rolls back an implicit transaction or aborts an explicit one. */
@@ -105,7 +85,7 @@ export class WireSession {
     if (this.isImplicit && this.host.transaction !== 'none') await this.host.executeImplicit('ROLLBACK');
     this.isImplicit = false;
     if (this.host.transaction === 'open') await this.host.abort();
-    if (this.host.transaction === 'none') this.portals.clear();
+    if (this.host.transaction === 'none') this.portals.endTransaction();
   }
 
   /** Returns the command tag. */
@@ -129,7 +109,7 @@ export class WireSession {
   private async discardAll(command: Command): Promise<void> {
     if (this.host.transaction !== 'none') throw sqlError('25001', 'DISCARD ALL cannot run inside a transaction block');
     this.deallocateAll();
-    this.portals.clear();
+    this.portals.closeAll();
     await this.host.execute(command);
     await this.settings.follow(command);
   }
@@ -152,6 +132,6 @@ function runsLocally({ kind }: Command): boolean {
   return kind === 'deallocate' || kind === 'discard' || kind === 'copy';
 }
 
-function withoutRows(tag: string): HostResult {
+export function withoutRows(tag: string): HostResult {
   return { tag, columns: null, rows: [] };
 }

@@ -80,7 +80,7 @@ export class DriverCall extends SqlCall {
     if (this.operation) this.world.recorder.onStatement({ session: connection.name, text: statement, parameters });
     return connection.execute(
       statement,
-      () => session.execute(statement, parameters, parameterTypes),
+      () => session.execute(statement, parameters, parameterTypes, this.sent.binaryColumns),
       this.world.now(),
     );
   }

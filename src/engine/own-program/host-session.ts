@@ -1,6 +1,6 @@
 import type { HostReply, HostRequest, HostResult, HostSession, StatementShape } from '../../model/own-program.js';
 import type { SqlResult } from '../../model/sql.js';
-import { shapeOf } from '../../postgres/driver/driver-reply.js';
+import { hostResultOf, shapeOf } from '../../postgres/driver/driver-reply.js';
 import { type DriverSession, EngineRefusal } from '../../postgres/ports.js';
 import { cancelled, type DriverHost, type DriverRequest } from './driver-call.js';
 import type { DriverConnection } from './driver-sessions.js';
@@ -33,9 +33,7 @@ export class QueuedSession implements HostSession {
 
   async execute(request: HostRequest): Promise<HostReply<HostResult>> {
     const reply = await this.#request(request, false);
-    if (reply.kind !== 'done') return reply;
-    const { tag, rows, rawRows = rows, typedColumns = null } = reply.value;
-    return { kind: 'done', value: { tag, rows: rawRows, columns: typedColumns } };
+    return reply.kind === 'done' ? { kind: 'done', value: hostResultOf(reply.value) } : reply;
   }
 
   toText(type: number, value: Uint8Array): Promise<HostReply<string>> {

@@ -1,10 +1,15 @@
-import type { StatementShape } from '../../model/own-program.js';
+import type { HostResult, StatementShape } from '../../model/own-program.js';
 import { ERROR_FIELDS, type ErrorFields, type SqlResult } from '../../model/sql.js';
 import type { TypedResult } from '../server-ids.js';
 
 /** `result` must come from a driver session. */
 export function shapeOf({ parameterTypes = [], typedColumns = null }: SqlResult): StatementShape {
   return { parameterTypes, columns: typedColumns };
+}
+
+/** `result` must come from a driver session. */
+export function hostResultOf({ tag, rows, rawRows, typedColumns = null, reportedSettings }: SqlResult): HostResult {
+  return { tag, rows: rawRows ?? rows, columns: typedColumns, ...(reportedSettings && { reportedSettings }) };
 }
 
 /** Ids are not renumbered, because a driver compares the OIDs in `pg_type` with those of the columns. */
@@ -22,6 +27,12 @@ export function describedResult(
   types: readonly number[],
 ): TypedResult {
   return { tag: columns ? 'SELECT 0' : '', columns: columns ?? [], types, rows: [], parameterTypes };
+}
+
+/** Call for each ParameterStatus, which follows the last result of a reply. */
+export function noteReportedSetting(results: TypedResult[], name: string, value: string): void {
+  const last = results.pop();
+  if (last) results.push({ ...last, reportedSettings: { ...last.reportedSettings, [name]: value } });
 }
 
 /** Copies the fields that are set. To a driver, the schema of every table is `public`. */

@@ -10,6 +10,9 @@ import { skippedTagOf } from './skipped-statements.js';
 /** The catalogue columns and the function that give a schema's name. */
 const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
 
+/** ORMs list the tables with this call. The simulator's own tables are on the search path too. */
+const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
+
 /** Stands in for a skipped statement: it fails in an aborted transaction and takes no snapshot. */
 const harmlessSql = 'SHOW server_encoding';
 
@@ -48,7 +51,20 @@ export class DriverSql {
     const text = tokensOf(call.text)
       .filter((token) => token.text === "'public'")
       .reduceRight((sql, { start, end }) => sql.slice(0, start) + literal(this.schema) + sql.slice(end), call.text);
-    return { ...call, text, parameters: call.parameters.map((value) => (value === 'public' ? this.schema : value)) };
+    return {
+      ...call,
+      text: this.#withOwnTablesOnly(text),
+      parameters: call.parameters.map((value) => (value === 'public' ? this.schema : value)),
+    };
+  }
+
+  #withOwnTablesOnly(text: string): string {
+    const starts = new Set(tokensOf(text).map(({ start }) => start));
+    const visible = `SELECT c.oid FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
+      WHERE n.nspname IN (${literal(this.schema)}, 'pg_catalog')`;
+    return text.replace(visibilityCall, (found, oid: string, at: number) =>
+      starts.has(at) ? `(${found} AND ${oid} IN (${visible}))` : found,
+    );
   }
 
   #withPublicSchema(result: SqlResult, text: string): SqlResult {

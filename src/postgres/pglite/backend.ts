@@ -4,7 +4,8 @@ import { platform } from '#platform';
 import { Bug } from '../../base/assert.js';
 import type { ErrorFields, Row, SqlFailure, SqlValue } from '../../model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
-import { describedResult, errorFieldsOf } from '../driver/driver-reply.js';
+import { bindMessage, withHexColumns } from '../driver/binary-columns.js';
+import { describedResult, errorFieldsOf, noteReportedSetting } from '../driver/driver-reply.js';
 import { EngineBroken } from '../ports.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
@@ -46,6 +47,7 @@ function copyFailFor(text: string): Uint8Array[] {
 export class Backend {
   readonly #pglite: PGlite;
   readonly #bundles = new Set(['pageinspect']);
+  #reportsSettings = false;
 
   private constructor(
     pglite: PGlite,
@@ -84,17 +86,19 @@ export class Backend {
     values: readonly BoundValue[],
     limits: ReplyLimits | null = null,
     types: readonly number[] = [],
+    binaryColumns: readonly boolean[] = [],
   ): PgliteReply {
     return this.#send(
       platform.concatBytes([
         serialize.parse({ text, types: [...types] }),
-        serialize.bind({ values: [...values] }),
+        bindMessage(values, binaryColumns),
         serialize.describe({ type: 'P' }),
         serialize.execute({}),
         ...copyFailFor(text),
         serialize.sync(),
       ]),
       limits,
+      binaryColumns,
     );
   }
 
@@ -127,6 +131,12 @@ export class Backend {
     if (!isAlive) throw new EngineBroken('PostgreSQL answers nonsense');
   }
 
+  /** PostgreSQL sends ParameterStatus only after a startup message, which changes nothing else in PGlite. */
+  reportSettings(): void {
+    if (!this.#reportsSettings) this.#send(serialize.startup({ user: 'postgres', database: 'postgres' }));
+    this.#reportsSettings = true;
+  }
+
   /** Makes the extensions of an archive available to CREATE EXTENSION. */
   addBundle(bundle: string): void {
     if (this.#bundles.has(bundle)) return;
@@ -146,7 +156,7 @@ export class Backend {
     await this.#pglite.close();
   }
 
-  #send(message: Uint8Array, limits: ReplyLimits | null = null): PgliteReply {
+  #send(message: Uint8Array, limits: ReplyLimits | null = null, binaryColumns?: readonly boolean[]): PgliteReply {
     const results: TypedResult[] = [];
     let parameterTypes: readonly number[] | null = null;
     let columns: readonly string[] | null = null;
@@ -156,7 +166,9 @@ export class Backend {
     let errorFields: ErrorFields = {};
     let status: TransactionStatus | null = null;
     const parser = new protocol.Parser();
-    const reader = new ReplyReader(limits, (messages) => parser.parse(messages, receive));
+    const reader = new ReplyReader(limits, (messages) =>
+      parser.parse(withHexColumns(messages, binaryColumns), receive),
+    );
     const receive: Parameters<typeof parser.parse>[1] = (received) => {
       if (received instanceof protocol.messages.RowDescriptionMessage) {
         columns = received.fields.map((field) => field.name);
@@ -180,6 +192,8 @@ export class Backend {
         status = received.status as TransactionStatus;
       } else if (received instanceof protocol.messages.ParameterDescriptionMessage) {
         parameterTypes = received.dataTypeIDs;
+      } else if (received instanceof protocol.messages.ParameterStatusMessage) {
+        noteReportedSetting(results, received.parameterName, received.parameterValue);
       } else if (received.name === 'emptyQuery') {
         results.push(emptyResult);
       }

@@ -2,6 +2,7 @@ import pg from 'pg';
 import { assert, Bug, present } from '../../base/assert.js';
 import type { SqlValue } from '../../model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
+import { withHexColumns } from '../driver/binary-columns.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { type ServerAddress, withoutSecrets } from './address.js';
@@ -52,7 +53,9 @@ export class ServerConnection {
       keepAlive: true,
     });
     let forward: (messages: Uint8Array) => void = () => {};
-    this.#reader = new ReplyReader(null, (messages) => forward(messages));
+    this.#reader = new ReplyReader(null, (messages) =>
+      forward(withHexColumns(messages, this.#current?.query.binaryColumns)),
+    );
     // `pg` would buffer rows of any size, so route the socket through a reader that drops rows beyond the limits.
     const { connection } = this.#client as unknown as { connection: { attachListeners(stream: ByteStream): void } };
     const attach = connection.attachListeners.bind(connection);
@@ -134,8 +137,9 @@ export class ServerConnection {
     values: readonly BoundValue[],
     limits: ReplyLimits | null = null,
     types: readonly number[] = [],
+    binaryColumns: readonly boolean[] = [],
   ): Promise<BackendReply> {
-    return this.#send({ kind: 'statement', text, values, types }, limits);
+    return this.#send({ kind: 'statement', text, values, types, binaryColumns }, limits);
   }
 
   describe(text: string, types: readonly number[]): Promise<BackendReply> {

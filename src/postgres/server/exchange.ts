@@ -1,24 +1,25 @@
 import pg from 'pg';
-import { platform } from '#platform';
 import type { ErrorFields, Row, SqlFailure } from '../../model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
-import { describedResult, errorFieldsOf } from '../driver/driver-reply.js';
+import { bindMessage } from '../driver/binary-columns.js';
+import { describedResult, errorFieldsOf, noteReportedSetting } from '../driver/driver-reply.js';
 import type { TypedResult } from '../server-ids.js';
 
 type ParameterListener = (message: { dataTypeIDs: number[] }) => void;
+type SettingListener = (message: { parameterName: string; parameterValue: string }) => void;
 
 /** The part of the low-level connection of `pg` that is used here. */
 interface Wire {
-  readonly stream: { cork(): void; uncork(): void };
+  readonly stream: { cork(): void; uncork(): void; write(bytes: Uint8Array): void };
   query(text: string): void;
   parse(message: { text: string; types: readonly number[] }): void;
-  bind(message: { values: readonly unknown[] }): void;
   describe(message: { type: 'P' | 'S' }): void;
   execute(message: object): void;
   sync(): void;
   sendCopyFail(reason: string): void;
   on(event: 'parameterDescription', listener: ParameterListener): void;
-  off(event: 'parameterDescription', listener: ParameterListener): void;
+  on(event: 'parameterStatus', listener: SettingListener): void;
+  off(event: string, listener: ParameterListener | SettingListener): void;
   once(event: 'readyForQuery', listener: (message: { status: string }) => void): void;
 }
 
@@ -30,6 +31,7 @@ export interface Query {
   readonly text: string;
   readonly values?: readonly BoundValue[];
   readonly types?: readonly number[];
+  readonly binaryColumns?: readonly boolean[];
 }
 
 /**
@@ -66,14 +68,18 @@ export class Exchange {
 
   submit(connection: unknown): void {
     const wire = connection as Wire;
-    const { kind, text, values = [], types = [] } = this.query;
+    const { kind, text, values = [], types = [], binaryColumns = [] } = this.query;
     let parameterTypes: readonly number[] | null = null;
     const onParameters: ParameterListener = ({ dataTypeIDs }) => {
       parameterTypes = dataTypeIDs;
     };
+    const onSetting: SettingListener = ({ parameterName, parameterValue }) =>
+      noteReportedSetting(this.#results, parameterName, parameterValue);
     wire.on('parameterDescription', onParameters);
+    wire.on('parameterStatus', onSetting);
     wire.once('readyForQuery', ({ status }) => {
       wire.off('parameterDescription', onParameters);
+      wire.off('parameterStatus', onSetting);
       const results = parameterTypes ? [describedResult(parameterTypes, this.#columns, this.#types)] : this.#results;
       this.#resolve({
         results,
@@ -91,10 +97,7 @@ export class Exchange {
     if (kind === 'describe') {
       wire.describe({ type: 'S' });
     } else {
-      // In Node, `concatBytes` returns a Buffer, the only value that `pg` sends in the binary format.
-      wire.bind({
-        values: values.map((value) => (value instanceof Uint8Array ? platform.concatBytes([value]) : value)),
-      });
+      wire.stream.write(bindMessage(values, binaryColumns));
       wire.describe({ type: 'P' });
       wire.execute({});
     }

@@ -18,6 +18,7 @@ const startUp = `SET application_name = 'history' => SET
   SELECT left(version(), 10), current_schema() => PostgreSQL,public
   SELECT oid, typarray FROM pg_type WHERE typname = 'jsonb' => 3802,3807
   SELECT table_schema, count(*) FROM information_schema.tables WHERE table_schema = 'public' GROUP BY 1 => public,2
+  SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind = 'r' AND pg_catalog.pg_table_is_visible(c.oid) AND nspname <> 'pg_catalog' ORDER BY 1 => effects;inbox
   CREATE TABLE IF NOT EXISTS public.inbox(event_id text PRIMARY KEY) => CREATE TABLE
   CREATE INDEX IF NOT EXISTS by_time ON inbox(at) => CREATE INDEX
   SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE, READ ONLY => SET

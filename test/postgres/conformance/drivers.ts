@@ -179,6 +179,40 @@ function describeConversions(server: ServerOf): void {
     expect(await a.toText(999_999_999, bytes('00'))).toMatchObject({ kind: 'error' });
   });
 
+  it('returns chosen columns in the binary format, with their text for the trace', async () => {
+    const [a] = await twoDrivers(server());
+    const { answer } = await a.execute("SELECT (1, 'a b'::text), 2, NULL::record", [], [], [true, false, true]);
+    expect(answer).toMatchObject({
+      result: {
+        rows: [['(1,"a b")', '2', null]],
+        rawRows: [['000000020000001700000004000000010000001900000003612062', '2', null]],
+      },
+    });
+    for (const hex of ['', '7fffffff', '0000000100000017000000ff00'])
+      expect(await a.toText(2249, bytes(hex))).toMatchObject({ failure: { code: '0A000' } });
+  });
+
+  it('keeps the binary format while a statement waits', async () => {
+    const [a, b] = await twoDrivers(server());
+    for (const first of ['BEGIN', "INSERT INTO inbox VALUES ('x')"]) await a.execute(first);
+    expect(brief(await b.execute("INSERT INTO inbox VALUES ('x') RETURNING ROW(7)", [], [], [true]))).toBe('blocked');
+    expect((await a.rollback()).resumed.map(brief)).toEqual(['00000001000000170000000400000007']);
+  });
+
+  it("converts exactly under another session's output settings", async () => {
+    const [a, b] = await twoDrivers(server());
+    for (const first of ['BEGIN', 'SET extra_float_digits = -5', 'SET IntervalStyle = sql_standard'])
+      await a.execute(first);
+    expect([
+      await b.toText(701, bytes('3fd3333333333334')),
+      await b.toText(1186, bytes('fffffffe52d8b800ffffffff00000000')),
+    ]).toEqual([
+      { kind: 'done', value: '0.30000000000000004' },
+      { kind: 'done', value: '-1 days -02:00:00' },
+    ]);
+    await expectAnswers(a, 'SELECT pi() => 3.141592654');
+  });
+
   it.each(['READ COMMITTED', 'SERIALIZABLE'])('converts without disturbing a %s transaction', async (level) => {
     const [a, b] = await twoDrivers(server());
     const script = `BEGIN ISOLATION LEVEL ${level} => BEGIN

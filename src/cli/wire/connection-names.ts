@@ -1,0 +1,128 @@
+// A session runs under a role, a database and a process of the simulator, whose names are not those of the connection.
+// A query that asks for these names gets the connection's, and a catalogue query may search by them. SQL that compares
+// them with stored rows or writes them keeps the real names, because defaults and triggers use those too.
+
+import type { Span, Token } from '../../postgres/sql/lexer.js';
+import { identifier, literal } from '../../postgres/sql/quote.js';
+import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
+
+export interface ConnectionNames {
+  readonly user: string;
+  readonly database: string;
+  readonly processId: number;
+}
+
+type Kind = keyof ConnectionNames;
+
+interface Edit extends Span {
+  readonly text: string;
+}
+
+const keywords = new Map<string, Kind>([
+  ...['current_user', 'session_user', 'current_role', 'user'].map((word) => [word, 'user'] as const),
+  ['current_catalog', 'database'],
+]);
+const functions = new Map<string, Kind>([
+  ['current_database', 'database'],
+  ['pg_backend_pid', 'processId'],
+]);
+const realSql = { user: 'current_user', database: 'current_database()', processId: 'pg_backend_pid()' };
+
+/** The catalogue's columns for each name, and the relations that have them. */
+const catalogueColumns: readonly (readonly [Kind, column: RegExp, relation: RegExp])[] = [
+  ['database', /^(?:\w+_catalog|catalog_name)$/, /^information_schema$/],
+  ['database', /^datname$/, /^pg_(?:database|stat_\w+)$/],
+  ['user', /^(?:rolname|usename)$/, /^pg_(?:roles|user|stat_activity)$/],
+  ['processId', /^pid$/, /^pg_(?:locks|stat_\w+)$/],
+];
+
+const mayUseNames = /user|role|catalog|current_database|pg_|authorization/i;
+
+export function withConnectionNames(text: string, names: ConnectionNames): string {
+  const tokens = mayUseNames.test(text) ? (splitStatements(text)[0]?.tokens ?? []) : [];
+  const [first] = tokens;
+  let edits: Edit[] = [];
+  if (isWord(first, 'set')) edits = ownRoleEdits(tokens, names.user);
+  if (isWord(first, 'select', 'values')) edits = answerEdits(tokens, names);
+  if (isWord(first, 'select', 'with') && hasFromClause(tokens)) edits.push(...searchEdits(tokens, names));
+  const sorted = edits.toSorted((one, other) => one.start - other.start);
+  const parts = sorted.map((edit, index) => text.slice(sorted[index - 1]?.end ?? 0, edit.start) + edit.text);
+  return parts.join('') + text.slice(sorted.at(-1)?.end ?? 0);
+}
+
+/** Switching to the connection's own user changes nothing. */
+function ownRoleEdits(tokens: readonly Token[], user: string): Edit[] {
+  const [keyword, last] = tokens.slice(-2);
+  if (last?.value !== user || !isWord(keyword, 'role', 'authorization')) return [];
+  return [{ ...last, text: isWord(keyword, 'role') ? 'NONE' : 'DEFAULT' }];
+}
+
+/** Replaces the names that only go to the client: all in a query without tables, otherwise whole result columns. */
+function answerEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
+  const readsTables = hasFromClause(tokens);
+  const calls: string[] = [];
+  let isSelectList = true;
+  return tokens.flatMap((token, at) => {
+    if (isOperator(token, '(')) calls.push(tokens[at - 1]?.value ?? '');
+    if (isOperator(token, ')')) calls.pop();
+    if (calls.length === 0 && isWord(token, 'from', 'union', 'intersect', 'except')) isSelectList = false;
+    const found = nameAt(tokens, at);
+    if (!found) return [];
+    const [before, after, type] = [tokens[found.first - 1], tokens[found.last + 1], tokens[found.last + 2]];
+    const startsItem = isSelectList && calls.length === 0 && (isWord(before, 'select') || isOperator(before, ','));
+    const endsItem = isOperator(after, ',') || isOperator(after, '::') || isWord(after, 'as', 'from');
+    const isLookedUp = calls.some((name) => /^(?:pg_|has_|to_reg)/.test(name)) || isWord(type, 'regrole');
+    if (isLookedUp || (readsTables && !(startsItem && endsItem))) return [];
+    // A subquery passes on the name of its column, also through a cast.
+    const text = `(SELECT ${constant(found.kind, names)} AS ${identifier(token.value)})`;
+    return [{ start: tokens[found.first]?.start ?? 0, end: tokens[found.last]?.end ?? 0, text }];
+  });
+}
+
+/** In `table_catalog = $1` and the like, makes the connection's name stand for the real one. */
+function searchEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
+  const columns = catalogueColumns.filter(([, , relation]) => tokens.some(({ value }) => relation.test(value)));
+  return tokens.flatMap((token, at) => {
+    const found = nameAt(tokens, at);
+    const kind = found?.kind ?? columns.find(([, column]) => column.test(token.value))?.[0];
+    const last = found?.last ?? at;
+    const value = tokens[last + 2];
+    const isValue = value?.kind === 'parameter' || value?.kind === 'string' || value?.kind === 'number';
+    if (!kind || !isValue || !isOperator(tokens[last + 1], '=')) return [];
+    const typed = `${value.text}::${typeOf(kind)}`;
+    const text = `(CASE ${typed} WHEN ${constant(kind, names)} THEN ${realSql[kind]} ELSE ${typed} END)`;
+    return [{ ...value, text }];
+  });
+}
+
+/** The keyword or the call at `at` that gives one of the names, with the indexes of its first and last tokens. */
+function nameAt(tokens: readonly Token[], at: number): { kind: Kind; first: number; last: number } | null {
+  const [token, before] = [tokens[at], tokens[at - 1]];
+  if (token?.kind !== 'word' || isWord(before, 'as')) return null;
+  const isQualified = isOperator(before, '.');
+  const keyword = keywords.get(token.value);
+  if (keyword) return isQualified ? null : { kind: keyword, first: at, last: at };
+  const kind = functions.get(token.value);
+  if (!kind || !isOperator(tokens[at + 1], '(') || !isOperator(tokens[at + 2], ')')) return null;
+  if (isQualified && tokens[at - 2]?.value !== 'pg_catalog') return null;
+  return { kind, first: isQualified ? at - 2 : at, last: at + 2 };
+}
+
+/** FROM also occurs in IS DISTINCT FROM and in calls such as EXTRACT. */
+function hasFromClause(tokens: readonly Token[]): boolean {
+  const hasSelect = [false];
+  return tokens.some((token, at) => {
+    if (isOperator(token, '(')) hasSelect.push(false);
+    if (isOperator(token, ')')) hasSelect.pop();
+    if (isWord(token, 'select')) hasSelect.splice(-1, 1, true);
+    return isWord(token, 'table') || (isWord(token, 'from') && hasSelect.at(-1) && !isWord(tokens[at - 1], 'distinct'));
+  });
+}
+
+function typeOf(kind: Kind): string {
+  return kind === 'processId' ? 'int4' : 'name';
+}
+
+function constant(kind: Kind, names: ConnectionNames): string {
+  return `${literal(String(names[kind]))}::${typeOf(kind)}`;
+}

@@ -1,0 +1,60 @@
+import type { Token } from '../../postgres/sql/lexer.js';
+import { isWord } from '../../postgres/sql/split.js';
+
+/** A direction of FETCH or MOVE. The count of ALL is infinite. */
+export interface Direction {
+  readonly kind: 'forward' | 'backward' | 'absolute' | 'relative';
+  readonly count: number;
+}
+
+export type CursorCommand =
+  | { readonly kind: 'declare'; readonly name: string; readonly isBinary: boolean; readonly isHeld: boolean }
+  | { readonly kind: 'fetch' | 'move'; readonly name: string; readonly direction: Direction }
+  | { readonly kind: 'close'; readonly name: string }
+  | { readonly kind: 'close-all'; readonly name?: undefined };
+
+const shorthands = new Map([
+  ['', 'forward 1'],
+  ['next', 'forward 1'],
+  ['forward', 'forward 1'],
+  ['prior', 'backward 1'],
+  ['backward', 'backward 1'],
+  ['first', 'absolute 1'],
+  ['last', 'absolute - 1'],
+]);
+
+/** Null for other statements, and for malformed ones, whose error the host reports. */
+export function cursorCommandOf(tokens: readonly Token[]): CursorCommand | null {
+  const [first, second] = tokens;
+  if (isWord(first, 'declare')) {
+    const query = tokens.findIndex((token) => isWord(token, 'for'));
+    const options = tokens.slice(2, query).map(({ value }) => value);
+    const name = nameOf(second);
+    return name
+      ? { kind: 'declare', name, isBinary: options.includes('binary'), isHeld: options.includes('with') }
+      : null;
+  }
+  if (isWord(first, 'close') && tokens.length === 2) {
+    const name = nameOf(second);
+    if (isWord(second, 'all')) return { kind: 'close-all' };
+    return name ? { kind: 'close', name } : null;
+  }
+  if (!isWord(first, 'fetch', 'move') || !second) return null;
+  const name = nameOf(tokens.at(-1));
+  const direction = directionOf(tokens.slice(1, isWord(tokens.at(-2), 'from', 'in') ? -2 : -1));
+  return name && direction ? { kind: isWord(first, 'fetch') ? 'fetch' : 'move', name, direction } : null;
+}
+
+function nameOf(token: Token | undefined): string | null {
+  return token?.closed && (token.kind === 'word' || token.kind === 'identifier') ? token.value : null;
+}
+
+function directionOf(tokens: readonly Token[]): Direction | null {
+  const words = tokens.map(({ text }) => text.toLowerCase()).join(' ');
+  const pattern = /^(?:(forward|backward|absolute|relative) )?(?:(all)|(?:([+-]) )?(\d\w*))$/;
+  const [found, word = 'forward', all, sign, digits = ''] = pattern.exec(shorthands.get(words) ?? words) ?? [];
+  const kind = word as Direction['kind'];
+  if (all) return kind === 'forward' || kind === 'backward' ? { kind, count: Number.POSITIVE_INFINITY } : null;
+  const count = Number(digits.replaceAll('_', ''));
+  return found && count < 2 ** 31 ? { kind, count: sign === '-' ? -count : count } : null;
+}

@@ -1,0 +1,64 @@
+// Lets single columns of a result come in the binary format. The protocol code of `pg` and of PGlite sets one format for
+// all columns, and decodes every value as UTF-8.
+
+import { platform } from '#platform';
+import type { BoundValue } from '../backend-reply.js';
+import { hexOf } from './binary-format.js';
+
+const utf8 = new TextEncoder();
+const dataRow = 'D'.charCodeAt(0);
+
+/** A Bind message for the unnamed portal and statement. */
+export function bindMessage(values: readonly BoundValue[], binaryColumns: readonly boolean[]): Uint8Array {
+  const emptyNames = new Uint8Array(2);
+  const formats = (isBinary: readonly boolean[]) => [isBinary.length, ...isBinary.map(Number)].map(int16);
+  return message('B', [
+    emptyNames,
+    ...formats(values.map((value) => value instanceof Uint8Array)),
+    int16(values.length),
+    ...values.flatMap(field),
+    ...formats(binaryColumns),
+  ]);
+}
+
+/** Rewrites the values of the binary columns as hexadecimal text. `messages` must be complete. */
+export function withHexColumns(messages: Uint8Array, binaryColumns: readonly boolean[] = []): Uint8Array {
+  if (!binaryColumns.includes(true)) return messages;
+  const view = new DataView(messages.buffer, messages.byteOffset, messages.byteLength);
+  const rewritten: Uint8Array[] = [];
+  for (let start = 0, end = 0; start < messages.length; start = end) {
+    end = start + 1 + view.getUint32(start + 1);
+    if (messages[start] !== dataRow) {
+      rewritten.push(messages.subarray(start, end));
+      continue;
+    }
+    // The type, the length and the column count.
+    let at = start + 7;
+    const fields = binaryColumns.flatMap((isBinary) => {
+      const length = view.getInt32(at);
+      const value = length < 0 ? null : messages.subarray(at + 4, at + 4 + length);
+      at += 4 + (value?.length ?? 0);
+      return field(value && isBinary ? hexOf(value) : value);
+    });
+    rewritten.push(message('D', [int16(binaryColumns.length), ...fields]));
+  }
+  return platform.concatBytes(rewritten);
+}
+
+function message(type: string, parts: readonly Uint8Array[]): Uint8Array {
+  const length = parts.reduce((sum, part) => sum + part.length, 4);
+  return platform.concatBytes([Uint8Array.of(type.charCodeAt(0)), int32(length), ...parts]);
+}
+
+function field(value: BoundValue): Uint8Array[] {
+  const bytes = typeof value === 'string' ? utf8.encode(value) : value;
+  return bytes ? [int32(bytes.length), bytes] : [int32(-1)];
+}
+
+function int16(value: number): Uint8Array {
+  return Uint8Array.of(value >> 8, value);
+}
+
+function int32(value: number): Uint8Array {
+  return Uint8Array.of(value >> 24, value >> 16, value >> 8, value);
+}
