@@ -205,7 +205,7 @@ export interface DatabaseServer {
   createDatabase(name: string, definition: string): Promise<Database>;
   /** Creates a replica of the database `primary`. Call it before any session writes to the primary. */
   createReplica(name: string, primary: string): Promise<Replica>;
-  /** Sets the value of `now()`, starting with the next transaction. */
+  /** Sets the time of the next statements. As in PostgreSQL, `now()` stays the time of the transaction's start. */
   setClock(now: Instant): void;
   save(): Promise<SavedState>;
   /** Rolls back every open transaction and restores a state from {@link save}. */

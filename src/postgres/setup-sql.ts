@@ -1,5 +1,3 @@
-import { isoInstant, scenarioStart } from '../base/time.js';
-
 export interface DatabaseRoles {
   /** Runs the definition and owns the objects that it creates. */
   readonly owner: string;
@@ -16,12 +14,9 @@ export function roleSql({ owner, session }: DatabaseRoles): string {
     ${grant} USAGE, SELECT, UPDATE ON SEQUENCES TO ${session};`;
 }
 
-/** Creates the deterministic replacements for `now()` and `gen_random_uuid()` in `schema`. */
-export function clockSql(schema: string): string {
-  return `CREATE FUNCTION ${schema}.now() RETURNS timestamptz LANGUAGE sql STABLE PARALLEL SAFE
-RETURN coalesce(nullif(current_setting('inbox_sim.now', true), ''), '${isoInstant(scenarioStart)}')::timestamptz;
-
-CREATE SEQUENCE ${schema}.uuid;
+/** Creates the deterministic replacement for `gen_random_uuid()` in `schema`. */
+export function uuidSql(schema: string): string {
+  return `CREATE SEQUENCE ${schema}.uuid;
 CREATE FUNCTION ${schema}.gen_random_uuid() RETURNS uuid LANGUAGE sql VOLATILE SECURITY DEFINER
 RETURN (overlay(overlay(md5(nextval('${schema}.uuid'::regclass)::text) PLACING '4' FROM 13) PLACING '8' FROM 17))::uuid;`;
 }

@@ -2,6 +2,7 @@ import { afterAll, afterEach, beforeAll, describe } from 'vitest';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { describeChanges } from './conformance/changes.js';
 import { describeClock } from './conformance/clock.js';
+import { describeClocks } from './conformance/clocks.js';
 import { describeColumnNames } from './conformance/column-names.js';
 import { describeDatabases } from './conformance/databases.js';
 import { describeDefinitions } from './conformance/definitions.js';
@@ -59,6 +60,7 @@ const parts: readonly Part[] = [
     describeWaitsAcrossDatabases,
     describeSecondWaits,
     describeSettings,
+    describeClocks,
     describeTransactionModes,
     describeTableLocks,
     describeReplicas,

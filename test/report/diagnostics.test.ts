@@ -27,7 +27,7 @@ function saidOf(code: Diagnostic['code'], language: 'en' | 'ru'): string {
 
 test('the code to read more about is that of the first error, not of a warning before it', () => {
   const text = scenarioAround(
-    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT clock_timestamp()\n  - ruun: history\n  - W1: SELECT $1',
+    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT random()\n  - ruun: history\n  - W1: SELECT $1',
   );
   const loaded = loadScenario(text);
   const diagnostics = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];

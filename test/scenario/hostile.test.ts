@@ -218,7 +218,7 @@ describe('too much of something', () => {
 
   test('errors beyond a limit are not told, and warnings do not count among them', () => {
     const keys = lines(5_000, (index) => `k${index}: 1\n`);
-    const clock = withChange('SELECT 1', `SELECT ${'CURRENT_DATE, '.repeat(600)}1`);
+    const clock = withChange('SELECT 1', `SELECT ${'random(), '.repeat(600)}1`);
     const codes = (text: string) => faultsOf(text).map((fault) => fault.split(' ')[0]);
     expect(codes(right + keys)).toEqual(Array(limits.diagnostics).fill('unknown-key'));
     expect(codes(clock)).toEqual(Array(limits.diagnostics).fill('wall-clock'));

@@ -172,8 +172,8 @@ const rows: Row[] = [
     '12:96 no-event-id: event_id is no text here but nothing, so that this record carries no event; write a text, in quotes if need be, or leave event_id out',
   ],
   [
-    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT clock_timestamp(), now()',
-    '10:16 wall-clock: clock_timestamp differs from run to run; use now(), which follows the clock of the scenario, or write the value',
+    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT random(), clock_timestamp()',
+    '10:16 wall-clock: random differs from run to run; use now(), which follows the clock of the scenario, or write the value',
   ],
   [
     'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT i.xmin::text::bigint, CAST(xmax AS text), xmin::xid8, xmin FROM inbox i',

@@ -2,9 +2,10 @@
 
 import type { SqlOperation } from '../../model/names.js';
 import type { TableInfo } from '../../model/sql.js';
+import { blockTokens } from '../../postgres/sql/code.js';
 import type { Token } from '../../postgres/sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
-import { blockTokens, describeStatement, isQuery } from '../../postgres/sql/statement.js';
+import { describeStatement, isQuery } from '../../postgres/sql/statement.js';
 import type { Program } from '../../programs/program.js';
 
 const housekeepingCommands = ['set', 'reset', 'show', 'discard', 'deallocate', 'unlisten', 'close'];

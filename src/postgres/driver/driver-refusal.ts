@@ -1,9 +1,9 @@
 import { type RefusalCode, SERVER_ONLY } from '../../model/refusal.js';
 import type { SqlValue } from '../../model/sql.js';
+import { blockTokens } from '../sql/code.js';
 import type { Token } from '../sql/lexer.js';
 import { type Refusal, refusalOf, refusedCallIn } from '../sql/refusal.js';
 import { isOperator, splitStatements } from '../sql/split.js';
-import { blockTokens } from '../sql/statement.js';
 import { type Assignment, parseSet } from './set-command.js';
 
 /** Settings are checked by name below. The embedded engine itself refuses what needs a server. */

@@ -1,7 +1,7 @@
 import type { SqlResult } from '../../model/sql.js';
 import { EngineRefusal, type SessionResult, type TableRows } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
-import { withoutPublic, withVirtualClock } from '../sql/adapted-sql.js';
+import { withoutPublic } from '../sql/adapted-sql.js';
 import { tokensOf } from '../sql/lexer.js';
 import { literal } from '../sql/quote.js';
 import { driverRefusalOf } from './driver-refusal.js';
@@ -41,8 +41,8 @@ export class DriverSql {
     }
     const refusal = driverRefusalOf(text, call.parameters);
     if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
-    const sent = await send(this.#withRealSchema({ ...call, text: withVirtualClock(text) }));
-    return mapResult(sent, (result) => this.#withPublicSchema(withClockColumn(result, text), text));
+    const sent = await send(this.#withRealSchema({ ...call, text }));
+    return mapResult(sent, (result) => this.#withPublicSchema(result, text));
   }
 
   /** Lets a catalogue query for the schema `public` find the database's tables. */
@@ -81,16 +81,6 @@ export class DriverSql {
 
 function readsSchemaNames(text: string): boolean {
   return schemaColumn.test(text) && /\b(?:pg_|information_schema|current_schema)/i.test(text);
-}
-
-/** Gives the column of CURRENT_TIMESTAMP its name back, after `now()` has replaced the expression. */
-function withClockColumn(result: SqlResult, text: string): SqlResult {
-  if (!result.typedColumns || !/current_timestamp/i.test(text) || /\bnow\b|\*/i.test(text)) return result;
-  const typedColumns = result.typedColumns.map(({ name, type }) => ({
-    name: name === 'now' ? 'current_timestamp' : name,
-    type,
-  }));
-  return { ...result, typedColumns, columns: typedColumns.map(({ name }) => name) };
 }
 
 function mapResult(sent: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {

@@ -1,11 +1,9 @@
-import { type Instant, isoInstant, scenarioStart } from '../../base/time.js';
 import type { Row, SqlResult } from '../../model/sql.js';
 import type { TransactionStatus } from '../backend-reply.js';
 import { EngineRefusal } from '../ports.js';
 import { findChangedSetting, readSettingsSql, settingsIn } from '../protected-settings.js';
-import { literal } from '../sql/quote.js';
 import type { Backend } from './backend.js';
-import { authorizeSql, defaultReadOnlySql, serverRole, sessionIdentitySql, setClockSql } from './identity-sql.js';
+import { authorizeSql, defaultReadOnlySql, serverRole, sessionIdentitySql } from './identity-sql.js';
 
 /** The session, or database definition, that the backend runs statements for. */
 export interface SessionIdentity {
@@ -16,20 +14,16 @@ export interface SessionIdentity {
   /** Whether all its transactions are read-only, as on a standby. */
   readonly readOnly: boolean;
   readonly isDriver?: boolean;
-  /** The value of `now()`. */
-  readonly clock: Instant;
 }
 
 /**
- * All sessions share PGlite's one backend. This class tracks and switches its role, search path, clock and settings.
+ * All sessions share PGlite's one backend. This class tracks and switches its role, search path and settings.
  */
 export class BackendIdentity {
   /** Only these have the schema of the extensions on their search path. */
   readonly databasesWithExtensions = new Set<string>();
   /** Null while the backend acts as the server. */
-  #current: Omit<SessionIdentity, 'clock'> | null = null;
-  /** The current clock setting; null if unknown. If it is unset, `now()` returns `scenarioStart`. */
-  #clockSetting: Instant | null = scenarioStart;
+  #current: SessionIdentity | null = null;
   /** Whether the backend has the role and search path of the current identity. */
   #applied = false;
   /** The protected settings as they were last applied. */
@@ -40,7 +34,7 @@ export class BackendIdentity {
   constructor(readonly backend: Backend) {}
 
   /** Discards the previous session's state and applies the given identity. Call it between transactions. */
-  switchTo({ owner, database, role, readOnly, isDriver = false, clock: now }: SessionIdentity): void {
+  switchTo({ owner, database, role, readOnly, isDriver = false }: SessionIdentity): void {
     const isSwitch = this.#current?.owner !== owner;
     // Even if DISCARD ALL is not needed, discard the previous session's sequence state (`currval`, cached values).
     const discardSequences = isSwitch && this.#current !== null && !this.#dirty ? 'DISCARD SEQUENCES; ' : '';
@@ -50,12 +44,10 @@ export class BackendIdentity {
     this.#current = { owner, database, role, readOnly, isDriver };
     this.#dirty = isSwitch ? owner === 'definition' : this.#dirty;
     const assignments = [
-      ...(this.#clockSetting === now ? [] : [setClockSql(isoInstant(now))]),
       ...(this.#applied ? [] : [this.#identitySql(database, role)]),
       ...(readOnly !== wasReadOnly || (readOnly && !this.#applied) ? [defaultReadOnlySql(readOnly)] : []),
     ];
     this.#applied = true;
-    this.#clockSetting = now;
     if (assignments.length === 0) return;
     this.#settings = settingsIn(
       this.backend.runInternal(`${discardSequences}SELECT ${[...assignments, readSettingsSql].join(', ')}`),
@@ -79,20 +71,17 @@ export class BackendIdentity {
     const mode = readOnly ? `, ${defaultReadOnlySql(true)}` : '';
     if (status === 'T') this.backend.runInternal(`SELECT ${this.#identitySql(database, role)}${mode}`);
     this.#applied = status === 'T';
-    this.#clockSetting = null;
   }
 
-  /** Restores the role, the search path and the clock at once, after a driver has reset its settings. */
+  /** Restores the role and the search path at once, after a driver has reset its settings. */
   restoreAfterReset(): void {
-    const [path, clock] = this.#settings;
+    const [path] = this.#settings;
     // Unlike a SELECT, these statements let the transaction still choose its isolation level.
     this.backend.runInternalBatch([
       `SET search_path = ${path}`,
       this.asSessionSql(),
       ...(this.#current?.readOnly ? ['SET default_transaction_read_only = on'] : []),
-      ...(clock ? [`SET inbox_sim.now = ${literal(clock)}`] : []),
     ]);
-    this.#clockSetting = null;
   }
 
   /** Wraps internal statements so that they run as the server, inside the session's transaction if one is open. */
@@ -132,6 +121,5 @@ export class BackendIdentity {
     this.backend.runInternal(`SELECT ${authorizeSql(serverRole)}`);
     this.backend.runInternal('DISCARD ALL');
     this.#current = null;
-    this.#clockSetting = scenarioStart;
   }
 }

@@ -10,6 +10,7 @@ import { EngineBroken } from '../ports.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { LockWaitDetector } from '../sessions/lock-wait-detector.js';
+import { BackendClock } from './backend-clock.js';
 import { serverSettings } from './bootstrap.js';
 import { extensionFiles } from './extension-files.js';
 
@@ -52,6 +53,7 @@ export class Backend {
   private constructor(
     pglite: PGlite,
     readonly waitDetector: LockWaitDetector,
+    readonly clock: BackendClock,
   ) {
     this.#pglite = pglite;
   }
@@ -72,7 +74,8 @@ export class Backend {
         ...(module ? { pgliteWasmModule: module } : {}),
         ...(archive ? { loadDataDir: new ZeroCopyBlob(archive) } : { initDbStartParams: ['--wal-segsize=1'] }),
       });
-    return new Backend(...(await LockWaitDetector.install(start, waitOffset)));
+    const clock = new BackendClock();
+    return new Backend(...(await LockWaitDetector.install(start, waitOffset, clock)), clock);
   }
 
   /** One or more statements without parameters, in the simple query protocol. */

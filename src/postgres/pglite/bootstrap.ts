@@ -1,7 +1,7 @@
 import { limits } from '../../base/limits.js';
 import { captureSql } from '../changes/capture.js';
 import { rawPageSql } from '../sessions/row-locks.js';
-import { clockSql, type DatabaseRoles, roleSql } from '../setup-sql.js';
+import { type DatabaseRoles, roleSql, uuidSql } from '../setup-sql.js';
 
 /** One pair of roles for each possible database. They are created up front, because CREATE ROLE is slow. */
 export const databaseRoles: readonly DatabaseRoles[] = Array.from({ length: limits.databases }, (_, index) => ({
@@ -12,8 +12,7 @@ export const databaseRoles: readonly DatabaseRoles[] = Array.from({ length: limi
 /**
  * Prepares a new PGlite: the roles, and the schema `inbox_sim`, which precedes `pg_catalog` on the search path.
  *
- * - `now()` and `gen_random_uuid()` shadow the built-in functions, so SQL reads the virtual clock and gets the same
- *   UUIDs in every run. The clock is a setting, because functions can read a setting without a table access.
+ * - `gen_random_uuid()` shadows the built-in function, so SQL gets the same UUIDs in every run.
  * - The session role owns nothing, but a SECURITY DEFINER function runs with the owner's rights. The event trigger
  *   rejects DDL there too, so a session cannot change the schema or disable the capture triggers.
  */
@@ -25,7 +24,7 @@ REVOKE EXECUTE ON FUNCTION lo_create, lo_creat, lo_from_bytea FROM PUBLIC;
 CREATE SCHEMA inbox_sim;
 GRANT USAGE ON SCHEMA inbox_sim TO PUBLIC;
 
-${clockSql('inbox_sim')}
+${uuidSql('inbox_sim')}
 ${captureSql}
 CREATE FUNCTION inbox_sim.refuse_schema_change() RETURNS event_trigger LANGUAGE plpgsql AS $$
 BEGIN

@@ -11,7 +11,7 @@ import type { BackendIdentity, SessionIdentity } from './backend-identity.js';
  */
 export function defineDatabase(
   identity: BackendIdentity,
-  { database, role, clock }: Pick<SessionIdentity, 'database' | 'role' | 'clock'>,
+  { database, role }: Pick<SessionIdentity, 'database' | 'role'>,
   definition: string,
   limits: ReplyLimits,
 ): void {
@@ -24,7 +24,7 @@ export function defineDatabase(
     backend.runInternal(installExtensionSql(name));
     if (name === 'uuid-ossp') backend.runInternal(repeatableUuidSql(database, 'inbox_sim'));
   }
-  identity.switchTo({ owner: 'definition', database, role, readOnly: false, clock });
+  identity.switchTo({ owner: 'definition', database, role, readOnly: false });
   const { results, failure, status } = backend.script(sql, limits);
   if (failure) backend.checkAlive();
   if (status !== 'I') backend.runInternal('ROLLBACK');

@@ -23,10 +23,6 @@ export function defaultReadOnlySql(readOnly: boolean): string {
   return setConfig('default_transaction_read_only', readOnly ? 'on' : 'off');
 }
 
-export function setClockSql(instant: string): string {
-  return setConfig('inbox_sim.now', instant);
-}
-
 /** Returns a select-list item, because one SELECT that changes several settings is faster than several SETs. */
 export function setConfig(name: string, value: string): string {
   return `pg_catalog.set_config(${literal(name)}, ${literal(value)}, false)`;

@@ -143,7 +143,8 @@ export class Instance {
 
   #define(name: string, definition: string): void {
     const { owner: role } = this.#database(name).roles;
-    defineDatabase(this.#identity, { database: name, role, clock: this.#clock }, definition, this.#limits);
+    this.backend.clock.now = this.#clock;
+    defineDatabase(this.#identity, { database: name, role }, definition, this.#limits);
   }
 
   openSession(id: number, database: string, name: string, isDriver: boolean): void {

@@ -14,7 +14,9 @@ import {
 } from '../ports.js';
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
+import { describeStatement } from '../sql/statement.js';
 import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
+import { chainClock, statementClock } from './clock-functions.js';
 import { ServerConnection } from './connection.js';
 import { type EndedCall, sortByEndOrder } from './end-order.js';
 import type { ServerReplicas } from './replicas.js';
@@ -22,7 +24,8 @@ import { type RunContext, trackTransactionIds } from './run-context.js';
 import { captureTable } from './run-schema.js';
 import { translateSchemaError } from './schema-errors.js';
 import { endsTransaction, type SentCall, type ServerDatabase, ServerSession } from './server-session.js';
-import { checkSettings, initSession, refreshSession, settingsFor } from './session-setup.js';
+import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor } from './session-setup.js';
+import { withVirtualClock } from './virtual-clock.js';
 import { WaitDetector } from './wait-detector.js';
 
 type ConnectedSession = ServerSession & { readonly connection: ServerConnection };
@@ -83,6 +86,7 @@ export class CallExecutor {
     const { connection } = connected;
     const before = connection.status;
     if (before === 'I') await aborter.guard(refreshSession(session, connection, this.run.names.shared, this.run.now()));
+    if (before === 'T') await aborter.guard(setLocalClock(session, connection, statementClock, this.run.now()));
     if (!endsTransaction(call)) await this.#waitDetector.awaitDeadlockChecks(connected, this.#connectedSessions());
     const sent = this.#send(session, connection, call);
     await this.#waitDetector.settle(this.#connectedSessions());
@@ -198,10 +202,11 @@ export class CallExecutor {
     };
     session.sent = sent;
     session.waitsFor = [];
-    sendCall(connection, call, this.run.limits)
+    const { text, restorePosition } = withVirtualClock(call.text, this.run.names.shared);
+    sendCall(connection, { ...call, text }, this.run.limits)
       .then(
         (reply) => {
-          sent.reply = reply;
+          sent.reply = { ...reply, failure: reply.failure && restorePosition(reply.failure) };
         },
         (error: Error) => {
           sent.error = error;
@@ -245,6 +250,8 @@ export class CallExecutor {
     await this.replicas.recordCommit(session.database, captured);
     const { text } = call;
     await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag: result?.tag ?? '' }));
+    if (status === 'T' && result && call.kind === 'execute' && describeStatement(text).chain)
+      await aborter.guard(setLocalClock(session, session.connection, chainClock, this.run.now()));
     if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
     if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
     const transaction = transactionStates[status];

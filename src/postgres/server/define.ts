@@ -12,6 +12,7 @@ import { translateSchemaError } from './schema-errors.js';
 import type { ServerDatabase } from './server-session.js';
 import { setRoleSql, settingsFor } from './session-setup.js';
 import { captureTables, readTables } from './tables.js';
+import { withVirtualClock } from './virtual-clock.js';
 
 /**
  * Creates the schema of `database`, runs the definition and installs the capture triggers. Returns the initial rows.
@@ -60,11 +61,15 @@ export async function runDefinition(run: RunContext, database: ServerDatabase, d
   const settings = settingsFor({ ...database, readOnly: false }, names.shared, facts, run.now());
   const connection = await run.connect(ServerConnection.open(address, `${names.shared} definition`, settings));
   await aborter.guard(connection.runInternal(setRoleSql(database.roles?.owner ?? null)));
-  const { results, failure, status } = await aborter.guard(connection.script(sql, limits));
+  const rewritten = withVirtualClock(sql, names.shared, run.now());
+  const { results, failure, status } = await aborter.guard(connection.script(rewritten.text, limits));
   connection.close();
   await aborter.guard(connection.ended);
   await aborter.guard(waitForExit(admin, [connection.process], pause));
-  const result = { done: results.length, failure: failure && translateFailure(run, database, sql, failure) };
+  const result = {
+    done: results.length,
+    failure: failure && translateFailure(run, database, sql, rewritten.restorePosition(failure)),
+  };
   const failed: DefinitionFailed | null = failureOfDefinition(database.name, sql, {
     ...result,
     open: status !== 'I',

@@ -1,19 +1,21 @@
 import { captureSql } from '../changes/capture.js';
-import { clockSql } from '../setup-sql.js';
+import { uuidSql } from '../setup-sql.js';
 import { literal } from '../sql/quote.js';
+import { clockFunctionsSql } from './clock-functions.js';
 import { schemaComment } from './run-names.js';
 
 /** These create large objects, which belong to no schema and would survive clean-up. */
 const refusedFunctions = ['lo_create(oid)', 'lo_creat(integer)', 'lo_from_bytea(oid, bytea)'];
 
 /**
- * Creates a run's shared schema, the counterpart of `inbox_sim` in PGlite. There are two differences:
+ * Creates a run's shared schema, the counterpart of `inbox_sim` in PGlite. There are three differences:
  *
+ * - The server's own clock cannot be set, so the functions that read it are shadowed.
  * - Each session has its own capture table, `capture_<pid>`, because a shared table would cause false serialization
  *   failures between concurrent transactions. The sequence `written` numbers the changes of all sessions, which shows
  *   who wrote a row first. `pending()` returns a session's uncommitted changes.
  * - The engine must not change anything outside its schemas on the user's server. Functions that are revoked in PGlite
- *   are therefore shadowed here, as `now()` is.
+ *   are therefore shadowed here too.
  */
 export function runSchemaSql(schema: string): string {
   const refuse = refusedFunctions.map(
@@ -24,7 +26,8 @@ BEGIN RAISE insufficient_privilege USING MESSAGE = 'permission denied for functi
   return `
 CREATE SCHEMA ${schema};
 COMMENT ON SCHEMA ${schema} IS ${literal(schemaComment)};
-${clockSql(schema)}
+${clockFunctionsSql(schema)}
+${uuidSql(schema)}
 ${captureSql.replaceAll('inbox_sim.', `${schema}.`)}
 CREATE SEQUENCE ${schema}.written;
 CREATE OR REPLACE FUNCTION ${schema}.write_down(text, text, text, text, text) RETURNS boolean LANGUAGE plpgsql AS $$

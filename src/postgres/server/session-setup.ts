@@ -73,6 +73,16 @@ export async function refreshSession(
   if (statements.length > 0) await connection.runInternal(statements.join('; '));
 }
 
+/** Inside a transaction, puts `now` into one of the clock's local settings, if the clock has moved since BEGIN. */
+export async function setLocalClock(
+  session: ServerSession,
+  connection: ServerConnection,
+  setting: string,
+  now: Instant,
+): Promise<void> {
+  if (session.clock !== now) await connection.runInternal(`SET LOCAL ${setting} = ${literal(isoInstant(now))}`);
+}
+
 /**
  * Checks the protected settings after a statement. After an explicit SET, RESET or DISCARD, the role and search path
  * are set again. Any remaining change to them, the clock or the output formats, as by dynamic SQL, is refused.

@@ -20,7 +20,8 @@ export function convertValue(
   // The error has already undone everything since that savepoint.
   if (failedAt !== null) backend.runInternal(`ROLLBACK TO ${identifier(failedAt)}`);
   const isInside = failedAt !== null || scheduler.acceptsQueryOf(session);
-  if (!isInside) scheduler.takeIdentity(session, now());
+  if (!isInside) scheduler.takeIdentity(session);
+  backend.clock.now = now();
   backend.runInternal(isInside ? `SAVEPOINT ${savepoint}` : 'BEGIN');
   const reply = backend.statement(text, [value], null, [type]);
   backend.runInternal(isInside ? `ROLLBACK TO ${savepoint}; RELEASE ${savepoint}` : 'ROLLBACK');

@@ -1,4 +1,5 @@
 import { assert, present } from '../../base/assert.js';
+import type { BackendClock } from '../pglite/backend-clock.js';
 
 /** PostgreSQL's `LOCKTAG` of the lock that the backend waits for, and the requested mode. */
 export interface LockTag {
@@ -68,14 +69,19 @@ export class LockWaitDetector {
   }
 
   /**
-   * Calls `start`, which must instantiate PostgreSQL's module, and wraps the module's import. `offset` comes from an
-   * earlier {@link selfTest} of the same PGlite build; pass null if it is unknown.
+   * Calls `start`, which must instantiate PostgreSQL's module, and wraps the module's imports, also those of
+   * `clock`. `offset` comes from an earlier {@link selfTest} of the same PGlite build; pass null if it is unknown.
    */
-  static async install<T>(start: () => Promise<T>, offset: number | null): Promise<[T, LockWaitDetector]> {
+  static async install<T>(
+    start: () => Promise<T>,
+    offset: number | null,
+    clock: BackendClock,
+  ): Promise<[T, LockWaitDetector]> {
     const detector = new LockWaitDetector(offset);
     const { instantiate } = WebAssembly;
     WebAssembly.instantiate = async (source, imports) => {
       const wrapped = detector.#wrapInvoke(imports?.env);
+      if (wrapped && imports?.env) clock.wrapImports(imports.env, wrapped.memory);
       const result = await instantiate.call(WebAssembly, source, imports);
       const { instance, module } =
         result instanceof WebAssembly.Instance ? { instance: result, module: source } : Object(result);

@@ -173,6 +173,7 @@ export class Parking {
     transaction.firstXid = backend.waitDetector.nextXid();
     // A rollback restores the role that was current at BEGIN or at the savepoint, which must be the session's.
     backend.runInternal(this.identity.asSessionSql());
+    backend.clock.now = transaction.clock;
     // The transaction may have overridden the session's default modes.
     backend.runInternal(transaction.isUntouched ? 'BEGIN' : 'BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE');
     for (const [level, content] of image.levels.entries()) {

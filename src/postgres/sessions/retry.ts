@@ -30,7 +30,7 @@ export function retryStatement(
     backend.runInternal(identity.asServerSql());
     parking.finishPrepared(session, 'ROLLBACK');
   }
-  scheduler.switchTo(session, clock);
+  scheduler.switchTo(session);
   // Rewind the sequences, so that the retry gets the same values as the first attempt.
   const names = sequences.map(({ name }) => name).filter((name) => name !== 'inbox_sim.uuid');
   const beforeRetry = sequences.length === 0 ? [] : readSequences(backend, identity, names);

@@ -17,7 +17,7 @@ import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
 import { probeMethodOf } from './table-locks.js';
 import { probeTableWait, type TableWait } from './table-probe.js';
-import { maySetModes, restartTransaction } from './transaction-modes.js';
+import { maySetModes, restartBeforeQuery } from './transaction-modes.js';
 
 /** The result of running one call of a session. */
 export interface Turn {
@@ -92,19 +92,19 @@ export class SessionScheduler {
   }
 
   /** Leaves the backend idle, with the session's identity and settings. */
-  takeIdentity(session: SessionState, clock: Instant): void {
+  takeIdentity(session: SessionState): void {
     this.parkActive(session.name);
     const { identity } = this.services;
-    const { transaction, id: owner, database, isDriver } = session;
+    const { id: owner, database, isDriver } = session;
     const { roles, readOnly } = this.services.stateOf(database);
-    identity.switchTo({ owner, database, role: roles.session, readOnly, isDriver, clock: transaction?.clock ?? clock });
+    identity.switchTo({ owner, database, role: roles.session, readOnly, isDriver });
     session.settings.restore(identity);
   }
 
   /** Gives the backend the session's identity, and unparks its transaction if it has one. */
-  switchTo(session: SessionState, clock: Instant): void {
+  switchTo(session: SessionState): void {
     if (this.#active === session) return;
-    this.takeIdentity(session, clock);
+    this.takeIdentity(session);
     const { transaction } = session;
     if (!transaction) return;
     const aborted = transaction.image?.aborted ?? false;
@@ -128,7 +128,7 @@ export class SessionScheduler {
     session.transaction = null;
   }
 
-  /** Runs one call. `clock` is the value of `now()`, unless the session is already in a transaction. */
+  /** Runs one call. `clock` is the time at which the session sent it. */
   run(session: SessionState, call: SessionCall, clock: Instant): Turn {
     const command = this.#active === session ? null : transactionEndOf(call);
     if (command && session.transaction?.image) return this.#endParked(session, command);
@@ -136,10 +136,11 @@ export class SessionScheduler {
     if (image && call.kind === 'describe' && transactionEndOf({ ...call, kind: 'execute' }))
       return describeEnd(image.aborted);
     checkSupported(session, call, this.services.sessions.values());
-    this.switchTo(session, clock);
-    const prelude = this.#status === 'T' ? session.transaction?.callsBeforeQuery : null;
-    if (prelude && maySetModes(call)) restartTransaction(this.services.identity, prelude, this.services.limits);
-    const { backend } = this.services;
+    this.switchTo(session);
+    const { backend, identity, limits } = this.services;
+    if (this.#status === 'T' && session.transaction && maySetModes(call))
+      restartBeforeQuery(identity, session.transaction, limits);
+    backend.clock.now = clock;
     const xidBefore = backend.waitDetector.nextXid();
     const { reply, wait } = this.#execute(session, call);
     if (wait || !reply)
@@ -167,16 +168,8 @@ export class SessionScheduler {
     const { database, transaction } = session;
     this.parkActive(session.name);
     const state = this.services.stateOf(database);
-    const clock = transaction?.clock ?? this.services.now();
     const { roles, readOnly } = state;
-    identity.switchTo({
-      owner: session.id,
-      database,
-      role: roles.session,
-      readOnly,
-      isDriver: session.isDriver,
-      clock,
-    });
+    identity.switchTo({ owner: session.id, database, role: roles.session, readOnly, isDriver: session.isDriver });
     const tag = transaction?.image?.aborted ? 'ROLLBACK' : command;
     let changes: readonly RowChange[] = [];
     if (session.prepared) {
@@ -249,11 +242,7 @@ export class SessionScheduler {
     const tag = reply.failure ? '' : (reply.results.at(-1)?.tag ?? '');
     const chains = tag === 'COMMIT' || (tag === 'ROLLBACK' && !isRollbackToSavepoint(text));
     if (!session.transaction || chains) {
-      session.transaction = new OpenTransaction(
-        chains ? nextXid : xidBefore,
-        session.transaction?.clock ?? clock,
-        chains ? 'AND CHAIN' : text,
-      );
+      session.transaction = new OpenTransaction(chains ? nextXid : xidBefore, clock, chains ? 'AND CHAIN' : text);
     } else {
       session.transaction.recordCall(call, tag, nextXid);
     }

@@ -49,7 +49,7 @@ export interface BlockedStatement {
   readonly order: number;
   /** Orders the queue for a row or an advisory lock. An earlier wait for a table lock does not count. */
   readonly queueOrder: number;
-  /** The value of `now()`. */
+  /** When the session sent it. */
   readonly clock: Instant;
   readonly form: BlockedForm;
   /** The sequences that it used, in their state before it first used them. */

@@ -1,6 +1,7 @@
 // PostgreSQL accepts SET TRANSACTION only before the transaction's first query. The engine's own queries would count
 // too, so it starts such a transaction anew and repeats the session's few statements.
 
+import type { Instant } from '../../base/time.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import { type SessionCall, sendCall } from '../session-call.js';
@@ -25,13 +26,18 @@ export function maySetModes({ kind, text }: SessionCall): boolean {
   return isWord(first, 'set', 'reset') && rest.slice(0, 2).some(({ value }) => /^transaction(?:_|$)/i.test(value));
 }
 
-/** Replaces the active transaction with an equal one that has run no query. `calls` are all that it has run. */
-export function restartTransaction(
+/** Replaces the active transaction with an equal one, unless its session has run a query in it. */
+export function restartBeforeQuery(
   identity: BackendIdentity,
-  calls: readonly SessionCall[],
+  {
+    clock,
+    callsBeforeQuery: calls,
+  }: { readonly clock: Instant; readonly callsBeforeQuery: readonly SessionCall[] | null },
   limits: ReplyLimits,
 ): void {
+  if (!calls) return;
   const { backend } = identity;
+  backend.clock.now = clock;
   backend.runInternal('ROLLBACK AND CHAIN');
   for (const call of calls) {
     if (sendCall(backend, call, limits).results.at(-1)?.tag === 'RESET') identity.restoreAfterReset();

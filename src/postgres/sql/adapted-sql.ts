@@ -1,8 +1,8 @@
 import { blankOut, toSpaces } from './blank-out.js';
+import { blockTokens } from './code.js';
 import type { Span, Token } from './lexer.js';
 import { isObjectName, MergedSchemas } from './merged-schemas.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
-import { blockTokens } from './statement.js';
 
 // Adapts SQL written for the schema "public", such as a dump, to run in the schema of a scenario's database. Removed
 // text becomes spaces, so error positions still match the original.
@@ -61,21 +61,14 @@ export function adaptDefinition(definition: string): string {
  */
 function withoutNotifications(text: string): string {
   if (!/pg_notify/i.test(text)) return text;
-  return replaceInCode(text, /\bpg_notify(?=\s*\()/gi, () => 'num_nulls');
-}
-
-/** Replaces CURRENT_TIMESTAMP, which cannot be shadowed, with `now()`, which reads the virtual clock. */
-export function withVirtualClock(text: string): string {
-  return replaceInCode(text, /\bcurrent_timestamp\b(?:\(\d\))?/gi, (found) =>
-    found.endsWith(')') ? `now()::timestamptz${found.slice(-3)}` : 'now()',
-  );
+  return replaceInCode(text, /\bpg_notify(?=\s*\()/gi, 'num_nulls');
 }
 
 /** Replaces matches in statements and function bodies, but not in strings, quoted names or comments. */
-function replaceInCode(text: string, pattern: RegExp, replace: (found: string) => string): string {
+function replaceInCode(text: string, pattern: RegExp, replacement: string): string {
   const code = splitStatements(text).flatMap((statement) => [...statement.tokens, ...blockTokens(statement)]);
   const starts = new Set(code.filter(({ kind }) => kind === 'word').map(({ start }) => start));
-  return text.replace(pattern, (found, at: number) => (starts.has(at) ? replace(found) : found));
+  return text.replace(pattern, (found, at: number) => (starts.has(at) ? replacement : found));
 }
 
 /** A definition runs in a transaction, which CONCURRENTLY forbids. Without other sessions, the result is the same. */

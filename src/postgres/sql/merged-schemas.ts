@@ -1,11 +1,11 @@
+import { blockTokens } from './code.js';
 import { isName, skipModifiers } from './defined-tables.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord, type StatementTokens } from './split.js';
-import { blockTokens } from './statement.js';
 
 const objectKinds = ['table', 'view', 'sequence', 'type', 'domain', 'function', 'procedure', 'aggregate', 'collation'];
 const nameFunctions = ['nextval', 'setval', 'currval', 'to_regclass', 'pg_get_serial_sequence'];
-const qualifierOfName = /(^')("?(\w+)"?\.)/g;
+const qualifierOfName = /(^'+)("?(\w+)"?\.)/g;
 const qualifierInDynamicSql = /(\b(?:from|join|into|update|table|truncate|exists|partition of)\s+)("?(\w+)"?\.)/gi;
 
 /** Two objects that would get the same name. `start` is the offset of the second. */

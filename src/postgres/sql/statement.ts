@@ -1,6 +1,7 @@
-import { type Span, type Token, tokensOf } from './lexer.js';
+import { blockTokens } from './code.js';
+import type { Span, Token } from './lexer.js';
 import { type Place, type Refusal, refusalOf, refusedCallIn } from './refusal.js';
-import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
+import { isOperator, isWord, splitStatements } from './split.js';
 import { findUnrepeatable } from './unrepeatable.js';
 
 export type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' | 'serializable';
@@ -29,7 +30,7 @@ export interface StatementDescription {
   readonly second: Span | null;
   /** The first unsupported construct, if any. */
   readonly refusal: Refusal | null;
-  /** Tokens that read the wall clock, random numbers or the backend's identity. */
+  /** Tokens that read random numbers or the backend's identity. */
   readonly unrepeatable: readonly Span[];
 }
 
@@ -116,21 +117,6 @@ function isolationOf(tokens: readonly Token[]): IsolationLevel | null {
   if (one === 'serializable') return one;
   const both = `${one} ${two}`;
   return both === 'read uncommitted' || both === 'read committed' || both === 'repeatable read' ? both : null;
-}
-
-/** The tokens inside the quoted body of a DO block or a function definition. */
-export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[] {
-  if (!isWord(tokens[0], 'do', 'create')) return [];
-  const bodies = tokens.filter(
-    ({ kind }, index) =>
-      kind === 'dollar-string' || (kind === 'string' && (isWord(tokens[0], 'do') || isWord(tokens[index - 1], 'as'))),
-  );
-  return bodies.flatMap((body) => {
-    const shift = body.start + Math.max(0, body.text.indexOf(body.value));
-    return tokensOf(body.value)
-      .filter(({ kind }) => kind !== 'comment')
-      .map((token) => ({ ...token, start: token.start + shift, end: token.end + shift }));
-  });
 }
 
 /** The statement of `text` that holds the character at `offset`; null between statements. */

@@ -214,8 +214,8 @@ steps:
       'steps:\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 2}}\n  - P: {produce: {topic: tickets, value: {event_id: b}, count: 3}}',
   },
   'wall-clock': {
-    wrong: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT CURRENT_TIMESTAMP',
-    right: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT now()',
+    wrong: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT random()',
+    right: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT 0.5',
   },
   'plain-transaction-id': {
     wrong: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT xmin::text FROM inbox',

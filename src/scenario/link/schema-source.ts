@@ -1,7 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { FileProblem } from '../../model/diagnostic.js';
 import { pathBeside } from '../../model/file-line.js';
-import { withVirtualClock } from '../../postgres/sql/adapted-sql.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { SchemaFile, SchemaSource } from '../setup.js';
@@ -64,7 +63,7 @@ function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader
       if (sql.length + file.text.length > limits.scenarioBytes) {
         return reader.report('schema-file', span, { file: from, problem: 'too-large' });
       }
-      const text = withVirtualClock(withoutDownSections(file.text)).trimEnd();
+      const text = withoutDownSections(file.text).trimEnd();
       files.push({ name, start: sql.length, end: sql.length + text.length });
       sql += text;
       // A quote in a later file would close this one, and PostgreSQL would blame that file.

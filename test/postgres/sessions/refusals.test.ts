@@ -129,7 +129,12 @@ describe('a wait is refused that would not come to the same, and the refusal nam
       'MERGE INTO t USING keyless k ON id = k.v WHEN MATCHED THEN DELETE',
       ...['statement', 'MERGE'],
     ],
-    ['UPDATE t SET v = 2 WHERE id = 1', 'UPDATE t SET v = ceil(1.5) WHERE id = 1', 'function', 'ceil'],
+    [
+      'UPDATE t SET v = 2 WHERE id = 1',
+      'UPDATE t SET v = width_bucket(1, 0, 2, 2) WHERE id = 1',
+      'function',
+      'width_bucket',
+    ],
     [
       'UPDATE t SET v = 2 WHERE id = 1',
       'WITH k AS (SELECT 1 AS id) UPDATE t SET v = 3 FROM k WHERE t.id = k.id',

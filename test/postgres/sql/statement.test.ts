@@ -191,11 +191,10 @@ describe('describeStatement', () => {
   });
 
   it.each([
-    ['SELECT CURRENT_TIMESTAMP, current_date, LOCALTIME(3)', ['CURRENT_TIMESTAMP', 'current_date', 'LOCALTIME']],
-    ['SELECT clock_timestamp(), pg_catalog.timeofday()', ['clock_timestamp', 'timeofday']],
+    ["SELECT CURRENT_TIMESTAMP, clock_timestamp(), 'now'::timestamptz, pg_catalog.now(), age(at)", []],
     ['SELECT random(), pg_backend_pid(), uuidv7()', ['random', 'pg_backend_pid', 'uuidv7']],
-    ["SELECT 'now'::timestamptz, timestamp 'Today', CAST('now' AS date)", ["'now'", "'Today'", "'now'"]],
-    ['SELECT pg_catalog.now(), age(at), age(a, b)', ['now', 'age']],
+    ['SELECT pg_catalog.gen_random_uuid()', ['gen_random_uuid']],
+    ["DO 'BEGIN PERFORM ''a'', random(); END'", ['random']],
     ['DO $$ BEGIN PERFORM random(); END $$', ['random']],
     ["SELECT now(), gen_random_uuid(), 'now', random, t.current_date, txid_current(), now() - '1 d'::interval", []],
   ])('finds what differs from run to run in %s', (text, words) => {

@@ -197,8 +197,8 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'An inbox and the invariants take such records for duplicates of one event. For a deliberate duplicate, send the same event in two steps, without "count".',
   },
   'wall-clock': {
-    means: 'The statement reads the real clock, a random value or the id of a backend.',
-    why: 'The output would change from run to run. inbox-sim controls now() and gen_random_uuid(), but not CURRENT_TIMESTAMP, clock_timestamp() or random().',
+    means: 'The statement reads a random value, the id of a backend or the start time of the server.',
+    why: 'The output would change from run to run. inbox-sim controls the clock and gen_random_uuid(), but not random() or pg_backend_pid().',
   },
   'plain-transaction-id': {
     means: 'The statement casts a transaction id column to text or a number.',

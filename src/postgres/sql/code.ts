@@ -1,0 +1,88 @@
+// Tells code from data. The body of a function or a DO block is a string to the lexer, but it is code; any other string
+// and every comment is data, whatever words it has.
+
+import { type Token, tokensOf } from './lexer.js';
+import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
+
+export function isString(token: Token | undefined): boolean {
+  return token?.kind === 'string' || token?.kind === 'dollar-string';
+}
+
+/** The strings of a statement that are the body of a DO block, a function or a procedure. */
+export function bodiesOf(tokens: readonly Token[]): Token[] {
+  if (isWord(tokens[0], 'do')) return tokens.filter(isString);
+  if (!isWord(tokens[0], 'create') || !isWord(tokens[isWord(tokens[1], 'or') ? 3 : 1], 'function', 'procedure'))
+    return [];
+  const first = tokens.findIndex((token, index) => isString(token) && isWord(tokens[index - 1], 'as'));
+  // A constant may continue on the next line.
+  const end = tokens.findIndex((token, index) => index > first && !isString(token));
+  return first < 0 ? [] : tokens.slice(first, end < 0 ? undefined : end);
+}
+
+/** Returns a function that converts an offset in the value of a string to an offset in the string's text. */
+export function offsetsIn({ kind, text, value }: Token): (offset: number) => number {
+  const opening = text.indexOf(kind === 'string' ? "'" : '$', kind === 'string' ? 0 : 1) + 1;
+  if (kind !== 'string' || !value.includes("'")) return (offset) => opening + offset;
+  const offsets = [opening];
+  for (let [index, at] = [0, opening]; index < value.length; index++) {
+    at += text.startsWith("''", at) ? 2 : 1;
+    offsets.push(at);
+  }
+  return (offset) => offsets[offset] ?? text.length;
+}
+
+/** The tokens inside the body of a statement, without comments. Their places and texts are those of the statement. */
+export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[] {
+  return bodiesOf(tokens).flatMap((body) => {
+    const offsetOf = offsetsIn(body);
+    return codeTokens(body.value).map((token) => {
+      const [start, end] = [offsetOf(token.start), offsetOf(token.end)];
+      return { ...token, text: body.text.slice(start, end), start: body.start + start, end: body.start + end };
+    });
+  });
+}
+
+export function codeTokens(text: string): Token[] {
+  return tokensOf(text).filter(({ kind }) => kind !== 'comment');
+}
+
+/** Whether the token at `index` of a body starts dynamic SQL, unlike that of `EXECUTE FUNCTION` or `GRANT EXECUTE`. */
+export function isDynamicSql(tokens: readonly Token[], index: number): boolean {
+  return isWord(tokens[index], 'execute') && !isWord(tokens[index + 1], 'on', 'function', 'procedure');
+}
+
+/** Bodies and dynamic SQL are followed this deep, which keeps the time linear. */
+export const maxCodeDepth = 4;
+
+/**
+ * Whether `test` holds for a token that `text` may run: one of a statement, of a body, or of any string in a body that
+ * has dynamic SQL. `tokens` is the statement or the body.
+ */
+export function someCode(
+  text: string,
+  test: (tokens: readonly Token[], index: number, isBody: boolean) => boolean,
+): boolean {
+  const search = (tokens: readonly Token[], depth: number): boolean => {
+    if (tokens.some((_, index) => test(tokens, index, depth > 0))) return true;
+    if (depth === maxCodeDepth) return false;
+    const isDynamic = depth > 0 && tokens.some((_, index) => isDynamicSql(tokens, index));
+    const inner =
+      depth === 0 ? bodiesOf(tokens) : tokens.filter((token) => isDynamic || token.kind === 'dollar-string');
+    return inner.some((token) => isString(token) && search(codeTokens(token.value), depth + 1));
+  };
+  return splitStatements(text).some(({ tokens }) => search(tokens, 0));
+}
+
+/** The name of the function that the token at `index` calls; empty if it is no call. */
+export function calledAt(tokens: readonly Token[], index: number): string {
+  const token = tokens[index];
+  const isName = token?.kind === 'word' || token?.kind === 'identifier';
+  if (!isName || !isOperator(tokens[index + 1], '(')) return '';
+  // A list of columns follows the name of a table.
+  return isWord(tokens[index - 1], 'into', 'table', 'exists', 'references', 'view') ? '' : token.value;
+}
+
+/** Whether `text` may call a function whose name matches. */
+export function mayCall(text: string, name: RegExp): boolean {
+  return someCode(text, (tokens, index) => name.test(calledAt(tokens, index)));
+}
