@@ -1,10 +1,9 @@
 import { type RefusalCode, SERVER_ONLY } from '../../model/refusal.js';
 import type { SqlValue } from '../../model/sql.js';
 import { blockTokens } from '../sql/code.js';
-import type { Token } from '../sql/lexer.js';
 import { type Refusal, refusalOf, refusedCallIn } from '../sql/refusal.js';
-import { isOperator, splitStatements } from '../sql/split.js';
-import { type Assignment, parseSet } from './set-command.js';
+import { splitStatements } from '../sql/split.js';
+import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
 
 /** Settings are checked by name below. The embedded engine itself refuses what needs a server. */
 const allowedCodes: readonly RefusalCode[] = ['session-setting', ...SERVER_ONLY];
@@ -29,18 +28,6 @@ export function driverRefusalOf(text: string, parameters: readonly SqlValue[]): 
     if (refusal) return refusal;
   }
   return null;
-}
-
-function setConfigCalls(tokens: readonly Token[], parameters: readonly SqlValue[]): Assignment[] {
-  // A statement that is only described has no values yet.
-  const argumentOf = (token: Token | undefined) =>
-    (token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value)?.toLowerCase() ??
-    'default';
-  return tokens.flatMap((token, at) =>
-    token.value === 'set_config' && isOperator(tokens[at + 1], '(')
-      ? [{ name: argumentOf(tokens[at + 2]), value: argumentOf(tokens[at + 4]) }]
-      : [],
-  );
 }
 
 function checkAssignment({ name, value }: Assignment): DriverRefusal | null {

@@ -5,7 +5,7 @@ import { withoutPublic } from '../sql/adapted-sql.js';
 import { tokensOf } from '../sql/lexer.js';
 import { literal } from '../sql/quote.js';
 import { driverRefusalOf } from './driver-refusal.js';
-import { skippedTagOf } from './skipped-statements.js';
+import { skippedTagOf, withoutSkippedSetConfig } from './skipped-statements.js';
 
 /** The catalogue columns and the function that give a schema's name. */
 const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
@@ -33,7 +33,7 @@ export class DriverSql {
     call: SessionCall,
     send: (call: SessionCall) => Promise<SessionResult>,
   ): Promise<SessionResult> {
-    const text = withoutPublic(call.text);
+    const text = withoutSkippedSetConfig(withoutPublic(call.text), call.parameters);
     const tag = skippedTagOf(text, this.tables);
     if (tag !== null) {
       const sent = await send({ ...call, text: harmlessSql });

@@ -1,5 +1,6 @@
+import type { SqlValue } from '../../model/sql.js';
 import type { Token } from '../sql/lexer.js';
-import { isWord } from '../sql/split.js';
+import { isOperator, isWord } from '../sql/split.js';
 
 /** Both parts are in lower case. */
 export interface Assignment {
@@ -22,4 +23,16 @@ export function parseSet(tokens: readonly Token[]): Assignment | null {
     .filter((token) => token.kind !== 'operator' && !isWord(token, 'local', 'session', 'to'))
     .map(({ value }) => value.toLowerCase());
   return { name: settingOfKeyword.get(name) ?? name, value: isWord(tokens[0], 'reset') ? 'default' : values.join(',') };
+}
+
+export function setConfigCalls(tokens: readonly Token[], parameters: readonly SqlValue[]): Assignment[] {
+  // A statement that is only described has no values yet.
+  const argumentOf = (token: Token | undefined) =>
+    (token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value)?.toLowerCase() ??
+    'default';
+  return tokens.flatMap((token, at) =>
+    token.value === 'set_config' && isOperator(tokens[at + 1], '(')
+      ? [{ name: argumentOf(tokens[at + 2]), value: argumentOf(tokens[at + 4]) }]
+      : [],
+  );
 }

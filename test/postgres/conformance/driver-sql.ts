@@ -12,6 +12,8 @@ const startUp = `SET application_name = 'history' => SET
   SET TIME ZONE INTERVAL '+00:00' HOUR TO MINUTE => SET
   SET TIME ZONE 'Europe/Moscow' => SET
   SET search_path TO "$user", public => SET
+  SELECT pg_catalog.set_config('search_path', '"$user", "public"', false) => "$user", "public"
+  SELECT set_config('role', 'none', true) => none
   SHOW search_path => "$user", public
   SHOW application_name => history
   SELECT CURRENT_TIMESTAMP, interval '1 day', date '02/03/2030' => 2030-01-01 03:00:00+03,P1D,2030-03-02
@@ -83,6 +85,16 @@ export function describeDriverSql(server: ServerOf): void {
       const text = 'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE';
       await a.describe(text);
       expect(brief(await a.execute(text))).toBe('SET');
+    });
+
+    it('may name the schema public with parameters', async () => {
+      const [a] = await twoDrivers(server());
+      const { answer } = await a.describe("SELECT set_config('search_path', $1, $2)");
+      expect(answer).toMatchObject({
+        result: { parameterTypes: [25, 16], typedColumns: [{ name: 'set_config', type: 25 }] },
+      });
+      expect(brief(await a.execute('SELECT set_config($1, $2, false)', ['search_path', 'public']))).toBe('public');
+      await expectAnswers(a, 'TABLE inbox => SELECT 0');
     });
 
     it('is refused as in a scenario, and the session continues', async () => {
