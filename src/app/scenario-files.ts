@@ -1,5 +1,6 @@
 import { platform } from '#platform';
 import { limits } from '../base/limits.js';
+import { trials } from '../grade/lessons.js';
 import { visible } from '../report/text/visible.js';
 import type { ReadFile } from '../scenario/link/databases.js';
 import { nearest } from '../scenario/yaml/nearest.js';
@@ -26,8 +27,8 @@ export function readScenario(target: string): ScenarioFile {
   if (/[/\\]|\.ya?ml$/i.test(target))
     return { target, path: target, name: visible(target), text: readText(target, target) };
   const known = catalogue().map(({ id }) => id);
-  if (known.includes(target)) {
-    const name = `scenarios/${target}.yaml`;
+  if (known.includes(target) || trials.includes(target)) {
+    const name = `${known.includes(target) ? 'scenarios' : 'trials'}/${target}.yaml`;
     const path = files.packagePath(name);
     return { target, path, name, text: readText(path, name) };
   }

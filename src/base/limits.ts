@@ -54,14 +54,26 @@ export const limits = {
     answerMilliseconds: 10_000,
     /** The last lines kept. Standard error needs room for a stack trace below its message. */
     logLines: { stdout: 20, stderr: 50 },
+    /** How many errors of one record restart that time. */
+    pausesAfterErrors: 5,
+    /** Real time in which another answer turns a line `rejected: TEXT` into a line of the log. */
+    rejectionMilliseconds: 100,
     lineChars: 1000,
     /** Statements for one record, and how many of them may fail. */
     statements: 1000,
     errors: 25,
+    /** Multiplies both limits for the statements that are not the handler's. */
+    hiddenFactor: 10,
     /** Real time to end a transaction after the answer. */
     cleanUpMilliseconds: 1000,
     /** Real time to release a lock that another connection of the program waits for. */
     selfBlockMilliseconds: 1000,
+    /** Real time to open a new connection before a record comes again. */
+    reconnectMilliseconds: 1000,
+    /** Real time for which the handler waits for the end of a transaction in the background. */
+    otherTransactionMilliseconds: 300,
+    /** Real time for which a statement waits if the embedded PostgreSQL cannot run it beside the handler's transaction. */
+    backgroundWaitMilliseconds: 5000,
   },
   /** Default resource limits for PostgreSQL. */
   engine: {

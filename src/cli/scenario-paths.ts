@@ -5,6 +5,7 @@ import { catalogue } from '../app/catalogue.js';
 import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
 import { fileErrorText, words } from '../app/words.js';
+import { trials } from '../grade/lessons.js';
 import { visible } from '../report/text/visible.js';
 import { hasOnlyDefinitions } from '../scenario/expand/definitions.js';
 import { nearest } from '../scenario/yaml/nearest.js';
@@ -46,7 +47,7 @@ function expandTarget(path: string): string[] {
 /** Reads a result of {@link expandTargets}. A missing target may be a mistyped folder. @throws UsageError */
 export function readTarget(target: string): ScenarioFile {
   const lessons = catalogue().map(({ id }) => id);
-  if (isYaml(target) || existsSync(target) || lessons.includes(target)) return readScenario(target);
+  if (isYaml(target) || existsSync(target) || [...lessons, ...trials].includes(target)) return readScenario(target);
   const similar = similarPaths(target);
   if (similar.length > 0 || /[/\\]/.test(target)) {
     throw new UsageError(words().noScenarioFolder(visible(target), visible(similar.join(', '))));

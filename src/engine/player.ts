@@ -182,7 +182,7 @@ export class Player {
   async #interruptWaits(): Promise<void> {
     for (const { host, state } of this.world.processes.values()) {
       if (!host || state !== 'waiting') continue;
-      await host.interruptWaits();
+      await host.connections.interruptWaits();
       await this.world.lockWaits.resumeSenders();
     }
   }

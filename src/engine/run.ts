@@ -1,3 +1,4 @@
+import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import { isViolationFinal, type NamedVerdict } from '../invariants/registry.js';
 import type { InvariantVerdict } from '../model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/ports.js';
@@ -9,6 +10,7 @@ import type { TraceEvent } from '../trace/event.js';
 import type { SessionHistory } from '../trace/session-history.js';
 import type { WorldState } from '../trace/world-state.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
+import { judgeOwnPrograms } from './own-program/built-in-reference.js';
 import { ProgramStopped } from './own-program/program-stopped.js';
 import { Player } from './player.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
@@ -105,6 +107,8 @@ export async function runBranch(
       const isExpected = expected.includes(invariant.name);
       return { ...invariant, needed: invariant.applies && (isExpected || !isWrongVariant), announced: isExpected };
     });
+  for (const verdict of complete ? await judgeOwnPrograms(world) : [])
+    invariants.push({ ...verdict, needed: false, announced: false });
   return {
     branch,
     variant: variant ?? defaultVariant ?? null,
@@ -160,7 +164,8 @@ function partialVerdict<V extends NamedVerdict>(invariant: V): V {
 
 /** Whether the run had any invariant or expectation to check. */
 export function hasChecks(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): boolean {
-  return invariants.length > 0 || trace.some(({ kind }) => kind === 'expectation');
+  // Right rows alone say nothing about losses and duplicates.
+  return invariants.some(({ name }) => name !== matchesBuiltIn) || trace.some(({ kind }) => kind === 'expectation');
 }
 
 function leavesRunIncomplete(event: TraceEvent): boolean {

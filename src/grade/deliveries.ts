@@ -1,6 +1,7 @@
 import { isSqlOperation, type Outcome } from '../model/names.js';
-import { recordName } from '../model/record.js';
+import { type LogRecord, recordName } from '../model/record.js';
 import type { TableRole } from '../model/sql.js';
+import { decodeHistoryEvent } from '../programs/history/repository.js';
 import type { DatabaseInfo, OperationDone, RecordRef, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { RowsCommitted } from '../trace/store-event.js';
@@ -10,16 +11,24 @@ export interface Delivery {
   readonly process: string;
   readonly record: RecordRef;
   readonly key: string | null;
+  /** Whether the record is no ticket event, in a topic of ticket events. */
+  readonly isInvalid: boolean;
   /** The step of its last statement or of its outcome. */
   step: number;
   /** The last trace event of each SQL statement, in the order of sending. */
   readonly statements: OperationDone[];
+  /** The statements of an own program between its answer and its next record. */
+  readonly afterAnswer: OperationDone[];
   readonly commits: (readonly StoredRow[])[];
+  /** Whether it has committed other values for an existing `effect` row. */
+  changesRow: boolean;
   /** Null if the process never answered. */
   outcome: Outcome | null;
   /** Set if an own program exited instead of answering. */
   hasExited?: true;
-  /** How many `effect` rows had been written for the event at the time of the outcome. */
+  /** Whether the event had an `effect` row at the time of the fetch. */
+  readonly wasStored: boolean;
+  /** How many `effect` rows had been inserted for the event at the time of the outcome. */
   storedRows: number;
 }
 
@@ -27,6 +36,7 @@ interface StoredRow {
   readonly database: string;
   readonly role: TableRole;
   readonly event: string | null;
+  readonly isUpdate: boolean;
 }
 
 /** The deliveries to the processes of the program `history`, in the order of their fetches. */
@@ -37,8 +47,11 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
   );
   const deliveries: Delivery[] = [];
   const current = new Map<string, Delivery>();
-  const keys = new Map<string, string | null>();
+  const records = new Map<string, LogRecord>();
+  const hasTickets = trace.some((event) => event.kind === 'record-appended' && isTicketEvent(event.record));
   const rowCounts = new Map<string, number>();
+  const rowCount = (process: string, { event }: RecordRef) =>
+    rowCounts.get(`${consumers.get(process)?.database} ${event}`) ?? 0;
   let step = 0;
   // Committed rows precede the event of the statement that committed them.
   let committed: readonly StoredRow[] = [];
@@ -47,10 +60,10 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
       step = event.step;
       committed = [];
     } else if (event.kind === 'record-appended') {
-      keys.set(recordName(event.record), event.record.key);
+      records.set(recordName(event.record), event.record);
     } else if (event.kind === 'rows-committed') {
       committed = rowsOf(event, world?.databases ?? []);
-      for (const row of committed.filter(({ role }) => role === 'effect')) {
+      for (const row of committed.filter(({ role, isUpdate }) => role === 'effect' && !isUpdate)) {
         const key = `${row.database} ${row.event}`;
         rowCounts.set(key, (rowCounts.get(key) ?? 0) + 1);
       }
@@ -58,8 +71,10 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
       const process = event.actor;
       const [record] = event.name === 'fetch' && consumers.has(process) ? fetchedRecords(event) : [];
       if (record) {
-        const key = keys.get(recordName(record)) ?? null;
-        const delivery = { process, record, key, step, statements: [], commits: [], outcome: null, storedRows: 0 };
+        const { key = null, value = null } = records.get(recordName(record)) ?? {};
+        const isInvalid = hasTickets && !isTicketEvent({ value });
+        const wasStored = rowCount(process, record) > 0;
+        const delivery = { process, record, key, isInvalid, wasStored, step, ...nothingYet() };
         deliveries.push(delivery);
         current.set(process, delivery);
       }
@@ -69,29 +84,45 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
     } else if (event.kind === 'program-failed' && event.problem.kind === 'exited') {
       Object.assign(current.get(event.process) ?? {}, { hasExited: true });
     } else if (event.kind === 'concluded') {
-      const storedRows = rowCounts.get(`${consumers.get(event.process)?.database} ${event.record.event}`) ?? 0;
+      const storedRows = rowCount(event.process, event.record);
       Object.assign(current.get(event.process) ?? {}, { step, outcome: event.outcome, storedRows });
-      current.delete(event.process);
     }
   }
   return deliveries;
 }
 
+function nothingYet() {
+  return { statements: [], afterAnswer: [], commits: [], changesRow: false, outcome: null, storedRows: 0 };
+}
+
+function isTicketEvent({ value }: Pick<LogRecord, 'value'>): boolean {
+  try {
+    return /\d/.test(decodeHistoryEvent(value).changedAt);
+  } catch {
+    return false;
+  }
+}
+
 function addStatement(delivery: Delivery, event: OperationDone, committed: readonly StoredRow[], step: number): void {
+  if (delivery.outcome !== null) return void delivery.afterAnswer.push(event);
   const index = delivery.statements.findIndex(({ id }) => id === event.id);
   // A request from before a crash can arrive during the next delivery.
   if (index < 0 && event.arrived) return;
   delivery.statements[index < 0 ? delivery.statements.length : index] = event;
   delivery.step = step;
-  if (committed.length > 0) delivery.commits.push(committed);
+  delivery.changesRow ||= committed.some(({ role, isUpdate }) => role === 'effect' && isUpdate);
+  const inserted = committed.filter(({ isUpdate }) => !isUpdate);
+  if (inserted.length > 0) delivery.commits.push(inserted);
 }
 
+/** Leaves out deletions, and updates that change no value. */
 function rowsOf({ database, changes }: RowsCommitted, databases: readonly DatabaseInfo[]): StoredRow[] {
   const tables = databases.find(({ name }) => name === database)?.tables;
-  return changes.flatMap(({ table, kind, after }) => {
+  return changes.flatMap(({ table, before, after }) => {
     const info = tables?.find(({ name }) => name === table);
-    if (!info?.binding || !after || (kind === 'update' && info.binding.role === 'marker')) return [];
+    if (!info?.binding || !after || JSON.stringify(before) === JSON.stringify(after)) return [];
     const { role, eventColumn } = info.binding;
-    return [{ database, role, event: after[info.columns.indexOf(eventColumn)] ?? null }];
+    const eventOf = (row: typeof before) => row?.[info.columns.indexOf(eventColumn)] ?? null;
+    return [{ database, role, event: eventOf(after), isUpdate: before !== null && eventOf(before) === eventOf(after) }];
   });
 }

@@ -19,3 +19,13 @@ export const gradedLessons: readonly string[] = [
   'select-then-insert-race',
   'concurrent-duplicate',
 ];
+
+/** What the lessons leave out. Each is a scenario in the package's folder `trials`. */
+export const trials: readonly string[] = [
+  'each-fault',
+  'retries-run-out',
+  'again-without-restart',
+  'invalid-records',
+  'same-transition',
+  'unusual-values',
+];

@@ -1,64 +1,81 @@
-// The part of the repository contract that holds for any driver: the outcome matches the database's replies. An own
-// program is free in the order of its calls, in retries, and in how it ends the transaction of a duplicate.
+// The part of the repository contract that holds for any driver: the outcome matches what the delivery has committed and
+// what the database has replied. An own program is free in the order of its calls, in retries, and in what else it reads.
 
 import type { Outcome } from '../model/names.js';
+import type { TableRole } from '../model/sql.js';
 import type { OperationDone } from '../trace/event.js';
+import type { RowsCommitted } from '../trace/store-event.js';
+import type { WorldState } from '../trace/world-state.js';
 
-/** What the replies in one unit of work have told the program, and the outcomes that would contradict them. */
-const wrongOutcomes = {
-  new: [],
-  /** It has read the markers or hit their unique key, and has written nothing. */
-  unwritten: ['applied'],
-  duplicate: ['applied', 'unknown'],
-  marked: [],
-  saved: [],
-  /** It has inserted the marker and the row, and committed them without any error. */
-  committed: ['already-applied', 'unknown'],
-  'commit-failed': ['applied'],
-  /** The replies do not determine the outcome. */
-  open: [],
-} satisfies Record<string, Outcome[]>;
+/** The events that have gained a row in one commit, by the role of the table. */
+export type Gains = Partial<Record<TableRole, string[]>>;
 
-export type OwnPhase = keyof typeof wrongOutcomes;
+/** What one unit of work of an own program has done so far. */
+export interface OwnProgress {
+  /** `isKnown`: the program got the reply, or has asked the database since. */
+  readonly commits: { readonly operation: number; readonly gains: Gains; isKnown: boolean; isConfirmed: boolean }[];
+  /** `checked`: a later statement may have found out whether the COMMIT went through. */
+  failedCommit: 'unchecked' | 'checked' | null;
+  hasErrors: boolean;
+  foundMarker: boolean;
+}
 
-const uniqueViolation = '23505';
+export function newOwnProgress(): OwnProgress {
+  return { commits: [], failedCommit: null, hasErrors: false, foundMarker: false };
+}
 
-export function nextOwnPhase(phase: OwnPhase, event: OperationDone, markerTables: readonly string[]): OwnPhase {
-  const { name, client, result } = event;
+/** An update, or a deletion with a new insert, gains nothing. */
+export function gainsOf({ database, changes }: RowsCommitted, world: WorldState): Gains {
+  const gains: Gains = {};
+  for (const [name, { info }] of world.databases.get(database) ?? []) {
+    if (!info.binding) continue;
+    const column = info.columns.indexOf(info.binding.eventColumn);
+    const counts = new Map<string, number>();
+    const add = (event: string | null | undefined, change: number) =>
+      event != null && counts.set(event, (counts.get(event) ?? 0) + change);
+    for (const { before, after } of changes.filter(({ table }) => table === name)) {
+      add(before?.[column], -1);
+      add(after?.[column], 1);
+    }
+    const gained = [...counts].flatMap(([event, count]) => (count > 0 ? event : []));
+    gains[info.binding.role] = [...(gains[info.binding.role] ?? []), ...gained];
+  }
+  return gains;
+}
+
+/** `gains` is null unless the statement has committed rows. */
+export function trackStatement(progress: OwnProgress, event: OperationDone, gains: Gains | null): void {
+  const { id, name, client, result } = event;
+  if (gains) progress.commits.push({ operation: id, gains, isKnown: false, isConfirmed: false });
+  if (client === 'waiting') return;
   const tag = client === 'ok' && result?.kind === 'sql' ? result.tag : null;
-  if (name === 'commit' && tag !== 'COMMIT') return 'commit-failed';
-  // A later statement may find out whether the commit went through.
-  if (phase === 'commit-failed') return tag === null || name === 'rollback' || name === 'begin' ? phase : 'open';
-  if (phase === 'new' || phase === 'unwritten') return nextBeforeMarker(phase, event, tag, markerTables);
-  if (tag === null || name === 'tryInbox') return 'open';
-  if (phase === 'duplicate') return name === 'saveHistory' && tag !== 'INSERT 0 0' ? 'open' : phase;
-  if (phase === 'marked' && name === 'saveHistory' && insertsRow(event, tag)) return 'saved';
-  if (phase === 'saved' && name === 'commit') return 'committed';
-  return phase === 'committed' && name === 'rollback' ? phase : 'open';
+  const asks = tag !== null && !['begin', 'commit', 'rollback'].includes(name);
+  for (const commit of progress.commits) {
+    commit.isConfirmed ||= commit.operation === id && tag !== null;
+    commit.isKnown ||= commit.isConfirmed || asks;
+  }
+  if (asks && progress.failedCommit) progress.failedCommit = 'checked';
+  if (name === 'commit' && tag !== 'COMMIT' && !event.ofProgram?.isPassive) progress.failedCommit = 'unchecked';
+  progress.hasErrors ||= tag === null || (name === 'commit' && tag !== 'COMMIT');
+  progress.foundMarker ||= name === 'tryInbox' && tag === 'INSERT 0 0';
 }
 
-function nextBeforeMarker(
-  phase: OwnPhase,
-  event: OperationDone,
-  tag: string | null,
-  markerTables: readonly string[],
-): OwnPhase {
-  const { name, error, sql } = event;
-  if (tag === null) return name === 'tryInbox' && error?.code === uniqueViolation ? 'unwritten' : 'open';
-  if (name === 'tryInbox' && tag === 'INSERT 0 0') return 'duplicate';
-  if (name === 'tryInbox') return insertsRow(event, tag) ? 'marked' : 'open';
-  if (name === 'saveHistory') return tag === 'INSERT 0 0' ? phase : 'open';
-  if (name === 'begin' || ['COMMIT', 'ROLLBACK', 'RELEASE'].includes(tag)) return phase;
-  // Any other query may call a function that writes.
-  const [, table = ''] = /^\s*select\b.*?\bfrom\s+(?:public\.)?"?(\w+)/is.exec(sql?.text ?? '') ?? [];
-  return markerTables.includes(table) ? 'unwritten' : 'new';
-}
-
-/** The tag of an upsert counts an updated row too. */
-function insertsRow({ sql }: OperationDone, tag: string): boolean {
-  return tag === 'INSERT 0 1' && !/\bupdate\b/i.test(sql?.text ?? '');
-}
-
-export function allowsOutcome(phase: OwnPhase, outcome: Outcome): boolean {
-  return wrongOutcomes[phase].every((wrong) => wrong !== outcome);
+/** `roles` are those of the tables in the program's database. `event` is null for a record without an id. */
+export function allowsOutcome(
+  { commits, failedCommit, hasErrors, foundMarker }: OwnProgress,
+  outcome: Outcome,
+  event: string | null,
+  roles: readonly TableRole[],
+): boolean {
+  const has = (gains: Gains, role: TableRole) => event !== null && gains[role]?.includes(event) === true;
+  const mainRole = roles.includes('effect') ? 'effect' : 'marker';
+  const isStored = commits.some(({ gains, isConfirmed }) => isConfirmed && has(gains, mainRole));
+  if (outcome === 'already-applied') return !isStored;
+  if (outcome !== 'applied') return hasErrors || !(isStored || (foundMarker && outcome === 'unknown'));
+  if (isStored || failedCommit) return isStored || failedCommit === 'checked';
+  if (event === null || !roles.includes(mainRole)) return true;
+  // Without an effect table, any write may be the event's effect.
+  return commits.some(
+    ({ gains, isKnown }) => isKnown && (mainRole === 'marker' || has(gains, 'effect') || has(gains, 'marker')),
+  );
 }

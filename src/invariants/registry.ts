@@ -12,6 +12,7 @@ import { honestOutcome } from './honest-outcome.js';
 import type { EvidenceArgs, EvidenceTexts, Interest, Invariant, InvariantTexts, Verdict } from './invariant.js';
 import { keyOrder } from './key-order.js';
 import { markerWithRow } from './marker-with-row.js';
+import { type MatchEvidenceCode, matchEvidence } from './matches-built-in.js';
 import { monotonicReads } from './monotonic-reads.js';
 import { noLostEvent } from './no-lost-event.js';
 import { noPhantomEvent } from './no-phantom-event.js';
@@ -38,6 +39,7 @@ const builtIn = {
 export type EvidenceCode =
   | { [Name in InvariantName]: keyof (typeof builtIn)[Name]['texts']['evidence'] }[InvariantName]
   | DataEvidenceCode
+  | MatchEvidenceCode
   | keyof typeof customEvidence;
 
 export type EvidenceSentences = Readonly<
@@ -52,6 +54,7 @@ export function evidenceSentences(language: Language): EvidenceSentences {
   const tables: EvidenceTexts[] = [
     ...INVARIANTS.map((name) => invariantTexts(name).evidence),
     dataEvidence,
+    matchEvidence,
     customEvidence,
   ];
   const sentences = tables.flatMap((table) => Object.entries(table));

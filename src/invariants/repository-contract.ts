@@ -5,7 +5,14 @@ import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import { allowsOutcome, nextOwnPhase, type OwnPhase } from './own-contract.js';
+import {
+  allowsOutcome,
+  type Gains,
+  gainsOf,
+  newOwnProgress,
+  type OwnProgress,
+  trackStatement,
+} from './own-contract.js';
 
 const texts = {
   explanation: {
@@ -60,7 +67,7 @@ type Phase =
 interface UnitProgress {
   phase: Phase;
   /** Used instead of `phase` for an own program. */
-  ownPhase?: OwnPhase;
+  own?: OwnProgress;
   /** The operation whose error decides the outcome. */
   failedOperation: number | null;
 }
@@ -69,6 +76,8 @@ export interface State {
   readonly findings: Findings<Code>;
   /** The current unit of work of each process. */
   readonly units: Record<string, { readonly unit: number; readonly progress: UnitProgress }>;
+  /** For own programs. Committed rows precede the event of the statement that committed them. */
+  gains?: Gains | null;
 }
 
 /**
@@ -86,6 +95,9 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
       const { process, record } = event;
       addEvidence(state.findings, { code: 'contract-no-clean-up', step: world.step, args: { process, record } });
     }
+    const { gains = null } = state;
+    if (gains && (event.kind === 'operation' || event.kind === 'step-began')) state.gains = null;
+    if (event.kind === 'rows-committed' && hasOwnProgram(world)) state.gains = gainsOf(event, world);
     if (event.kind !== 'operation' && event.kind !== 'concluded') return;
     const process = event.kind === 'operation' ? event.actor : event.process;
     if (!world.processes.get(process)?.claims.includes('repository-contract')) return;
@@ -95,7 +107,7 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
     const current = entry?.unit === event.unit ? entry.progress : { phase: 'new' as const, failedOperation: null };
     state.units[process] = { unit: event.unit, progress: current };
     const judge = world.processes.get(process)?.variant === ownVariantName ? judgeOwnProgram : judgeBuiltIn;
-    const violation = judge(state, current, event, world);
+    const violation = judge(state, current, event, world, gains);
     if (violation === null) return;
     current.phase = 'violated';
     addEvidence(state.findings, {
@@ -121,15 +133,27 @@ function judgeBuiltIn(state: State, unit: UnitProgress, event: JudgedEvent): Cod
   return event.kind === 'operation' ? judgeCall(state, unit, event) : judgeOutcome(state, unit, event);
 }
 
-function judgeOwnProgram(state: State, unit: UnitProgress, event: JudgedEvent, world: WorldState): Code | null {
-  if (event.kind === 'operation' && (!event.sql || event.client === 'waiting')) return null;
+function hasOwnProgram({ processes }: WorldState): boolean {
+  return [...processes.values()].some(({ variant }) => variant === ownVariantName);
+}
+
+function judgeOwnProgram(
+  state: State,
+  unit: UnitProgress,
+  event: JudgedEvent,
+  world: WorldState,
+  gains: Gains | null,
+): Code | null {
+  if (event.kind === 'operation' && !event.sql) return null;
   state.findings.exercised = true;
-  const phase = unit.ownPhase ?? 'new';
-  if (event.kind === 'concluded') return allowsOutcome(phase, event.outcome) ? null : 'contract-wrong-outcome';
-  const tables = world.databases.get(world.processes.get(event.actor)?.database ?? '')?.values() ?? [];
-  const markerTables = [...tables].flatMap(({ info }) => (info.binding?.role === 'marker' ? info.name : []));
-  unit.ownPhase = nextOwnPhase(phase, event, markerTables);
-  return null;
+  unit.own ??= newOwnProgress();
+  if (event.kind === 'operation') {
+    trackStatement(unit.own, event, gains);
+    return null;
+  }
+  const tables = world.databases.get(world.processes.get(event.process)?.database ?? '')?.values() ?? [];
+  const roles = [...tables].flatMap(({ info }) => info.binding?.role ?? []);
+  return allowsOutcome(unit.own, event.outcome, event.record.event, roles) ? null : 'contract-wrong-outcome';
 }
 
 /** Advances the unit's phase. Returns the evidence code if the call violates the contract, or null. */

@@ -8,5 +8,6 @@ export function intendedAnswer(line: string): Outcome | null {
     .replace(/^(outcome|result|status)/, '');
   if (letters === 'applied') return 'applied';
   if (letters === 'alreadyapplied') return 'already-applied';
+  if (letters.startsWith('rejected')) return 'rejected';
   return letters.startsWith('unknown') ? 'unknown' : null;
 }

@@ -13,8 +13,11 @@ export interface OwnProgram {
   readonly command: string;
   /** The language of the hints in the simulator's SQL errors. The default is English. */
   readonly language?: Language;
-  /** Starts a fresh process, whose database connections go to `host`. A failure to start surfaces in `handle`. */
-  start(host: SqlHost): RunningProgram;
+  /**
+   * Starts a fresh process, whose database connections go to `host`. A failure to start surfaces in `handle`. The program
+   * may answer `rejected` only if its group has a `deadLetter` topic.
+   */
+  start(host: SqlHost, deadLetter?: string): RunningProgram;
 }
 
 export interface RunningProgram {
@@ -37,7 +40,7 @@ export interface DeliveredRecord {
 export interface ProgramAnswer {
   readonly kind: 'answer';
   readonly outcome: Outcome;
-  /** The text after `unknown: `; null for other outcomes. */
+  /** The text after `unknown: ` or `rejected: `; null for other outcomes. */
   readonly reason: string | null;
 }
 

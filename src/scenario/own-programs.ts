@@ -2,6 +2,7 @@ import { Bug } from '../base/assert.js';
 import type { Operation } from '../model/names.js';
 import { type OwnProgram, ownVariantName } from '../model/own-program.js';
 import type { LocalText } from '../model/text.js';
+import { history } from '../programs/history/program.js';
 import { programOf } from '../programs/registry.js';
 import { keptKnobs } from '../programs/resolve-variant.js';
 import { emptyStateExpectation, type StepExpectation } from './expectation.js';
@@ -26,6 +27,20 @@ export function withOwnPrograms(scenario: Scenario, programs: OwnPrograms): Scen
     processes: scenario.processes.map((spec) => replaceHandler(spec, programs.get(spec.name))),
     branches: scenario.branches.map((branch) => adaptBranch(branch, programs)),
   };
+}
+
+/** Replaces each own program with the default variant of the built-in program, such as `inbox`. */
+export function withBuiltInHandlers(scenario: Scenario): Scenario {
+  const processes = scenario.processes.map(({ ownProgram, ...spec }) =>
+    ownProgram ? { ...spec, variant: programOf(spec).defaultVariant } : spec,
+  );
+  return { ...scenario, processes };
+}
+
+/** The built-in program that a command replaces if it names no process: `history`, or else the only consumer program. */
+export function replacedProgram(processes: readonly ProcessSpec[]): string | null {
+  const programs = [...new Set(processes.flatMap(({ consumer, program }) => (consumer ? program : [])))];
+  return programs.includes(history.name) ? history.name : programs.length === 1 ? (programs[0] ?? null) : null;
 }
 
 /** The own programs of a scenario, by process name. */

@@ -1,8 +1,8 @@
+import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
 import { StepRefused } from '../engine/player.js';
 import { type Run, type RunOptions, runBranch, runVerdict } from '../engine/run.js';
 import type { DatabaseServer } from '../postgres/ports.js';
-import { programOf } from '../programs/registry.js';
-import { ownProgramsOf } from '../scenario/own-programs.js';
+import { ownProgramsOf, withBuiltInHandlers } from '../scenario/own-programs.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 
 /**
@@ -17,6 +17,7 @@ export async function playBranch(
 ): Promise<Run> {
   const run = await runBranch(scenario, branch, server, options);
   if (run.verdict === 'as-announced' || ownProgramsOf(scenario).size === 0 || isStopped(run)) return run;
+  if (!canBuiltInRun(run.invariants)) return run;
   const reference = await playBuiltIn(scenario, branch, server, options.variant);
   if (!reference || isStopped(reference)) return run;
   const invariants = run.invariants.map((invariant) => {
@@ -34,11 +35,8 @@ async function playBuiltIn(
   server: DatabaseServer,
   variant: string | undefined,
 ): Promise<Run | null> {
-  const processes = scenario.processes.map(({ ownProgram, ...spec }) =>
-    ownProgram ? { ...spec, variant: programOf(spec).defaultVariant } : spec,
-  );
   try {
-    return await runBranch({ ...scenario, processes }, branch, server, { variant });
+    return await runBranch(withBuiltInHandlers(scenario), branch, server, { variant });
   } catch (error) {
     if (error instanceof StepRefused) return null;
     throw error;

@@ -14,7 +14,7 @@ import type {
   MembershipLost,
   PositionMoved,
 } from './group-event.js';
-import type { ProgramEvent } from './program-event.js';
+import type { ProgramEvent, ProgramStatement } from './program-event.js';
 import type { StepSkipped } from './skip-event.js';
 import type {
   EffectDone,
@@ -199,7 +199,7 @@ export interface RecordRef {
   readonly event: string | null;
 }
 
-export interface OperationDone {
+export interface OperationDone extends ProgramStatement {
   readonly kind: 'operation';
   /**
    * Counts from 1 within the run; events of the same operation share an id. A delayed operation is reported when it is

@@ -8,6 +8,11 @@ export type ProgramProblem =
   /** It sent this many statements for one record without answering. `statement` is the last one. */
   | { readonly kind: 'endless'; readonly statements: number; readonly statement: string };
 
+/** The part of an operation's event that only a statement of an own program has. A passive one takes no fault. */
+export interface ProgramStatement {
+  readonly ofProgram?: { readonly session: string; readonly isPassive: boolean };
+}
+
 /** An own program cannot continue. A `run-stopped` event follows, and the run counts as failed. */
 export interface ProgramFailed {
   readonly kind: 'program-failed';
@@ -16,6 +21,8 @@ export interface ProgramFailed {
   readonly problem: ProgramProblem;
   /** The last lines of its log and standard error. */
   readonly log: readonly string[];
+  /** PostgreSQL's message, if the program asked for a missing table and never began to handle a record. */
+  readonly missingTable?: string;
 }
 
 /** The last lines that an own program logged before a crash, a restart or the end of the run. Never empty. */

@@ -11,6 +11,7 @@ it('passes a correct program', async () => {
       "out": "✓ duplicate-900 · The same event arrives twice
 
     Passed 1 of 1 lesson (2 schedules played).
+    Not tested: several records at a time, and your own consumer loop.
     ",
       "signal": null,
     }
@@ -46,19 +47,23 @@ it('reports a program that cannot start once', async () => {
       "code": 1,
       "err": "",
       "out": "✗ duplicate-900 · The same event arrives twice
+
+    What to change
+
+      Seen in duplicate-900:
         The program exited with code 2 and left a record unanswered.
         Its last lines:
           syntax error
         $ inbox-sim run duplicate-900 --program 'echo syntax error >&2; exit 2'
 
-    Passed 0 of 18 lessons (1 schedule played).
-    The program did not answer its first record, so 17 did not run.
+    Passed 0 of 18 lessons and 0 of 6 trials (1 schedule played).
+    The program did not answer its first record, so 23 did not run.
     ",
       "signal": null,
     }
   `);
   expect((await cli([...args, '--reporter', 'junit'])).out).toContain(
-    'tests="18" failures="1" errors="0" skipped="17"',
+    'tests="24" failures="1" errors="0" skipped="23"',
   );
 });
 
@@ -67,7 +72,9 @@ it.each([
   [['duplicate-900'], 'the command of your program comes first'],
   [['./history', 'duplicate-90'], 'did you mean duplicate-900?'],
   [['./history', 'sequence-gap'], 'sequence-gap does not test the history consumer'],
-  [['./history', 'mine.yaml'], 'inbox-sim test mine.yaml --program ./history'],
+  [['./history', 'mine.yaml'], 'mine.yaml cannot be read'],
+  [['./history', 'scenarios/sequence-gap.yaml'], 'has no process that your program can replace'],
+  [['mine.yaml'], 'the command of your program comes first'],
 ])('refuses check %j', async (args, advice) => {
   expect(await cli(['check', ...args])).toMatchObject({ code: 2, out: '', err: expect.stringContaining(advice) });
 });

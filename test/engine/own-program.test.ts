@@ -107,7 +107,7 @@ test('reports a fault and a pause that the program never reaches, and still pass
 });
 
 test('a program may retry BEGIN and commit after a duplicate', async () => {
-  const run = await playOwn(world('run: p, fault: {begin: lost-reply}', send, 'run: p'), async (record, { query }) => {
+  const run = await playOwn(world('run: p', send, 'run: p, fault: {begin: lost-reply}'), async (record, { query }) => {
     await query('BEGIN').catch(() => query('START TRANSACTION'));
     const isNew = await tryInbox(query, record);
     if (isNew) await saveHistory(query, record);
@@ -248,7 +248,7 @@ test.each([
     .replaceAll('history', program)
     .replace(/invariants.*/, '');
   const run = await playOwn(text, async (_, { query }) => {
-    await query('SELECT 1 FROM processed_events');
+    await query('SELECT 1 FROM processed_events WHERE event_id = $1', 'e1');
     await query("INSERT INTO processed_events VALUES ('e1', now())");
     await query('UPDATE inventory SET reserved = 1');
     return 'applied';

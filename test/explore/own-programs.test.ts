@@ -72,7 +72,7 @@ test('the reduction shows a program every sequence of replies that playing all o
 
 test('the first schedule of two processes finds SELECT, then INSERT', async () => {
   const handler: FakeHandler = async (record, { query }) => {
-    if ((await query('SELECT * FROM inbox')).rows.length > 0) return 'already-applied';
+    if ((await query("SELECT * FROM inbox WHERE event_id = 'e0'")).rows.length > 0) return 'already-applied';
     await query('BEGIN');
     try {
       await query("INSERT INTO inbox VALUES ('e0')");
@@ -95,14 +95,14 @@ test('the first schedule of two processes finds SELECT, then INSERT', async () =
 test('changing values do not stop the search, and each operation meets the fault', async () => {
   let time = 0;
   const found = await explored(async (record, context) => {
-    await context.query(`SELECT ${++time}, $1::int FROM inbox`, String(time));
+    await context.query(`SELECT ${++time}, $1::int FROM inbox WHERE event_id = 'e0'`, String(time));
     return inboxHandler(record, context);
   });
   expect([found.complete, found.played, verdictOf(found)]).toEqual([true, 8, 'as-expected']);
   expect(found.callSites.map(({ operation, verdict }) => [operation, verdict])).toEqual(
     ['fetch', 'sql', 'begin', 'tryInbox', 'saveHistory', 'commit', 'commit-offset'].map((name) => [name, 'held']),
   );
-  expect(found.text).toContain('The values in "SELECT ?, $1::int FROM inbox" differ between runs.');
+  expect(found.text).toContain('The values in "SELECT ?, $1::int FROM inbox WHERE event_id = ?" differ between runs.');
 });
 
 /** No consumer can survive every order here: a cleaner deletes the marker, and the history table has no key. */
@@ -151,12 +151,12 @@ test('a program fails if inbox violates the same invariant only under other sche
 test('says where two runs parted', async () => {
   let calls = 0;
   const found = await explored(async (record, context) => {
-    if (++calls === 3) await context.query('SELECT * FROM inbox');
+    if (++calls === 3) await context.query("SELECT 'e0' FROM inbox");
     return inboxHandler(record, context);
   });
   expect([found.complete, verdictOf(found)]).toEqual([false, 'inconclusive']);
   expect(found.text).toContain(
-    'operations of p: fetch. One continued with "BEGIN", the other with "SELECT * FROM inbox".',
+    'operations of p: fetch. One continued with "BEGIN", the other with "SELECT ? FROM inbox".',
   );
 });
 

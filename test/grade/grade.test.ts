@@ -1,11 +1,15 @@
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
+import { readScenario } from '../../src/app/scenario-files.js';
 import { present } from '../../src/base/assert.js';
+import { faultOf } from '../../src/explore/free-run/move.js';
 import { type GradeOptions, gradeLesson } from '../../src/grade/grade.js';
-import { gradedLessons } from '../../src/grade/lessons.js';
+import { gradedLessons, trials } from '../../src/grade/lessons.js';
 import { course } from '../../src/report/course/lesson-order.js';
 import { toLessonResult } from '../../src/report/grade/lesson-result.js';
+import { playScenario } from '../../src/suite/play.js';
 import { bundledScenarios } from '../support/bundled.js';
 import { type FakeHandler, fakeProgram } from '../support/fake-program.js';
+import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 import { correct, wrong } from './handlers.js';
 
@@ -35,13 +39,17 @@ it.each([
   ['commitsDuplicate', 'duplicate-900', 2],
   ['upserts', 'duplicate-900', 2],
   ['retries', 'commit-lost-in-network', 1],
+  ['readsAfterwards', 'commit-lost-in-network', 1],
+  ['readsFirst', 'commit-never-arrived', 1],
+  ['checksTablesAtStart', 'storage-unavailable', 5],
+  ['rollsBackAfterAnswer', 'crash-before-offset-commit', 1],
 ] as const)('%s passes %s', async (handler, lesson, schedules) => {
   expect(await grade(correct[handler], lesson)).toEqual({ failure: null, mistakes: [], schedules });
 });
 
 it.each([
   ['doesNothing', 'duplicate-900', ['nothing-stored']],
-  ['alwaysUnknown', 'select-then-insert-race', []],
+  ['alwaysUnknown', 'select-then-insert-race', ['never-stored']],
   ['autocommits', 'split-transaction-bug', ['two-transactions']],
   ['selects', 'select-then-insert-race', ['select-then-insert']],
   ['offsetKey', 'duplicate-900', ['offset-as-key']],
@@ -53,11 +61,18 @@ it.each([
   ['ignoresLostCommit', 'commit-never-arrived', ['applied-after-failed-commit']],
   ['ignoresRefusedCommit', 'storage-unavailable', ['applied-after-failed-commit']],
   ['noInbox', 'duplicate-900', ['no-inbox']],
-  ['neverApplied', 'duplicate-900', []],
-  ['doubtsCommit', 'duplicate-900', []],
-  ['appliesConflict', 'duplicate-900', []],
-  ['appliesFoundMarker', 'duplicate-900', []],
-  ['cachesBeforeCommit', 'duplicate-900', []],
+  ['neverApplied', 'duplicate-900', ['wrong-answer']],
+  ['doubtsCommit', 'duplicate-900', ['wrong-answer']],
+  ['appliesConflict', 'duplicate-900', ['applied-for-duplicate']],
+  ['appliesFoundMarker', 'duplicate-900', ['applied-for-duplicate']],
+  ['cachesBeforeCommit', 'duplicate-900', ['memory-decides']],
+  ['swapsStatuses', 'duplicate-900', ['wrong-values']],
+  ['hidesCommitError', 'commit-never-arrived', ['applied-after-failed-commit']],
+  ['overwrites', 'duplicate-900', ['overwrites-duplicate']],
+  ['appliesUpsert', 'duplicate-900', ['applied-for-duplicate']],
+  ['savesThroughPool', 'duplicate-900', ['other-connection']],
+  ['beginsOnPool', 'split-transaction-bug', ['other-connection']],
+  ['answersFirst', 'two-events-901', ['answer-before-commit']],
   ['noRollback', 'crash-before-offset-commit', ['transaction-left-open']],
 ] as const)('%s fails %s', async (handler, lesson, expected) => {
   const { failure, mistakes } = await grade(wrong[handler], lesson);
@@ -70,6 +85,49 @@ it.each([
 ] as const)('names the mistake of %s, which violates no invariant', async (handler, lesson, kind, mistake) => {
   const { failure, mistakes } = await grade(wrong[handler], lesson);
   expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
+});
+
+describe('the trials', () => {
+  const trialOf = (id: string) => scenarioOf(readScenario(id).text);
+  const faultsOf = (operation: string) => [faultOf('error', operation)];
+  const tryOut = (handler: FakeHandler, id: string) =>
+    gradeLesson(trialOf(id), fakeProgram(handler), server, { kind: 'trial', faultsOf });
+
+  it.each(trials)('%s holds for the built-in variant and for a correct program', async (id) => {
+    const verdicts = (await playScenario(trialOf(id), server)).map(({ verdict }) => verdict);
+    expect([...new Set(verdicts)]).toEqual(['as-announced']);
+    expect(await tryOut(correct.inbox, id)).toMatchObject({ failure: null, mistakes: [] });
+  });
+
+  it.each([
+    ['readsAfterwards', 'each-fault'],
+    ['rejectsInvalid', 'invalid-records'],
+    ['retries', 'retries-run-out'],
+    ['oneStatement', 'again-without-restart'],
+  ] as const)('%s passes %s', async (handler, id) => {
+    expect(await tryOut(correct[handler], id)).toMatchObject({ failure: null, mistakes: [] });
+  });
+
+  it.each([
+    ['exitsAtBegin', 'each-fault', 'program', 'exits-on-error'],
+    ['rejectsOnError', 'each-fault', 'violation', 'rejects-valid'],
+    ['conflictIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
+    ['retriesRunOut', 'retries-run-out', 'violation', 'swallowed-error'],
+    ['highestOffset', 'again-without-restart', 'violation', 'memory-decides'],
+    ['neverReconnects', 'again-without-restart', 'violation', 'no-reconnect'],
+    ['anyConstraint', 'invalid-records', 'violation', 'any-constraint'],
+    ['skipsUnreadable', 'invalid-records', 'violation', 'accepts-invalid'],
+    ['defaultsStatus', 'invalid-records', 'violation', 'accepts-invalid'],
+    ['exitsOnUnreadable', 'invalid-records', 'program', 'exits-on-invalid'],
+    ['sameTransition', 'same-transition', 'violation', 'other-duplicate-test'],
+    ['skipsOlder', 'same-transition', 'violation', 'other-duplicate-test'],
+    ['dropsTimeZone', 'unusual-values', 'violation', 'wrong-values'],
+    ['lowersId', 'unusual-values', 'violation', 'other-key'],
+    ['concatenates', 'unusual-values', 'violation', 'never-stored'],
+  ] as const)('%s fails %s', async (handler, id, kind, mistake) => {
+    const { failure, mistakes } = await tryOut(wrong[handler], id);
+    expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
+  });
 });
 
 it('shows the end of the log with a violation, and tabs as spaces', async () => {
@@ -90,10 +148,10 @@ it('shows the end of the log with a violation, and tabs as spaces', async () => 
 
 it('tries each given fault at each operation', async () => {
   const fault = { kind: 'lost-reply' } as const;
-  const options = { faultsOf: () => [fault] };
+  const options = { everyFault: true, faultsOf: () => [fault] };
   expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, mistakes: [], schedules: 13 });
   const { failure } = await grade(wrong.swallowsLostMarker, 'duplicate-900', options);
-  expect(failure?.trial).toEqual({ branch: 0, added: { step: 5, operation: 'tryInbox', occurrence: 1, fault } });
+  expect(failure?.variation).toEqual({ branch: 0, added: { step: 5, operation: 'begin', occurrence: 1, fault } });
 });
 
 it('says where two runs parted', async () => {

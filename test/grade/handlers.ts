@@ -1,3 +1,5 @@
+import type { DeliveredRecord } from '../../src/model/own-program.js';
+import type { SqlValue } from '../../src/model/sql.js';
 import {
   type FakeContext,
   type FakeHandler,
@@ -5,6 +7,7 @@ import {
   type Query,
   queryOn,
   saveHistory,
+  tryInbox,
 } from '../support/fake-program.js';
 
 type Edit = (send: (statement?: string) => ReturnType<Query>) => ReturnType<Query>;
@@ -44,7 +47,64 @@ const oneStatement: FakeHandler = async ({ value }, { query }) => {
   return tag === 'INSERT 0 1' ? 'applied' : 'already-applied';
 };
 
+const eventOf = ({ value }: DeliveredRecord): Record<string, string> => JSON.parse(value ?? '');
+const withEvent =
+  (change: (event: Record<string, string>) => object): FakeHandler =>
+  async (record, context) =>
+    inboxHandler({ ...record, value: JSON.stringify(change(eventOf(record))) }, context);
+
+async function inTransaction(query: Query, statement: string, ...values: SqlValue[]) {
+  await query('BEGIN');
+  try {
+    const { rows } = await query(statement, ...values);
+    await query('COMMIT');
+    return rows;
+  } catch (error) {
+    await query('ROLLBACK').catch(() => {});
+    throw error;
+  }
+}
+
+const isStored = async (query: Query, record: DeliveredRecord) =>
+  (await inTransaction(query, 'SELECT 1 FROM inbox WHERE event_id = $1', eventOf(record).event_id ?? null)).length > 0;
+
+const skipsIf =
+  (condition: string, ...fields: string[]): FakeHandler =>
+  async (record, context) => {
+    const values = fields.map((field) => eventOf(record)[field] ?? null);
+    const { rows } = await context.query(`SELECT 1 FROM history_events WHERE ${condition}`, ...values);
+    return rows.length > 0 ? 'already-applied' : inboxHandler(record, context);
+  };
+
+/** Answers `outcome` if the handler throws an error whose message matches. */
+const answering =
+  (pattern: RegExp, outcome: Awaited<ReturnType<FakeHandler>>): FakeHandler =>
+  (...args) =>
+    inboxHandler(...args).catch((error: Error) => (pattern.test(error.message) ? outcome : Promise.reject(error)));
+
+const exit = { kind: 'exited', code: 1, signal: null } as const;
+
 export const correct = {
+  readsAfterwards: async (record, context) => {
+    const outcome = await inboxHandler(record, context);
+    await isStored(context.query, record).catch(() => {});
+    return outcome;
+  },
+  readsFirst: async (record, context) =>
+    (await isStored(context.query, record)) ? 'already-applied' : inboxHandler(record, context),
+  checksTablesAtStart: perProcess(({ query }) => {
+    const started = inTransaction(query, 'SELECT count(*) FROM inbox');
+    return (...args) =>
+      started.then(
+        () => inboxHandler(...args),
+        () => exit,
+      );
+  }),
+  rollsBackAfterAnswer: edited(/ROLLBACK/, async (send) => {
+    setImmediate(() => void send().catch(() => {}));
+    return empty;
+  }),
+  rejectsInvalid: answering(/JSON|null|^2[23]/, 'rejected'),
   inbox: inboxHandler,
   oneStatement,
   catchesConflict: edited(/INTO inbox/, (send) => send(plainInsert).catch(ignoring('23505'))),
@@ -75,6 +135,81 @@ function perProcess(create: (context: FakeContext) => FakeHandler): FakeHandler 
 }
 
 export const wrong = {
+  swapsStatuses: withEvent((event) => ({ ...event, from_status: event.to_status, to_status: event.from_status })),
+  dropsTimeZone: withEvent((event) => ({ ...event, changed_at: event.changed_at?.slice(0, 19) })),
+  lowersId: withEvent((event) => ({ ...event, event_id: event.event_id?.toLowerCase() })),
+  defaultsStatus: withEvent((event) => ({ from_status: '', ...event })),
+  concatenates: (record, context) =>
+    inboxHandler(record, {
+      ...context,
+      query: (text, ...values) => context.query(text.replace(/\$(\d)/g, (_, number) => `'${values[number - 1]}'`)),
+    }),
+  hidesCommitError: async (record, context) => {
+    if (await isStored(context.query, record)) return 'already-applied';
+    const outcome = await edited(/COMMIT/, (send) => send().catch(() => empty))(record, context);
+    await context.query('SELECT count(*) FROM history_events');
+    return outcome;
+  },
+  highestOffset: perProcess(() => {
+    let highest = -1;
+    return async (record, context) => {
+      if (record.offset <= highest) return 'already-applied';
+      const outcome = await inboxHandler(record, context);
+      highest = record.offset;
+      return outcome;
+    };
+  }),
+  anyConstraint: answering(/^23/, 'already-applied'),
+  skipsUnreadable: answering(/JSON/, 'already-applied'),
+  exitsOnUnreadable: answering(/JSON/, exit),
+  rejectsOnError: answering(/^53200$/, 'rejected'),
+  conflictIsDuplicate: answering(/^40001$/, 'already-applied'),
+  exitsAtBegin: async (record, context) => {
+    if (!(await context.query('BEGIN').catch(() => null))) return exit;
+    return edited(/BEGIN/, async () => empty)(record, context);
+  },
+  retriesRunOut: async (...args) => {
+    for (let attempt = 0; attempt < 3; attempt++) {
+      const outcome = await inboxHandler(...args).catch(() => null);
+      if (outcome) return outcome;
+    }
+    return 'applied';
+  },
+  sameTransition: skipsIf(
+    'ticket_id = $1 AND from_status = $2 AND to_status = $3',
+    'ticket_id',
+    'from_status',
+    'to_status',
+  ),
+  skipsOlder: skipsIf('ticket_id = $1 AND changed_at > $2', 'ticket_id', 'changed_at'),
+  overwrites: async (record, { query }) => {
+    await query('BEGIN');
+    const isNew = await tryInbox(query, record);
+    if (isNew) await saveHistory(query, record);
+    else await query('UPDATE history_events SET changed_at = now()');
+    await query('COMMIT');
+    return isNew ? 'applied' : 'already-applied';
+  },
+  appliesUpsert: (...args) => correct.upserts(...args).then(() => 'applied' as const),
+  savesThroughPool: (record, context) => {
+    const pool = queryOn(() => context.host.connect());
+    return inboxHandler(record, {
+      ...context,
+      query: (text, ...values) => (/history_events/.test(text) ? pool : context.query)(text, ...values),
+    });
+  },
+  beginsOnPool: perProcess(({ host }) => {
+    const pool = queryOn(() => host.connect());
+    return (record, context) =>
+      inboxHandler(record, {
+        ...context,
+        query: (text, ...values) => (/^[A-Z]+$/.test(text) ? pool : context.query)(text, ...values),
+      });
+  }),
+  answersFirst: edited(/COMMIT/, async (send) => {
+    setImmediate(() => void send().catch(() => {}));
+    return empty;
+  }),
   doesNothing: async () => 'applied',
   alwaysUnknown: () => Promise.reject(new Error('not implemented')),
   autocommits: edited(/^[A-Z]+$/, async () => empty),

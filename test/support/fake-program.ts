@@ -61,7 +61,7 @@ export function fakeProgram(handler: FakeHandler = inboxHandler): OwnProgram & {
 
 export async function tryInbox(query: Query, { value }: DeliveredRecord): Promise<boolean> {
   const insert = 'INSERT INTO inbox VALUES ($1) ON CONFLICT DO NOTHING RETURNING event_id';
-  return (await query(insert, JSON.parse(value ?? '').event_id)).rows.length > 0;
+  return (await query(insert, JSON.parse(value ?? '').event_id ?? null)).rows.length > 0;
 }
 
 export async function saveHistory(query: Query, { value }: DeliveredRecord): Promise<void> {

@@ -27,15 +27,20 @@ export interface ChildOptions {
 
 /** An own program that runs as a shell command. */
 export function childProgram(command: string, options: ChildOptions = {}): OwnProgram {
-  return { command, language: currentLanguage(), start: (host) => new RunningChild(command, host, options) };
+  return {
+    command,
+    language: currentLanguage(),
+    start: (host, deadLetter) => new RunningChild(command, host, { ...options, deadLetter }),
+  };
 }
 
 type Reply = ProgramAnswer | ProgramFailure;
 type StreamName = 'stdout' | 'stderr';
 
 const streamNames = ['stdout', 'stderr'] as const;
-const { startMilliseconds, answerMilliseconds, logLines } = limits.ownProgram;
+const { startMilliseconds, answerMilliseconds, logLines, rejectionMilliseconds, pausesAfterErrors } = limits.ownProgram;
 const tickMilliseconds = 50;
+const longestTickMilliseconds = 250;
 
 class RunningChild implements RunningProgram {
   readonly #host: WatchedHost;
@@ -49,6 +54,10 @@ class RunningChild implements RunningProgram {
   /** False until the program connects or answers: it may still be compiling. */
   #hasStarted = false;
   #waitedMilliseconds = 0;
+  #lastTick = 0;
+  #errors = 0;
+  /** A line `rejected: TEXT` that is the answer unless another answer follows at once. */
+  #rejection: { readonly line: string; readonly timer: NodeJS.Timeout } | null = null;
   /** The line to blame if the current record gets no answer. */
   #tellingLine: string | null = null;
   #failure: ProgramFailure | null = null;
@@ -57,9 +66,9 @@ class RunningChild implements RunningProgram {
   constructor(
     command: string,
     host: SqlHost,
-    private readonly options: ChildOptions,
+    private readonly options: ChildOptions & { readonly deadLetter: string | undefined },
   ) {
-    this.#host = new WatchedHost(host, () => this.#markStarted());
+    this.#host = new WatchedHost(host, { onConnect: () => this.#markStarted(), onError: () => this.#allowRetry() });
     this.#launched = this.#launch(command).catch((error: Error) => {
       this.#logs.stderr.push(error.message);
       this.#fail({ kind: 'exited', code: null, signal: null });
@@ -70,7 +79,7 @@ class RunningChild implements RunningProgram {
     await this.#launched;
     if (this.#failure) return this.#failure;
     this.#tellingLine = null;
-    this.#waitedMilliseconds = 0;
+    [this.#waitedMilliseconds, this.#errors, this.#lastTick] = [0, 0, performance.now()];
     const status = new StatusLine();
     const timer = setInterval(() => this.#tick(status), tickMilliseconds);
     const reply = await new Promise<Reply>((resolve) => {
@@ -113,7 +122,11 @@ class RunningChild implements RunningProgram {
     if (this.#killed) return;
     const { port, user, password } = server;
     const connection = { port, user, password, database: this.#host.database };
-    const group = new ProcessGroup(command, programEnvironment(process.env, connection), this.options.cwd);
+    const group = new ProcessGroup(
+      command,
+      programEnvironment(process.env, connection, this.options.deadLetter),
+      this.options.cwd,
+    );
     this.#group = group;
     group.child.on('error', ({ message }) => this.#logs.stderr.push(message));
     const clean = (line: string) => hideConnection(line, connection);
@@ -123,15 +136,34 @@ class RunningChild implements RunningProgram {
   }
 
   #onLine(stream: StreamName, line: string): void {
-    const answer = stream === 'stdout' ? parseAnswer(line) : null;
-    if (answer) {
-      this.#markStarted();
+    const answer = stream === 'stdout' ? parseAnswer(line, this.options.deadLetter !== undefined) : null;
+    if (!answer) {
+      this.#addToLog(stream, line);
+      this.#considerBlaming(stream, line);
+      return;
+    }
+    this.#markStarted();
+    // A program that knows only three answers may log such a line before it answers.
+    clearTimeout(this.#rejection?.timer);
+    if (this.#rejection) this.#addToLog(stream, this.#rejection.line);
+    const reply = () => {
+      this.#rejection = null;
       if (this.#onReply) this.#onReply(answer);
       else this.#fail({ kind: 'garbage', line });
-    } else if (line !== '') {
-      if (this.#logs[stream].push(line) > logLines[stream]) this.#logs[stream].shift();
-      this.#considerBlaming(stream, line);
-    }
+    };
+    // The immediate lets the loop read the pipe first, if the simulator was too busy to do that in time.
+    const replyUnlessAnswered = () => setImmediate(() => this.#rejection?.line === line && reply());
+    if (answer.outcome !== 'rejected') reply();
+    else this.#rejection = { line, timer: setTimeout(replyUnlessAnswered, rejectionMilliseconds) };
+  }
+
+  #addToLog(stream: StreamName, line: string): void {
+    if (line !== '' && this.#logs[stream].push(line) > logLines[stream]) this.#logs[stream].shift();
+  }
+
+  /** A program may pause before it retries, so its first errors restart its time. */
+  #allowRetry(): void {
+    if (this.#errors++ < pausesAfterErrors) this.#waitedMilliseconds = 0;
   }
 
   /** A near miss on either stream tells more than the first line of the log. */
@@ -147,13 +179,15 @@ class RunningChild implements RunningProgram {
     this.#hasStarted = true;
   }
 
-  /** Counts ticks instead of reading a clock, so that a busy or suspended inbox-sim does not blame the program. */
+  /** A tick counts only for a limited time, so that a busy or suspended inbox-sim does not blame the program. */
   #tick(status: StatusLine): void {
+    const elapsed = Math.min(performance.now() - this.#lastTick, longestTickMilliseconds);
+    this.#lastTick = performance.now();
     if (this.#host.isBusy) {
       status.clear();
       return;
     }
-    this.#waitedMilliseconds += tickMilliseconds;
+    this.#waitedMilliseconds += elapsed;
     const limit = this.options.programTimeout ?? (this.#hasStarted ? answerMilliseconds : startMilliseconds);
     const seconds = Math.round(this.#waitedMilliseconds / 1000);
     status.update(() => words().programFlag.waiting(this.#hasStarted, `${seconds}s`, formatDuration(limit)));

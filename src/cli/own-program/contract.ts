@@ -12,11 +12,17 @@ export interface Connection {
 const loopback = '127.0.0.1';
 
 /** Drops every inherited `PG*` variable: PGHOSTADDR or PGSERVICE would send the driver to a real database. */
-export function programEnvironment(inherited: NodeJS.ProcessEnv, connection: Connection): NodeJS.ProcessEnv {
+export function programEnvironment(
+  inherited: NodeJS.ProcessEnv,
+  connection: Connection,
+  deadLetter?: string,
+): NodeJS.ProcessEnv {
   const { port, user, password, database } = connection;
   const credentials = `${encodeURIComponent(user)}:${encodeURIComponent(password)}`;
   return {
-    ...Object.fromEntries(Object.entries(inherited).filter(([name]) => !/^(PG[A-Z]|DATABASE_URL$)/i.test(name))),
+    ...Object.fromEntries(
+      Object.entries(inherited).filter(([name]) => !/^(PG[A-Z]|(DATABASE_URL|DEAD_LETTER_TOPIC)$)/i.test(name)),
+    ),
     DATABASE_URL: `postgresql://${credentials}@${loopback}:${port}/${encodeURIComponent(database)}?sslmode=disable`,
     PGHOST: loopback,
     PGPORT: String(port),
@@ -25,6 +31,7 @@ export function programEnvironment(inherited: NodeJS.ProcessEnv, connection: Con
     PGDATABASE: database,
     PGSSLMODE: 'disable',
     PYTHONUNBUFFERED: '1',
+    ...(deadLetter !== undefined && { DEAD_LETTER_TOPIC: deadLetter }),
   };
 }
 
@@ -57,8 +64,8 @@ function valueJson(value: string | null): string {
 }
 
 /** Null for a line of the log. */
-export function parseAnswer(line: string): ProgramAnswer | null {
+export function parseAnswer(line: string, mayReject = false): ProgramAnswer | null {
   if (line === 'applied' || line === 'already-applied') return { kind: 'answer', outcome: line, reason: null };
-  if (!line.startsWith('unknown:')) return null;
-  return { kind: 'answer', outcome: 'unknown', reason: line.slice('unknown:'.length).trim() };
+  const outcome = line.startsWith('unknown:') ? 'unknown' : mayReject && line.startsWith('rejected:') && 'rejected';
+  return outcome ? { kind: 'answer', outcome, reason: line.slice(outcome.length + 1).trim() } : null;
 }

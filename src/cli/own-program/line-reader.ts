@@ -2,6 +2,7 @@ import type { Readable } from 'node:stream';
 import { limits } from '../../base/limits.js';
 
 const { lineChars } = limits.ownProgram;
+const floodChars = 4096;
 
 /** Splits a program's output into lines of bounded length, without a BOM or trailing white space. */
 export class LineReader {
@@ -13,6 +14,11 @@ export class LineReader {
     onLine: (line: string) => void,
   ) {
     stream.setEncoding('utf8').on('data', (chunk: string) => {
+      // A pipe that never runs dry would keep the timers and Ctrl-C waiting.
+      if (chunk.length > floodChars) {
+        stream.pause();
+        setImmediate(() => stream.resume());
+      }
       for (const [index, piece] of chunk.split('\n').entries()) {
         if (index > 0) onLine(this.take());
         // Keep more than is shown, so that `clean` sees a password whole before the line is cut.

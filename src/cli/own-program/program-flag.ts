@@ -2,9 +2,8 @@ import { UsageError } from '../../app/errors.js';
 import type { LoadedScenario } from '../../app/load.js';
 import { words } from '../../app/words.js';
 import type { OwnProgram } from '../../model/own-program.js';
-import { history } from '../../programs/history/program.js';
 import { programOf } from '../../programs/registry.js';
-import { withOwnPrograms } from '../../scenario/own-programs.js';
+import { replacedProgram, withOwnPrograms } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 import { childProgram } from './child-program.js';
@@ -66,12 +65,10 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
 
 /** The built-in program that a command without a process replaces. One command cannot do the jobs of several. */
 function defaultProgram(consumers: readonly ProcessSpec[]): string {
-  const programs = [...new Set(consumers.map(({ program }) => program))];
-  if (programs.includes(history.name)) return history.name;
-  const [only, other] = programs;
-  if (only === undefined) throw new UsageError(words().programFlag.twice(null));
-  if (other !== undefined) throw new UsageError(words().programFlag.whichProcess(namesOf(consumers)));
-  return only;
+  if (consumers.length === 0) throw new UsageError(words().programFlag.twice(null));
+  const program = replacedProgram(consumers);
+  if (program === null) throw new UsageError(words().programFlag.whichProcess(namesOf(consumers)));
+  return program;
 }
 
 function isConsumer({ consumer }: ProcessSpec): boolean {

@@ -9,7 +9,7 @@ export class WatchedHost implements SqlHost {
 
   constructor(
     private readonly host: SqlHost,
-    private readonly onConnect: () => void,
+    private readonly watcher: { onConnect(): void; onError(): void },
   ) {
     this.database = host.database;
   }
@@ -23,7 +23,7 @@ export class WatchedHost implements SqlHost {
   }
 
   connect(): HostSession {
-    this.onConnect();
+    this.watcher.onConnect();
     const opened = this.#isCutOff ? null : this.host.connect();
     const session = () => (this.#isCutOff ? null : opened);
     const lost = { kind: 'lost' } as const;
@@ -38,7 +38,11 @@ export class WatchedHost implements SqlHost {
         return session()?.transaction ?? 'none';
       },
       describe: (...args) => call((to) => to.describe(...args), lost),
-      execute: (...args) => call((to) => to.execute(...args), lost),
+      execute: async (...args) => {
+        const reply = await call((to) => to.execute(...args), lost);
+        if (reply.kind !== 'done') this.watcher.onError();
+        return reply;
+      },
       toText: (...args) => call((to) => to.toText(...args), lost),
       toBinary: (...args) => call((to) => to.toBinary(...args), lost),
       abort: () => call((to) => to.abort(), undefined),

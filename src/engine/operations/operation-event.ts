@@ -37,6 +37,7 @@ export function operationEvent(
     subject: call.subject,
     ...(call.values && call.values.length > 0 ? { values: call.values } : {}),
     ...(call.sql ? { sql: call.sql } : {}),
+    ...(call.isPassive === undefined ? {} : { ofProgram: { session: call.session ?? '', isPassive: call.isPassive } }),
     ...(sender.items ? itemAccessResult(sender.items, client, server, result) : {}),
     fault,
     client,

@@ -60,6 +60,8 @@ export interface ServerCall {
   /** The values of the step's expressions. They distinguish the requests of one step. */
   readonly values?: readonly SqlValue[];
   readonly sql?: SentSql;
+  /** Set for a statement of an own program that takes no fault or pause. */
+  readonly isPassive?: boolean;
   isServerDown(): boolean;
   /** Does the client's work before sending. Returns an error if the client refuses to send. */
   prepare(): Error | null;

@@ -1,17 +1,31 @@
 import type { SqlOperation } from '../../model/names.js';
 import type { HostReply, HostRequest } from '../../model/own-program.js';
-import type { SqlResult } from '../../model/sql.js';
+import { rowCountOf, type SqlResult } from '../../model/sql.js';
 import { EngineRefusal, type ResumedStatement, type SessionResult } from '../../postgres/ports.js';
+import { isQuery } from '../../postgres/sql/statement.js';
 import { type Failure, failureResult, type ServerResult } from '../operations/server-call.js';
 import { SqlCall, type SqlWorld } from '../operations/sql-call.js';
-import type { DriverConnection } from './driver-sessions.js';
+import type { DriverConnection, ProgramCall } from './driver-sessions.js';
 import type { ErrorReply } from './refusal-reply.js';
 
 export interface DriverRequest extends HostRequest {
   readonly isDescribe: boolean;
+  /** Whether the program sent it while it had no record to handle. */
+  readonly isBetweenRecords: boolean;
   isCancelled: boolean;
   /** Only the first reply counts. */
   reply(reply: HostReply<SqlResult>): void;
+}
+
+export interface Triaged {
+  /** Null for a driver's housekeeping. */
+  readonly operation: SqlOperation | null;
+  /**
+   * - `active`: an operation that takes faults and pauses;
+   * - `passive`: the trace shows it, but it takes neither;
+   * - `hidden`: the trace shows it only if it waits for a lock, or if its transaction turns out to be the handler's.
+   */
+  readonly role: 'active' | 'passive' | 'hidden';
 }
 
 export interface DriverHost {
@@ -29,12 +43,11 @@ export const cancelled: Failure = {
 };
 
 /** A statement from the driver of an own program. */
-export class DriverCall extends SqlCall {
-  /** Whether it has had to wait for another connection of its program, which therefore keeps running. */
+export class DriverCall extends SqlCall implements ProgramCall {
   waitsForSender = false;
-  /** Set for housekeeping that already waits for a lock. It enters the trace, but takes no fault or pause. */
-  started: ServerResult | null = null;
-  /** The reply if the call fails. */
+  /** Set if the statement has run before it enters the trace. */
+  executed: ServerResult | null = null;
+  isPassive: boolean;
   errorReply: HostReply<never> = { kind: 'lost' };
   #refusal: ErrorReply | null = null;
 
@@ -42,26 +55,34 @@ export class DriverCall extends SqlCall {
     readonly host: DriverHost,
     readonly driver: DriverConnection,
     readonly sent: DriverRequest,
-    /** Null for a driver's housekeeping. */
-    readonly operation: SqlOperation | null,
+    readonly triaged: Triaged,
   ) {
-    const name = operation ?? 'sql';
+    const name = triaged.operation ?? 'sql';
     const { statement, parameters } = sent;
     super(host.world, driver.connection, { name, statement, parameters, tracedParameters: [], source: null });
+    this.isPassive = triaged.role !== 'active';
   }
 
   override async apply(): Promise<ServerResult> {
-    if (this.started) return this.started;
-    if (this.sent.isCancelled) return this.refuse(cancelled.code);
     try {
-      return await super.apply();
+      return this.executed ?? (await this.applyOrThrow());
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
-      const refusal = this.host.refuse(error);
-      this.#refusal = refusal;
-      if (this.driver.transaction === 'open') await this.#abortAfterRefusal();
-      return failureResult(refusal.failure);
+      return this.refused(error);
     }
+  }
+
+  /** @throws EngineRefusal */
+  applyOrThrow(): Promise<ServerResult> {
+    return this.sent.isCancelled ? this.refuse(cancelled.code) : super.apply();
+  }
+
+  /** Turns a refusal into an SQL error for the program. */
+  async refused(error: EngineRefusal): Promise<ServerResult> {
+    const refusal = this.host.refuse(error);
+    this.#refusal = refusal;
+    if (this.driver.transaction === 'open') await this.#abortAfterRefusal();
+    return failureResult(refusal.failure);
   }
 
   async #abortAfterRefusal(): Promise<void> {
@@ -77,7 +98,8 @@ export class DriverCall extends SqlCall {
     const { session, connection } = this.driver;
     const { statement, parameters, parameterTypes, isDescribe } = this.sent;
     if (isDescribe) return session.describe(statement, parameterTypes);
-    if (this.operation) this.world.recorder.onStatement({ session: connection.name, text: statement, parameters });
+    if (this.triaged.role !== 'hidden')
+      this.world.recorder.onStatement({ session: connection.name, text: statement, parameters });
     return connection.execute(
       statement,
       () => session.execute(statement, parameters, parameterTypes, this.sent.binaryColumns),
@@ -91,6 +113,10 @@ export class DriverCall extends SqlCall {
     if (answer.kind === 'blocked') this.waitsForSender = answer.by.some((session) => this.host.holds(session));
     else if (this.waitsForSender && answer.kind === 'done') this.sent.reply({ kind: 'done', value: answer.result });
     const result = super.handleAnswer(executed);
+    const { current, connection } = this.driver;
+    // The rest of the engine sees only the handler's transactions.
+    connection.inTransaction &&= current.isHandlers;
+    if (answer.kind === 'done' && rowCountOf(answer.result.tag)) current.hasWritten ||= !isQuery(this.sent.statement);
     // The driver decides what the tag ROLLBACK means after a COMMIT.
     return answer.kind === 'done' ? { ...result, receive: () => answer.result } : result;
   }

@@ -1,15 +1,52 @@
-import type { HostSession } from '../../model/own-program.js';
+import type { HostReply, HostSession } from '../../model/own-program.js';
+import type { SqlResult } from '../../model/sql.js';
 import { type Database, type DriverSession, EngineRefusal } from '../../postgres/ports.js';
 import type { Connection } from '../clients/connection.js';
+import type { ServerCall } from '../operations/server-call.js';
 
 /** A connection that an own program has opened. */
 export interface DriverConnection {
   readonly connection: Connection;
   readonly session: DriverSession;
   transaction: HostSession['transaction'];
-  /** Whether it has sent an operation for the current record, or in its current implicit transaction. */
+  /** The open transaction, or else the latest statement. */
+  current: DriverTransaction;
+  /** Whether it has sent an operation for the current record. */
   hasOperations: boolean;
+  /** Null while it has sent only housekeeping. `handler` stays once it is set. */
+  usedBy: 'handler' | 'other' | null;
 }
+
+/** A statement of an own program, ready to enter the trace. */
+export interface ProgramCall extends ServerCall {
+  isPassive: boolean;
+  /** Whether it has had to wait for another connection of its program, which therefore keeps running. */
+  readonly waitsForSender: boolean;
+  /** The reply if the call fails. */
+  readonly errorReply: HostReply<never>;
+  readonly sent: { reply(reply: HostReply<SqlResult>): void };
+}
+
+export interface DriverTransaction {
+  /** True from the first statement that concerns the record. */
+  isHandlers: boolean;
+  /** The statements that it has run before that. */
+  readonly held: ProgramCall[];
+  /** Whether it has run nothing but its BEGIN. */
+  isEmpty: boolean;
+  triesToWrite: boolean;
+  /** Whether a command tag has shown a written row. */
+  hasWritten: boolean;
+  /** Set once the engine has waited in vain for its end. */
+  staysOpen: boolean;
+}
+
+export function newTransaction(): DriverTransaction {
+  return { isHandlers: false, held: [], isEmpty: true, triesToWrite: false, hasWritten: false, staysOpen: false };
+}
+
+/** A refusal of what a program sent before it handled its first record. */
+export class StartUpRefusal extends EngineRefusal {}
 
 interface Connector {
   connect(database: Database, owner: string, name: string, session: DriverSession): Connection;
@@ -29,20 +66,22 @@ export class DriverSessions {
     const session = database.driverSession(`${owner}#${this.#byServerName.size + 1}`);
     const connection = this.world.connect(database, owner, owner, session);
     this.#byServerName.set(session.name, connection);
-    return { connection, session, transaction: 'none', hasOperations: false };
+    return { connection, session, transaction: 'none', current: newTransaction(), hasOperations: false, usedBy: null };
   }
 
   tracedNames(serverNames: readonly string[]): string[] {
     return serverNames.map((name) => this.#byServerName.get(name)?.name ?? name);
   }
 
-  withTracedNames({ reason, sessions, obstacle }: EngineRefusal): EngineRefusal {
+  withTracedNames(refusal: EngineRefusal): EngineRefusal {
+    if (refusal === this.#refusal) return refusal;
+    const { reason, sessions, obstacle } = refusal;
     return new EngineRefusal(reason, this.tracedNames(sessions), obstacle);
   }
 
   /** A program gets a refusal as an SQL error. However it handles that error, the run proves nothing. */
-  noteRefusal(refusal: EngineRefusal): void {
-    this.#refusal ??= this.withTracedNames(refusal);
+  noteRefusal({ reason, sessions, obstacle }: EngineRefusal, isStartUp: boolean): void {
+    this.#refusal ??= new (isStartUp ? StartUpRefusal : EngineRefusal)(reason, this.tracedNames(sessions), obstacle);
   }
 
   throwRefusal(): void {

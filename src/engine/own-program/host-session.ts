@@ -4,10 +4,17 @@ import { hostResultOf, shapeOf } from '../../postgres/driver/driver-reply.js';
 import { type DriverSession, EngineRefusal } from '../../postgres/ports.js';
 import { cancelled, type DriverHost, type DriverRequest } from './driver-call.js';
 import type { DriverConnection } from './driver-sessions.js';
+import type { Task } from './task-queue.js';
 
 export interface SessionHost extends DriverHost {
+  readonly isBetweenRecords: boolean;
   /** Runs `task` when the program has its turn. */
-  enqueue(task: () => Promise<void>): void;
+  enqueue(task: Task): void;
+  /**
+   * If the embedded PostgreSQL refuses a call only because of a transaction of the same program, runs `task` after that
+   * transaction and returns true.
+   */
+  postponeRefused(refusal: EngineRefusal, task: Task): boolean;
   open(): DriverConnection;
   serve(session: QueuedSession, request: DriverRequest): Promise<void>;
 }
@@ -103,7 +110,8 @@ export class QueuedSession implements HostSession {
         if (this.pending === request) this.pending = null;
         resolve(value);
       };
-      const request: DriverRequest = { ...sent, isDescribe, isCancelled: false, reply };
+      const { isBetweenRecords } = this.host;
+      const request: DriverRequest = { ...sent, isDescribe, isBetweenRecords, isCancelled: false, reply };
       this.pending = request;
       this.host.enqueue(() => this.host.serve(this, request));
     });
@@ -111,15 +119,16 @@ export class QueuedSession implements HostSession {
 
   #call<T>(act: (session: DriverSession) => Promise<HostReply<T>>): Promise<HostReply<T>> {
     return new Promise((resolve) => {
-      this.host.enqueue(async () => {
+      const run = async (mayWait: boolean): Promise<void> => {
         if (this.driver?.connection.lost) return resolve({ kind: 'lost' });
         try {
           resolve(await this.withLiveSession(({ session }) => act(session)));
         } catch (error) {
           if (!(error instanceof EngineRefusal)) throw error;
-          resolve(this.host.refuse(error));
+          if (!mayWait || !this.host.postponeRefused(error, () => run(false))) resolve(this.host.refuse(error));
         }
-      });
+      };
+      this.host.enqueue(() => run(true));
     });
   }
 }

@@ -1,49 +1,51 @@
 import { platform } from '#platform';
 import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
-import type { SqlOperation } from '../../model/names.js';
 import type { OwnProgram, ProgramAnswer, RunningProgram } from '../../model/own-program.js';
 import { recordName } from '../../model/record.js';
-import { sessionName } from '../../model/session-name.js';
 import type { SqlResult } from '../../model/sql.js';
-import type { Database, EngineRefusal } from '../../postgres/ports.js';
+import { type Database, EngineRefusal } from '../../postgres/ports.js';
 import type { ConsumedRecord, OwnHandler } from '../../programs/ports.js';
 import { programOf } from '../../programs/registry.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 import type { ProgramProblem } from '../../trace/program-event.js';
-import type { Connection } from '../clients/connection.js';
 import type { ServerCall } from '../operations/server-call.js';
 import type { SqlWorld } from '../operations/sql-call.js';
-import { DriverCall, type DriverRequest } from './driver-call.js';
-import type { DriverConnection } from './driver-sessions.js';
+import { DriverCall, type DriverRequest, type Triaged } from './driver-call.js';
+import type { DriverConnection, ProgramCall } from './driver-sessions.js';
 import { QueuedSession, type SessionHost } from './host-session.js';
-import { operationNameOf } from './operation-name.js';
+import { ProgramConnections } from './program-connections.js';
 import { ProgramStopped } from './program-stopped.js';
 import { type ErrorReply, refusalReply } from './refusal-reply.js';
-import { TaskQueue } from './task-queue.js';
+import { type Task, TaskQueue } from './task-queue.js';
+import { Triage } from './triage.js';
 
 /** The current unit of work. */
 interface Turn {
   send(call: ServerCall): Promise<unknown>;
-  statements: number;
-  errors: number;
+  readonly handlers: { statements: number; errors: number };
+  readonly hidden: { statements: number; errors: number };
   /** Time spent in limited waits since the last operation. A pool's pings do not reset it. */
   waitedMilliseconds: number;
   answer: ProgramAnswer | null;
 }
+
+const { ownProgram: bounds } = limits;
+const undefinedTable = '42P01';
 
 /**
  * Runs an own program from its first record to a crash or a restart. The program's calls wait in one queue, which only
  * its unit of work reads. They therefore never overlap with each other or with anything else that the engine does.
  */
 export class ProgramHost implements SessionHost {
-  readonly #tasks = new TaskQueue<() => Promise<void>>();
-  #sessions: QueuedSession[] = [];
+  readonly connections: ProgramConnections;
+  isBetweenRecords = true;
+  readonly #tasks = new TaskQueue();
+  readonly #triage: Triage;
   #running: RunningProgram | null = null;
   #turn: Turn | null = null;
-  /** The connection of the latest operation. */
-  #latest: Connection | null = null;
   #hasFailed = false;
+  #missingTable: string | undefined;
   /** Once set, waiting for a clean-up would only slow down every record. */
   #leavesTransactionsOpen = false;
 
@@ -52,13 +54,19 @@ export class ProgramHost implements SessionHost {
     readonly spec: ProcessSpec,
     readonly program: OwnProgram,
     readonly database: Database,
-  ) {}
+    readonly deadLetter: string | undefined,
+  ) {
+    this.connections = new ProgramConnections(spec.name);
+    const tables = () => [...(world.recorder.monitor.world.databases.get(database.name)?.values() ?? [])];
+    this.#triage = new Triage(() => tables().map(({ info }) => info), programOf(spec).statements);
+  }
 
   /** The handler for one unit of work, whose operations go to `send`. */
   handler(send: Turn['send']): OwnHandler {
-    const turn: Turn = { send, statements: 0, errors: 0, waitedMilliseconds: 0, answer: null };
+    const counts = () => ({ statements: 0, errors: 0 });
+    const turn: Turn = { send, handlers: counts(), hidden: counts(), waitedMilliseconds: 0, answer: null };
     this.#turn = turn;
-    return { handle: (record) => this.#handle(record, turn), cleanUp: () => this.#cleanUp() };
+    return { handle: (record) => this.#handle(record, turn), cleanUp: () => this.#cleanUp(turn) };
   }
 
   /** Kills the program without touching the database, which may be unusable. */
@@ -71,24 +79,7 @@ export class ProgramHost implements SessionHost {
     if (lines.length > 0) this.world.recorder.emit({ kind: 'program-log', process: this.spec.name, lines });
   }
 
-  async disconnectAll(): Promise<void> {
-    const open = this.#connections();
-    // Close the waiting sessions first: the end of the others would let their statements run.
-    for (const connection of [...open.filter(({ blocked }) => blocked), ...open]) await connection.disconnect();
-  }
-
-  /** Ends the sessions in use, or else the one used last. The number of idle ones depends on the pool. */
-  async killSessions(): Promise<void> {
-    const busy = this.#busyConnections().sort((one, other) => Number(other.blocked) - Number(one.blocked));
-    const idle = this.#latest ? [this.#latest] : [];
-    for (const connection of busy.length > 0 ? busy : idle) if (!connection.sessionEnded) await connection.kill();
-  }
-
-  async interruptWaits(): Promise<void> {
-    for (const session of this.#sessions) await session.interruptWait();
-  }
-
-  enqueue(task: () => Promise<void>): void {
+  enqueue(task: Task): void {
     this.#tasks.push(task);
   }
 
@@ -97,130 +88,185 @@ export class ProgramHost implements SessionHost {
   }
 
   holds(name: string): boolean {
-    return this.#connections().some(({ session }) => session.name === name);
+    return this.connections.drivers.some(({ session }) => session.name === name);
   }
 
   refuse(refusal: EngineRefusal): ErrorReply {
-    this.world.driverSessions.noteRefusal(refusal);
+    this.world.driverSessions.noteRefusal(refusal, !this.#triage.hasHandled);
     return refusalReply(refusal, this.program.language);
   }
 
+  postponeRefused({ reason, sessions: [, other = ''] }: EngineRefusal, task: Task): boolean {
+    const holder = this.connections.drivers.find(({ session }) => session.name === other);
+    if (!holder || (reason !== 'isolation' && reason !== 'deferred')) return false;
+    const hasEnded = () => holder.transaction === 'none' || holder.connection.sessionEnded;
+    this.#tasks.postpone(task, hasEnded, bounds.backgroundWaitMilliseconds);
+    return true;
+  }
+
   async serve(session: QueuedSession, request: DriverRequest): Promise<void> {
-    const turn = present(this.#turn, 'unit of work');
     const driver = session.open();
-    const { statements, errors } = turn;
-    if (statements >= limits.ownProgram.statements || errors >= limits.ownProgram.errors) {
-      this.#fail({ kind: 'endless', statements, statement: request.statement });
-    }
-    turn.statements++;
-    if (driver.connection.lost) return request.reply({ kind: 'lost' });
-    this.#nameSession(driver.connection);
-    const name = this.#operationOf(request, driver);
-    if (name === null) {
-      return session.withLiveSession((live) => this.#runHousekeeping(new DriverCall(this, live, request, null), turn));
-    }
-    driver.hasOperations = true;
-    turn.waitedMilliseconds = 0;
-    this.#latest = driver.connection;
-    await this.#send(new DriverCall(this, driver, request, name), turn);
+    const triaged: Triaged = driver.connection.lost
+      ? { operation: null, role: 'hidden' }
+      : await this.#triage.of(request, driver);
+    this.#count(triaged, request);
+    if (triaged.role === 'hidden') return this.#runHidden(session, request, triaged, true);
+    // A short transaction in the background goes first, so that its timing does not change the run.
+    const isAlone = () => this.connections.otherTransactions(driver).length === 0;
+    const run = () => this.#runOperation(driver, request, triaged);
+    if (isAlone()) return run();
+    this.#tasks.postpone(run, isAlone, bounds.otherTransactionMilliseconds);
   }
 
   async #handle({ topic, partition, offset, key, value }: ConsumedRecord, turn: Turn): Promise<ProgramAnswer> {
-    this.#sessions = this.#sessions.filter(({ driver }) => !driver?.connection.lost);
-    this.#running ??= this.program.start({ database: this.database.name, connect: () => this.#connect() });
-    const answered = this.#running.handle({ topic, partition, offset, key, value });
-    const queueAnswer = () =>
+    const record = { topic, partition, offset, key, value };
+    this.#triage.beginRecord(record);
+    this.isBetweenRecords = false;
+    this.#running ??= this.program.start(
+      { database: this.database.name, connect: () => this.#connect() },
+      this.deadLetter,
+    );
+    const answered = this.#running.handle(record);
+    const queueAnswer = () => {
+      this.isBetweenRecords = true;
       this.#tasks.pushFirst(async () => {
         const result = await answered;
         turn.answer = result.kind === 'answer' ? result : this.#fail(result);
       });
+    };
     answered.then(queueAnswer, queueAnswer);
     while (!turn.answer) await this.#runNextTask(null);
-    for (const { driver } of this.#sessions) if (driver?.transaction === 'none') driver.hasOperations = false;
+    this.#triage.hasHandled = true;
+    for (const driver of this.connections.drivers) {
+      if (driver.transaction === 'none') driver.hasOperations = false;
+      // Only the BEGIN of a transaction that stays open can still belong to a later record.
+      driver.current.held.splice(1);
+    }
     return turn.answer;
   }
 
   /** A program may answer first and roll back afterwards, as with `defer` or `finally`. */
-  async #cleanUp(): Promise<void> {
-    while (!this.#leavesTransactionsOpen && this.#busyConnections().length > 0) {
-      if (await this.#runNextTask(limits.ownProgram.cleanUpMilliseconds)) continue;
+  async #cleanUp(turn: Turn): Promise<void> {
+    const { connections } = this;
+    while (!this.#leavesTransactionsOpen && connections.busy.length > 0) {
+      if (await this.#runNextTask(bounds.cleanUpMilliseconds)) continue;
       this.#leavesTransactionsOpen = true;
       const { recorder } = this.world;
       const { process, record } = present(recorder.lastConcluded.get(this.spec.name), 'outcome');
       recorder.emit({ kind: 'transaction-left-open', process, record: recordName(record) });
     }
+    // A real redelivery leaves a program time to reconnect in the background.
+    if (turn.answer?.outcome === 'unknown' && turn.handlers.statements === 0)
+      await this.#serveWhile(() => connections.isCutOff, bounds.reconnectMilliseconds, turn);
+    // Between two turns, a transaction in the background would keep its locks.
+    await this.#serveWhile(() => connections.otherTransactions().length > 0, bounds.otherTransactionMilliseconds, turn);
+    for (const { current } of connections.otherTransactions()) current.staysOpen = true;
+  }
+
+  async #serveWhile(condition: () => boolean, milliseconds: number, turn: Turn): Promise<void> {
+    turn.waitedMilliseconds = 0;
+    while (condition() && turn.waitedMilliseconds < milliseconds) await this.#runNextTask(milliseconds);
   }
 
   /** Returns false if no task came in time. */
   async #runNextTask(milliseconds: number | null): Promise<boolean> {
     // A wait for another participant suspends the unit of work, so a statement blocked here waits for its own program.
-    const blocked = this.#sessions.find(({ driver, pending }) => pending && driver?.connection.blocked)?.pending;
+    const { blocked } = this.connections;
     const turn = present(this.#turn, 'unit of work');
-    const limit = blocked ? limits.ownProgram.selfBlockMilliseconds : milliseconds;
+    const patience = blocked?.driver?.current.isHandlers ? bounds.selfBlockMilliseconds : bounds.answerMilliseconds;
+    const limit = blocked ? patience : milliseconds;
     const start = platform.host.milliseconds();
     const task = await this.#tasks.next(limit === null ? null : Math.max(0, limit - turn.waitedMilliseconds));
     if (limit !== null) turn.waitedMilliseconds += platform.host.milliseconds() - start;
-    if (!task && blocked) this.#fail({ kind: 'blocks-itself', statement: blocked.statement });
+    if (!task && blocked?.pending) this.#fail({ kind: 'blocks-itself', statement: blocked.pending.statement });
     await task?.();
     this.world.lockWaits.recordResults();
     return task !== undefined;
   }
 
-  async #runHousekeeping(call: DriverCall, turn: Turn): Promise<void> {
-    const result = await call.apply();
-    if (result.blocked) {
-      call.started = result;
-      return this.#send(call, turn);
-    }
-    if (!result.failure) return call.sent.reply({ kind: 'done', value: result.receive() as SqlResult });
-    turn.errors++;
-    call.errorFor(result.failure);
-    call.sent.reply(call.errorReply);
+  #count({ role }: Triaged, { statement }: DriverRequest): void {
+    const turn = present(this.#turn, 'unit of work');
+    const [counts, factor] = role === 'hidden' ? [turn.hidden, bounds.hiddenFactor] : [turn.handlers, 1];
+    const { statements, errors } = counts;
+    if (statements >= factor * bounds.statements || errors >= factor * bounds.errors)
+      this.#fail({ kind: 'endless', statements, statement });
+    counts.statements++;
   }
 
-  async #send(call: DriverCall, turn: Turn): Promise<void> {
+  async #runHidden(session: QueuedSession, request: DriverRequest, triaged: Triaged, mayWait: boolean): Promise<void> {
+    const { connection } = session.open();
+    if (connection.lost) return request.reply({ kind: 'lost' });
+    this.connections.nameSession(connection);
+    await session.withLiveSession(async (driver) => {
+      const call = new DriverCall(this, driver, request, triaged);
+      try {
+        call.executed = await (mayWait ? call.applyOrThrow() : call.apply());
+      } catch (error) {
+        if (!(error instanceof EngineRefusal)) throw error;
+        if (this.postponeRefused(error, () => this.#runHidden(session, request, triaged, false))) return;
+        call.executed = await call.refused(error);
+      }
+      const { blocked, failure, receive } = call.executed;
+      if (triaged.operation && driver.usedBy === null) driver.usedBy = 'other';
+      if (blocked) return void (await this.#send(call));
+      if (triaged.operation) driver.current.held.push(call);
+      if (!failure) return request.reply({ kind: 'done', value: receive() as SqlResult });
+      present(this.#turn, 'unit of work').hidden.errors++;
+      if (failure.code === undefinedTable) this.#missingTable = failure.message;
+      call.errorFor(failure);
+      request.reply(call.errorReply);
+    });
+  }
+
+  async #runOperation(driver: DriverConnection, request: DriverRequest, triaged: Triaged): Promise<void> {
+    if (driver.connection.lost) return request.reply({ kind: 'lost' });
+    present(this.#turn, 'unit of work').waitedMilliseconds = 0;
+    for (const other of this.connections.otherTransactions(driver)) {
+      // After a BEGIN on one connection, the handler has gone on with another.
+      if (other.current.isEmpty) await this.#adopt(other);
+      else other.current.staysOpen = true;
+    }
+    const failed = await this.#adopt(driver);
+    if (failed) return request.reply(failed.errorReply);
+    await this.#send(new DriverCall(this, driver, request, triaged));
+  }
+
+  /** Makes the transaction the handler's, and traces what it has already run. Returns its BEGIN if a fault hits that. */
+  async #adopt(driver: DriverConnection): Promise<ProgramCall | null> {
+    const { current, connection } = driver;
+    this.connections.nameSession(connection);
+    this.connections.latest = connection;
+    Object.assign(driver, { hasOperations: true, usedBy: 'handler' });
+    if (current.isHandlers) return null;
+    current.isHandlers = true;
+    connection.inTransaction = driver.transaction !== 'none';
+    for (const call of current.held.splice(0)) {
+      call.isPassive = call.name !== 'begin';
+      if (!(await this.#send(call)) && !call.isPassive) return call;
+    }
+    return null;
+  }
+
+  /** Returns false if the statement has failed. */
+  async #send(call: ProgramCall): Promise<boolean> {
+    const turn = present(this.#turn, 'unit of work');
     try {
       const value = (await turn.send(call)) as SqlResult;
       if (!call.waitsForSender) call.sent.reply({ kind: 'done', value });
+      return true;
     } catch {
-      turn.errors++;
+      turn.handlers.errors++;
       call.sent.reply(call.errorReply);
-    }
-  }
-
-  #operationOf({ statement, isDescribe, isImplicit }: DriverRequest, driver: DriverConnection): SqlOperation | null {
-    if (isDescribe) return null;
-    const tables = this.world.recorder.monitor.world.databases.get(this.database.name)?.values() ?? [];
-    const infos = [...tables].map(({ info }) => info);
-    const name = operationNameOf(statement, infos, programOf(this.spec).statements);
-    if (isImplicit && name === 'begin') driver.hasOperations = false;
-    // A batch of settings has an implicit transaction too, and a pool may roll back an idle connection.
-    const mayBeHousekeeping = isImplicit || (name === 'rollback' && driver.transaction === 'none');
-    return mayBeHousekeeping && !driver.hasOperations ? null : name;
-  }
-
-  /** A session has the name of its process, or `process.2` and so on while other connections are in use. */
-  #nameSession(connection: Connection): void {
-    if (connection.inTransaction) return;
-    const taken = this.#busyConnections().map(({ name }) => name);
-    connection.name = this.spec.name;
-    for (let number = 2; taken.includes(connection.name); number++) {
-      connection.name = sessionName(this.spec.name, String(number));
+      return false;
     }
   }
 
   #connect(): QueuedSession {
     const session = new QueuedSession(this);
-    this.#sessions.push(session);
+    this.connections.add(session);
+    // Ends a wait for the program to reconnect.
+    this.#tasks.push(async () => {});
     return session;
-  }
-
-  #connections(): Connection[] {
-    return this.#sessions.flatMap(({ driver }) => (driver && !driver.connection.lost ? [driver.connection] : []));
-  }
-
-  #busyConnections(): Connection[] {
-    return this.#connections().filter(({ inTransaction, blocked }) => inTransaction || blocked);
   }
 
   #fail(problem: ProgramProblem): never {
@@ -229,6 +275,8 @@ export class ProgramHost implements SessionHost {
     this.#hasFailed = true;
     const { command } = this.program;
     const log = [...(this.#running?.log() ?? [])];
-    throw new ProgramStopped({ kind: 'program-failed', process: this.spec.name, command, problem, log });
+    const missingTable = this.#triage.hasHandled ? undefined : this.#missingTable;
+    const event = { kind: 'program-failed', process: this.spec.name, command, problem, log } as const;
+    throw new ProgramStopped(missingTable ? { ...event, missingTable } : event);
   }
 }

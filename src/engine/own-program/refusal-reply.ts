@@ -48,8 +48,8 @@ function hintOf({ reason, sessions: [, detail] }: EngineRefusal): LocalText {
 
 function embedded(en: string, ru: string): LocalText {
   return {
-    en: `The embedded PostgreSQL cannot ${en}. Use a real server: --postgres URL.`,
-    ru: `Встроенный PostgreSQL не может ${ru}. Запустите на настоящем сервере: --postgres URL.`,
+    en: `The embedded PostgreSQL cannot ${en}. Use a real server: --postgres local.`,
+    ru: `Встроенный PostgreSQL не может ${ru}. Запустите на настоящем сервере: --postgres local.`,
   };
 }
 

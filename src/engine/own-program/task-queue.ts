@@ -1,8 +1,17 @@
 import { platform } from '#platform';
 
+export type Task = () => Promise<void>;
+
+interface Postponed {
+  readonly task: Task;
+  readonly isReady: () => boolean;
+  milliseconds: number;
+}
+
 /** Holds what a program asks for until the engine gives the program its turn. */
-export class TaskQueue<Task> {
+export class TaskQueue {
   readonly #tasks: Task[] = [];
+  readonly #postponed: Postponed[] = [];
   #wake = () => {};
 
   push(task: Task): void {
@@ -15,18 +24,32 @@ export class TaskQueue<Task> {
     this.#wake();
   }
 
+  /** Lets other tasks go first until `isReady`, or until the queue has been read for this much real time. */
+  postpone(task: Task, isReady: () => boolean, milliseconds: number): void {
+    this.#postponed.push({ task, isReady, milliseconds });
+  }
+
   /** Returns undefined if no task comes within `milliseconds` of real time. Null waits without a limit. */
   async next(milliseconds: number | null): Promise<Task | undefined> {
-    if (this.#tasks.length === 0) {
-      let cancelTimer = () => {};
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-        if (milliseconds !== null) cancelTimer = platform.host.setTimer(milliseconds, resolve);
-      });
-      cancelTimer();
-    }
+    const ready = this.#postponed.findIndex((each) => each.milliseconds <= 0 || each.isReady());
+    if (ready >= 0) return this.#postponed.splice(ready, 1)[0]?.task;
+    const start = platform.host.milliseconds();
+    const limit = Math.min(milliseconds ?? Infinity, ...this.#postponed.map((each) => each.milliseconds));
+    if (this.#tasks.length === 0) await this.#waitForTask(limit);
     // An answer printed just before a statement may still be in the pipe, and it must come first.
     await platform.host.nextTurn();
-    return this.#tasks.shift();
+    const spent = platform.host.milliseconds() - start;
+    for (const each of this.#postponed) each.milliseconds -= spent;
+    if (this.#tasks.length > 0 || limit === milliseconds) return this.#tasks.shift();
+    return this.next(milliseconds === null ? null : Math.max(0, milliseconds - spent));
+  }
+
+  async #waitForTask(milliseconds: number): Promise<void> {
+    let cancelTimer = () => {};
+    await new Promise<void>((resolve) => {
+      this.#wake = resolve;
+      if (milliseconds !== Infinity) cancelTimer = platform.host.setTimer(milliseconds, resolve);
+    });
+    cancelTimer();
   }
 }

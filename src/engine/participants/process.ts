@@ -68,7 +68,10 @@ export class Process extends Participant<ProcessLife> {
       connections,
       gate,
       memory: this.program.variant.newMemory(),
-      host: spec.ownProgram && database ? new ProgramHost(world, spec, spec.ownProgram, database) : null,
+      host:
+        spec.ownProgram && database
+          ? new ProgramHost(world, spec, spec.ownProgram, database, this.group?.deadLetter)
+          : null,
       producer: (spec.topic ?? this.group?.deadLetter) ? new ProducerSession(world, spec.producer) : null,
       request: null,
       stream: { slot: null, position: 0 },
@@ -94,13 +97,13 @@ export class Process extends Participant<ProcessLife> {
     const { host } = this;
     await host?.kill();
     await super.end(state);
-    await host?.disconnectAll();
+    await host?.connections.disconnectAll();
   }
 
   /** An own program need not keep a connection between records, so the step counts even without one. */
   override async killSession(session: string): Promise<boolean> {
     if (!this.host) return super.killSession(session);
-    await this.host.killSessions();
+    await this.host.connections.killSessions();
     return true;
   }
 
@@ -160,7 +163,7 @@ export class Process extends Participant<ProcessLife> {
       // Never pause twice before the same request.
       const wasPaused = life.pausedCall !== null;
       life.pausedCall = null;
-      if (!wasPaused && !driverCall?.started && pause && reachesPause(pause, signal.call)) {
+      if (!wasPaused && !driverCall?.isPassive && pause && reachesPause(pause, signal.call)) {
         life.pausedCall = signal;
         return 'paused';
       }
@@ -170,7 +173,7 @@ export class Process extends Participant<ProcessLife> {
         onError: (error, operation) => this.#errorSources.set(error, operation),
       });
       let keepsRunning = false;
-      const faults = driverCall?.started ? new FaultPlan([]) : plan;
+      const faults = driverCall?.isPassive ? new FaultPlan([]) : plan;
       const result = await sendWithFault(this.world, sender, signal.call, faults, async (late) => {
         if (!keepsRunning) await this.#resume(life, unit, signal, late, plan);
       });

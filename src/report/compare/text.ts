@@ -194,10 +194,7 @@ function verdictLines(run: Run, name: string, { wording, paint, columns }: Conte
   const failed = run.trace.find((event) => event.kind === 'program-failed');
   const details = programDetails(run, wording).flatMap((line) => differenceLine(line, 3, columns));
   if (failed)
-    return [
-      ...paragraph(`${name}: ${programFailureText(failed.problem, wording)}`, 0, columns).map(paint.bad),
-      ...details,
-    ];
+    return [...paragraph(`${name}: ${programFailureText(failed, wording)}`, 0, columns).map(paint.bad), ...details];
   const violated = run.invariants.filter(({ verdict }) => verdict === 'violated');
   const sentences = violated.flatMap(({ evidence, furtherEvidence }) => [
     ...evidence.map(

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../base/time.js';
+import { StartUpRefusal } from '../../engine/own-program/driver-sessions.js';
 import { StepRefused } from '../../engine/player.js';
 import type { ErrorNote } from '../../engine/recorder.js';
 import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../../engine/scenario-failed.js';
@@ -90,11 +91,12 @@ export function refusalText(refused: StepRefused, file: string, wording: Wording
 }
 
 /** Says what the embedded PostgreSQL does not support, and what to do instead. */
-export function refusalSentence({ refusal }: StepRefused, { failure }: Wording): string {
+export function refusalSentence({ refusal }: StepRefused, { failure, programReport }: Wording): string {
   const [session = '', other = ''] = refusal.sessions.map(visible);
   const { reason, obstacle } = refusal;
   const why = obstacle ? failure.obstacles[obstacle.kind](visible(obstacle.words)) : '';
-  return failure.engine[reason](session, other, why);
+  const sentence = failure.engine[reason](session, other, why);
+  return refusal instanceof StartUpRefusal ? `${sentence} ${programReport.refusedAtStart}` : sentence;
 }
 
 /** Says why a report ends early. For an ordinary SQL error, refers to stderr instead of quoting PostgreSQL. */

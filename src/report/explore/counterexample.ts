@@ -66,8 +66,8 @@ export function violationTexts({ run, schedule, faults }: Counterexample, wordin
       const omitted = others.length + furtherEvidence;
       return `✗ ${sentence}${at(first.step)}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
     });
-  const failures = eventsOf(run.trace, 'program-failed').map(({ process, problem }) =>
-    visible(`✗ ${process}: ${programFailureText(problem, wording)}`),
+  const failures = eventsOf(run.trace, 'program-failed').map((failed) =>
+    visible(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
   );
   const mistakes = ownMistakesOf(run).map(({ kind }) => describeMistake(kind, 'mistake', wording));
   const notes = [...(faults === 0 ? [exploration.noFault] : []), ...mistakes];

@@ -1,12 +1,13 @@
 import { formatDuration } from '../../base/time.js';
 import type { Run } from '../../engine/run.js';
 import { mistakesOf } from '../../grade/mistakes.js';
+import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import { intendedAnswer } from '../../model/intended-answer.js';
 import { ownVariantName } from '../../model/own-program.js';
 import { toOneLine } from '../../model/text.js';
 import type { BranchDocument } from '../../trace/document.js';
-import type { TraceEvent } from '../../trace/event.js';
-import type { ProgramProblem } from '../../trace/program-event.js';
+import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import type { ProgramFailed, ProgramProblem } from '../../trace/program-event.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { sqlText } from '../story/sql.js';
@@ -30,7 +31,22 @@ export function isOptionalOperation(event: TraceEvent): boolean {
 }
 
 /** Says why an own program cannot continue, and what to do about it. The caller escapes the text. */
-export function programFailureText(problem: ProgramProblem, { programReport: texts }: Words): string {
+export function programFailureText(
+  failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable'>,
+  { programReport: texts }: Words,
+): string {
+  const { problem, log, missingTable } = failed;
+  const givesUp = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
+  const isKafka = log.some((line) => wantsBroker.test(line));
+  const cause = isKafka ? texts.wantsBroker : missingTable && texts.missingTable(missingTable);
+  return [problemText(problem, texts), ...(givesUp && cause ? [cause] : [])].join(' ');
+}
+
+/** What Kafka clients log if they reach no broker or have no address of one. */
+const wantsBroker =
+  /NoBrokersAvailable|KafkaJS|rdkafka|kafka[\w.]*(?:error|exception)|kafka: |kafka_\w+|bootstrap.servers?|\bbrokers?\b|:9092\b/i;
+
+function problemText(problem: ProgramProblem, texts: Words['programReport']): string {
   switch (problem.kind) {
     case 'exited': {
       const { code, signal } = problem;
@@ -43,6 +59,7 @@ export function programFailureText(problem: ProgramProblem, { programReport: tex
       const { line } = problem;
       const outcome = intendedAnswer(line);
       if (outcome === null) return texts.garbage(line);
+      if (outcome === 'rejected') return texts.cannotReject(line);
       if (outcome === 'unknown' ? line.startsWith('unknown:') : line === outcome) return texts.misplaced(line);
       return texts.nearMiss(line, outcome === 'unknown' ? 'unknown: TEXT' : outcome);
     }
@@ -51,6 +68,13 @@ export function programFailureText(problem: ProgramProblem, { programReport: tex
     case 'endless':
       return texts.endless(problem.statements, toOneLine(problem.statement));
   }
+}
+
+/** Says which rows were not compared with those of the built-in variant, and why. */
+export function comparisonNotes(invariants: Run['invariants'], { evidence }: Pick<Wording, 'evidence'>): string[] {
+  return invariants.flatMap(({ name, reason }) =>
+    name === matchesBuiltIn && reason ? evidence[reason.code](reason.args) : [],
+  );
 }
 
 /** Names the mistakes of the own programs in a run that did not pass. */
@@ -105,7 +129,7 @@ function tellingStepLines(run: Run, { programReport: texts }: Words): string[] {
       return `→ ${event.outcome}${event.reason ? `: ${event.reason}` : ''}`;
     if (event.kind !== 'operation' || !event.sql || !runsOwnProgram(event.actor, run.world)) return [];
     const failure = event.error?.code ?? event.fault?.kind;
-    return sqlText(event.sql) + (failure ? `  ✗ ${failure}` : '');
+    return sessionLabel(event) + sqlText(event.sql) + (failure ? `  ✗ ${failure}` : '');
   };
   const steps = stepsOf(run.trace)
     .map(({ began, events }) => ({ step: began.step, lines: events.flatMap(lineOf) }))
@@ -114,6 +138,11 @@ function tellingStepLines(run: Run, { programReport: texts }: Words): string[] {
   const wanted = ownMistakes(run)[0]?.step ?? violated?.evidence[0]?.step;
   const telling = steps.find(({ step }) => step === wanted) ?? steps.at(-1);
   return telling ? listed(texts.statements(telling.step), telling.lines.slice(-maxLines)) : [];
+}
+
+/** Marks a statement that an own program sent while another of its connections was in a transaction. */
+export function sessionLabel({ actor, ofProgram }: OperationDone): string {
+  return ofProgram && ofProgram.session !== actor ? `[${ofProgram.session}] ` : '';
 }
 
 export function listed(heading: string, lines: readonly string[]): string[] {

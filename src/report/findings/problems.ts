@@ -53,7 +53,7 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
       const { programReport } = wording;
       const text =
         failed && programReport
-          ? `${failed.process}: ${programFailureText(failed.problem, { programReport })}`
+          ? `${failed.process}: ${programFailureText(failed, { programReport })}`
           : wording.stoppedStep(String(line ?? '-'), event.step, stopText(event, wording));
       problems.push({ code: 'stopped', line, text, unmetInStep: null, event });
     }

@@ -1,10 +1,11 @@
 import { limits } from '../../base/limits.js';
 import type { Language } from '../../model/text.js';
 import { colourOf, signs } from '../reporters/default.js';
-import { type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from '../reporters/reporter.js';
+import { type SuiteReporter, type SuiteSummary, worstStatus } from '../reporters/reporter.js';
 import type { TextOptions } from '../story/formatter.js';
 import { differenceLine, hanging, paragraph } from '../text/layout.js';
 import { type Paint, paintFor } from '../text/paint.js';
+import { visible } from '../text/visible.js';
 import { wordings } from '../wording/wordings.js';
 import { gradeWords } from './grade-words.js';
 import type { LessonResult } from './lesson-result.js';
@@ -15,44 +16,82 @@ interface Layout {
   readonly columns: number;
 }
 
-/** Prints each lesson with its reason as soon as it ends, then each mistake once. */
+/**
+ * Prints a line for each lesson as soon as it ends. The details follow at the end, once for each cause. `trials` names
+ * the cases that are not lessons.
+ */
 export function gradeReporter(
   lang: Language,
   { columns, color }: Pick<TextOptions, 'columns' | 'color'>,
+  trials: readonly string[],
 ): SuiteReporter {
   const layout = { lang, paint: paintFor(color), columns: Math.max(limits.minimumColumns, columns) };
   return {
     begin: () => '',
     caseEnded: (result) => `${lessonLines(result, layout).join('\n')}\n`,
-    end: (summary) => `${[...adviceLines(summary, layout), '', ...totalLines(summary, layout)].join('\n')}\n`,
+    end: (summary) => {
+      const parts = [causeLines(summary, layout), remarkLines(summary, layout), totalLines(summary, trials, layout)];
+      return `${parts.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])).join('\n')}\n`;
+    },
   };
 }
 
 function lessonLines({ name, title, status, findings }: LessonResult, layout: Layout): string[] {
   const { lang, paint, columns } = layout;
-  const note = status === 'passed' || status === 'failed' ? title : wordings[lang].suite.status[status];
+  const word = status === 'invalid' ? gradeWords[lang].notPlayed : wordings[lang].suite.status[status];
+  const note = status === 'passed' || status === 'failed' ? title : word;
+  const line = `${signs[status === 'invalid' ? 'inconclusive' : status]} ${visible([name, note === name ? [] : (note ?? [])].flat().join(' · '))}`;
   return [
-    ...hanging(`${signs[status]} ${name} · ${note}`, 0, columns).map(colourOf(status, paint)),
-    ...findings.flatMap(({ code, text }) => (code === 'mistake' ? [] : textLines(text, 4, layout))),
+    ...hanging(line, 0, columns).map(colourOf(status, paint)),
+    ...findings.flatMap(({ code, text }) => (code === 'note' ? textLines(text, 4, layout).map(paint.warning) : [])),
   ];
 }
 
-function adviceLines({ results }: SuiteSummary, layout: Layout): string[] {
-  const { toChange, remarks } = gradeWords[layout.lang];
-  const failed = results.filter(({ status }) => status === 'failed');
-  const findings = (failed.length > 0 ? failed : results).flatMap((result) => result.findings);
-  const texts = [...new Set(findings.filter(({ code }) => code === 'mistake').map(({ text }) => text))];
-  if (texts.length === 0) return [];
-  const heading = layout.paint.heading(failed.length > 0 ? toChange : remarks);
-  return ['', heading, ...texts.flatMap((text) => ['', ...textLines(text, 2, layout)])];
+function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
+  const { toChange, noVerdict, shownIn } = gradeWords[layout.lang];
+  const causes = new Map<string, LessonResult[]>();
+  for (const result of results.filter(({ status }) => status !== 'passed')) {
+    const { causeKey, text = '' } = result.findings[0] ?? {};
+    causes.set(causeKey ?? text, [...(causes.get(causeKey ?? text) ?? []), result]);
+  }
+  if (causes.size === 0) return [];
+  const told = new Set<string>();
+  const lines = [...causes.values()].flatMap(([first, ...others]) => {
+    const [reason, ...rest] = first?.findings ?? [];
+    const advice = rest.filter(({ code, text }) => code === 'mistake' && !told.has(text) && told.add(text));
+    return [
+      ...advice.flatMap(({ text }) => ['', ...textLines(text, 2, layout)]),
+      '',
+      ...textLines(shownIn(visible(first?.name ?? ''), others.length), 2, layout).map(layout.paint.quiet),
+      ...textLines(reason?.brief ?? reason?.text ?? '', 4, layout),
+    ];
+  });
+  return [layout.paint.heading(results.some(({ status }) => status === 'failed') ? toChange : noVerdict), ...lines];
 }
 
-function totalLines({ results, notRun, endedBy }: SuiteSummary, { lang, paint, columns }: Layout): string[] {
+/** The mistakes that no lesson failed on. Beside a failure they would only distract. */
+function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
+  if (results.some(({ status }) => status === 'failed')) return [];
+  const findings = results.flatMap((result) => result.findings);
+  const texts = [...new Set(findings.filter(({ code }) => code === 'mistake').map(({ text }) => text))];
+  if (texts.length === 0) return [];
+  const heading = layout.paint.heading(gradeWords[layout.lang].remarks);
+  return [heading, ...texts.flatMap((text) => ['', ...textLines(text, 2, layout)])];
+}
+
+function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, paint, columns }: Layout): string[] {
+  const { results, notRun, endedBy } = summary;
+  const { totals, notTested } = gradeWords[lang];
+  const count = (isTrial: boolean) => {
+    const ofKind = ({ file }: { file: string }) => trials.includes(file) === isTrial;
+    const passed = results.filter((each) => ofKind(each) && each.status === 'passed').length;
+    return { passed, all: [...results, ...notRun].filter(ofKind).length };
+  };
   const schedules = results.reduce((sum, result: LessonResult) => sum + (result.schedules ?? 0), 0);
-  const totals = gradeWords[lang].totals(statusCounts(results).passed, results.length + notRun.length, schedules);
   return [
-    ...paragraph(totals, 0, columns).map(colourOf(worstStatus(results), paint)),
+    ...paragraph(totals(count(false), count(true), schedules), 0, columns).map(colourOf(worstStatus(results), paint)),
     ...(endedBy ? paragraph(wordings[lang].suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
+    ...(endedBy === 'no-start' ? [] : paragraph(notTested, 0, columns).map(paint.quiet)),
   ];
 }
 

@@ -1,12 +1,18 @@
 import { present } from '../../base/assert.js';
+import { limits } from '../../base/limits.js';
+import type { CheckedInvariant } from '../../engine/run.js';
 import type { Failure, LessonGrade } from '../../grade/grade.js';
 import type { MistakeKind } from '../../grade/mistakes.js';
+import { matchesBuiltIn, rowDifference } from '../../invariants/matches-built-in.js';
+import { invariantTexts } from '../../invariants/registry.js';
 import { faultTexts } from '../../model/fault.js';
+import { INVARIANTS } from '../../model/names.js';
 import type { Language } from '../../model/text.js';
 import { eventsOf } from '../../trace/steps.js';
-import { listed, programFailureText } from '../findings/own-program.js';
+import { comparisonNotes, listed, programFailureText } from '../findings/own-program.js';
 import { runFindings } from '../findings/run-findings.js';
 import type { CaseResult, Finding } from '../reporters/result.js';
+import { excerpt } from '../text/excerpt.js';
 import { visible } from '../text/visible.js';
 import { wordings } from '../wording/wordings.js';
 import { gradeWords } from './grade-words.js';
@@ -16,56 +22,99 @@ import { mistakeText } from './mistake-text.js';
 export interface LessonResult extends CaseResult {
   readonly title?: string;
   readonly schedules?: number;
+  /** Whether the program failed before it handled a record, as it would in every lesson. */
+  readonly cannotStart?: boolean;
 }
 
 /** Few, because one mistake can fail every lesson. `run` shows more. */
 const violationLogLines = 5;
 
-const codes = { violation: 'invariant', program: 'program', 'no-start': 'no-start', stopped: 'stopped' } as const;
+const codes = {
+  violation: 'invariant',
+  program: 'program',
+  'no-start': 'no-start',
+  stopped: 'stopped',
+  'not-judged': 'invariant',
+} as const;
 
 /** `commandOf` gives the shell command that shows a failure. */
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
-  { failure, mistakes, schedules }: LessonGrade,
+  { failure, mistakes, schedules, notCompared }: LessonGrade,
   commandOf: (failure: Failure) => string,
   lang: Language,
 ): LessonResult {
   const common = { ...lesson, schedules, snapshot: null };
-  const advice = mistakes.map((kind) => mistakeFinding(kind, lang));
-  if (!failure) return { ...common, status: 'passed', findings: advice };
-  const names = mistakes.map((kind) => mistakeText({ kind }, lang).name);
-  const lines = [
-    [...names, reasonOf(failure, lang)].join('. '),
+  const finding = (code: Finding['code'], text: string): Finding => ({ code, line: null, frame: [], text });
+  const notes = comparisonNotes(notCompared ? [notCompared] : [], wordings[lang]);
+  const others = [
+    ...adviceOf(mistakes, failure, lang).map((text) => finding('mistake', text)),
+    ...notes.map((text) => finding('note', visible(text))),
+  ];
+  if (!failure) return { ...common, status: 'passed', findings: others };
+  const brief = [
+    ...reasonLines(failure, lang),
     ...addedFaultLines(failure, lang),
     ...outputLines(failure, lang),
     ...partingLines(failure, lang),
     `$ ${commandOf(failure)}`,
-  ];
-  const reason: Finding = { code: codes[failure.kind], line: null, frame: [], text: lines.map(visible).join('\n') };
-  return { ...common, status: failure.kind === 'stopped' ? 'inconclusive' : 'failed', findings: [reason, ...advice] };
+  ]
+    .map(visible)
+    .join('\n');
+  const names = mistakes.map((kind) => mistakeText({ kind }, lang).name);
+  const reason = { ...finding(codes[failure.kind], [...names, brief].join('. ')), brief };
+  return {
+    ...common,
+    status: failure.kind === 'stopped' || failure.kind === 'not-judged' ? 'inconclusive' : 'failed',
+    findings: [{ ...reason, causeKey: mistakes[0] ?? symptomOf(failure) }, ...others],
+    cannotStart: failure.kind === 'no-start',
+  };
 }
 
-function mistakeFinding(kind: MistakeKind, lang: Language): Finding {
-  const { name, what, advice } = mistakeText({ kind }, lang);
-  return { code: 'mistake', line: null, frame: [], text: `${name}. ${what}\n${advice}` };
+/** A violation without a known mistake gets advice too. The other failures have it in their reason. */
+function adviceOf(mistakes: readonly MistakeKind[], failure: Failure | null, lang: Language): string[] {
+  const invariant = failure && mainViolation(failure);
+  if (mistakes.length === 0 && invariant) {
+    const builtIn = INVARIANTS.find((name) => name === invariant.name);
+    return [gradeWords[lang].keep(visible(invariant.name), builtIn && invariantTexts(builtIn).explanation[lang])];
+  }
+  return mistakes.map((kind) => {
+    const { name, what, advice } = mistakeText({ kind }, lang);
+    return `${name}. ${what}\n${advice}`;
+  });
 }
 
-function reasonOf({ run, violated }: Failure, lang: Language): string {
-  const wording = wordings[lang];
+/** A wrong row or a false answer points at the program more directly than the loss that follows from it. */
+function mainViolation({ violated }: Failure): CheckedInvariant | undefined {
+  const named = (wanted: string) => violated.find(({ name }) => name === wanted);
+  const match = named(matchesBuiltIn);
+  const isDirect = match?.evidence[0]?.code !== 'row-without-event';
+  return (isDirect ? match : undefined) ?? named('honest-outcome') ?? violated[0];
+}
+
+function symptomOf(failure: Failure): string {
+  const [failed] = eventsOf(failure.run.trace, 'program-failed');
+  return failed?.problem.kind ?? mainViolation(failure)?.name ?? failure.kind;
+}
+
+function reasonLines(failure: Failure, lang: Language): string[] {
+  const [wording, words] = [wordings[lang], gradeWords[lang]];
+  const { run, kind } = failure;
   const [failed] = eventsOf(run.trace, 'program-failed');
-  if (failed) return programFailureText(failed.problem, wording);
-  // A false answer points at the program more directly than the loss that follows from it.
-  const invariant = violated.find(({ name }) => name === 'honest-outcome') ?? violated[0];
-  if (!invariant)
-    return present(
-      runFindings([run], wording).find(({ code }) => code === 'stopped'),
-      'stop',
-    ).text;
+  if (failed) return [programFailureText(failed, wording)];
+  if (kind === 'not-judged') return [words.notJudged];
+  const invariant = mainViolation(failure);
+  if (!invariant) {
+    const stop = runFindings([run], wording).find(({ code }) => code === 'stopped');
+    return [present(stop, 'stop').text];
+  }
   const { code, args, shownArgs } = present(invariant.evidence[0], 'evidence');
-  return gradeWords[lang].violated(invariant.name, wording.evidence[code](args, shownArgs));
+  const short = (text = '') => excerpt(text, limits.report.passageChars, wording);
+  if (code !== 'row-differs') return [words.violated(invariant.name, short(wording.evidence[code](args, shownArgs)))];
+  return [words.rowDiffers(args.event ?? '', args.table ?? ''), ...rowDifference(shownArgs ?? {}).map(short)];
 }
 
-function addedFaultLines({ trial: { added }, run }: Failure, lang: Language): string[] {
+function addedFaultLines({ variation: { added }, run }: Failure, lang: Language): string[] {
   const step = added && run.branch.steps[added.step - 1];
   if (!added || step?.action !== 'run') return [];
   const sentence = faultTexts[added.fault.kind].sentence(step.actor, added.operation)[lang];
@@ -78,8 +127,9 @@ function outputLines(failure: Failure, lang: Language): string[] {
   const words = gradeWords[lang];
   const [failed] = eventsOf(trace, 'program-failed');
   if (failed) return listed(words.lastLines, failed.log);
-  const reason = eventsOf(trace, 'concluded').at(-1)?.reason;
-  const complaint = reason && !reasonOf(failure, lang).includes(reason) ? [words.lastUnknown(reason)] : [];
+  const last = eventsOf(trace, 'concluded').at(-1);
+  const reason = last?.outcome === 'unknown' ? last.reason : null;
+  const complaint = reason && !reasonLines(failure, lang).join().includes(reason) ? [words.lastUnknown(reason)] : [];
   const log = eventsOf(trace, 'program-log').flatMap(({ lines }) => lines);
   return [...complaint, ...listed(words.lastLines, log.slice(-violationLogLines))];
 }

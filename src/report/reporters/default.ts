@@ -29,7 +29,7 @@ export function defaultReporter(
   const layout: Layout = { wording, paint, columns, differenceColumns: wraps ? columns : Infinity };
   return {
     begin: () => '',
-    caseEnded: (result) => joinLines([caseLine(result, wording, paint)]),
+    caseEnded: (result) => joinLines([caseLine(result, wording, paint), ...noteLines(result, layout)]),
     end: (summary) => joinLines(endLines(summary, layout)),
   };
 }
@@ -39,6 +39,11 @@ function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, pa
   const word = status === 'passed' ? done : suite.status[status];
   const line = `${signs[status]} ${visible(name)}`;
   return colourOf(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
+}
+
+/** The notes of a case that did not pass follow with its failure. */
+function noteLines({ status, findings }: CaseResult, { paint, columns }: Layout): string[] {
+  return status === 'passed' ? findings.flatMap(({ text }) => paragraph(text, 4, columns).map(paint.warning)) : [];
 }
 
 export function colourOf(status: CaseStatus, paint: Paint): (text: string) => string {

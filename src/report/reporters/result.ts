@@ -5,8 +5,10 @@ import type { PlayedCase } from '../../suite/play-case.js';
 import type { SnapshotResult } from '../../suite/snapshot.js';
 import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
 import { lineDifference } from '../findings/line-difference.js';
+import { comparisonNotes } from '../findings/own-program.js';
 import type { RunFinding } from '../findings/run-findings.js';
 import { scenarioLine } from '../stored/snapshot.js';
+import { visible } from '../text/visible.js';
 import type { Wording } from '../wording/wordings.js';
 import type { CaseStatus } from './status.js';
 
@@ -41,6 +43,7 @@ export type FindingCode =
   | 'program'
   | 'no-start'
   | 'mistake'
+  | 'note'
   | 'bug';
 
 /** The files of a case, used to locate its findings. */
@@ -66,6 +69,8 @@ export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wo
   }
   const snapshotProblem = snapshotFinding(source, played, findings[0], wording);
   if (snapshotProblem) findings.push(snapshotProblem);
+  const [note] = runs.flatMap(({ invariants }) => comparisonNotes(invariants, wording));
+  if (note) findings.push({ code: 'note', line: null, text: visible(note) });
   return {
     name: suiteCase.name,
     file,

@@ -1,3 +1,4 @@
+import { matchSentences } from '../../invariants/matches-built-in.js';
 import type { EvidenceSentences } from '../../invariants/registry.js';
 import type { InvariantName } from '../../model/names.js';
 import { dataEvidenceEn, dataEvidenceRu } from './data-invariants.js';
@@ -23,6 +24,7 @@ export const notExercised: Readonly<Record<InvariantName, string>> = {
 
 export const evidenceEn: EvidenceSentences = {
   ...dataEvidenceEn,
+  ...matchSentences('en'),
   'rows-of-one-event': ({ event, table, count }) => `${event} has ${count} rows in ${table}.`,
   'marker-without-row': ({ event, table, others }) =>
     `${event} has a marker in ${table} and no row${inTablesEn(others)}.`,
@@ -79,6 +81,7 @@ export const evidenceEn: EvidenceSentences = {
 
 export const evidenceRu: EvidenceSentences = {
   ...dataEvidenceRu,
+  ...matchSentences('ru'),
   'rows-of-one-event': ({ event, table, count }) => `У ${event} строк в ${table}: ${count}.`,
   'marker-without-row': ({ event, table, others }) =>
     `У ${event} есть маркер в ${table}, а строки${inTablesRu(others)} нет.`,

@@ -8,6 +8,7 @@ import type { OperationDone, OperationResult, RecordRef } from '../../trace/even
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { statementFrame } from '../errors/statement-frame.js';
+import { sessionLabel } from '../findings/own-program.js';
 import { fetchObstacleOf } from '../run-facts/step-facts.js';
 import { wrap } from '../text/layout.js';
 import { visible } from '../text/visible.js';
@@ -23,7 +24,11 @@ export function isImmediateSuccess({ client, error, arrived, name, result }: Ope
 }
 
 /** The label of an operation, such as `INSERT INTO inbox`, `produce e1` or `commit`. */
-export function operationName({ name, sql, subject }: OperationDone): string {
+export function operationName(operation: OperationDone): string {
+  return sessionLabel(operation) + plainName(operation);
+}
+
+function plainName({ name, sql, subject }: OperationDone): string {
   if ((name === 'produce' || name === 'effect') && subject !== null) return `${name} ${subject}`;
   if (name !== 'sql' || !sql) return name;
   const { verb, table } = summarizeSql(sql.text);

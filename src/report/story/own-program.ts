@@ -2,7 +2,7 @@ import type { Run } from '../../engine/run.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { eventsOf } from '../../trace/steps.js';
-import { isOptionalOperation, logLines, mistakeTexts, ownProcesses } from '../findings/own-program.js';
+import { comparisonNotes, isOptionalOperation, logLines, mistakeTexts, ownProcesses } from '../findings/own-program.js';
 import { differenceLine } from '../text/layout.js';
 import { type Formatter, indent } from './formatter.js';
 
@@ -22,6 +22,7 @@ export function excuseLines({ invariants, trace, world }: Run, format: Formatter
   const unused = eventsOf(trace, 'fault-unfired').filter(isOptionalOperation);
   return [
     ...(excused.length > 0 ? [unavoidable(excused.join(', '))] : []),
+    ...comparisonNotes(invariants, format.wording),
     ...unused.map(({ step, operation, fault }) => faultUnused(step, operation, fault)),
   ].flatMap((text) => format.item(text).map(format.paint.warning));
 }

@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import { ownVariantName } from '../../model/own-program.js';
 import { eventsOf } from '../../trace/steps.js';
 import { isOptionalOperation } from '../findings/own-program.js';
@@ -24,7 +25,7 @@ export function invariantLines(run: Run, format: Formatter): string[] {
   const [violated, holding, unexercised] = [
     withVerdict('violated'),
     withVerdict('holds'),
-    withVerdict('not-exercised'),
+    withVerdict('not-exercised').filter(({ name }) => name !== matchesBuiltIn),
   ];
   const listsNames = format.options.tables === 'all' || holding.length <= 2;
   const holds = listsNames

@@ -97,7 +97,9 @@ test('a program that gives no answer is told what to change', async () => {
   await Promise.all(
     Object.entries(advice).map(async ([command, text]) => {
       const reply = await start(command, command.endsWith('60') ? 500 : undefined).handle(record);
-      expect(reply.kind === 'answer' ? '' : programFailureText(reply, wordings.en)).toContain(text);
+      expect(reply.kind === 'answer' ? '' : programFailureText({ problem: reply, log: [] }, wordings.en)).toContain(
+        text,
+      );
     }),
   );
 });
@@ -110,7 +112,10 @@ test('a second answer is not taken for the next record', async () => {
 
 test('a program counts as waiting until its statement returns or it disconnects', async () => {
   const session = { execute: () => new Promise(() => {}), abort: async () => {}, close: () => {} };
-  const watched = new WatchedHost({ ...host, connect: () => session as unknown as HostSession }, () => {});
+  const watched = new WatchedHost(
+    { ...host, connect: () => session as unknown as HostSession },
+    { onConnect() {}, onError() {} },
+  );
   const connection = watched.connect();
   await connection.abort();
   expect(watched.isBusy).toBe(false);

@@ -11,6 +11,7 @@ const mistakes = [
   'swallowed-error',
   'no-rows-is-error',
   'applied-after-failed-commit',
+  'swapped-statuses',
 ];
 const mistake = process.argv[2];
 if (mistake !== undefined && !mistakes.includes(mistake)) throw new Error(`choose one of ${mistakes.join(', ')}`);
@@ -57,6 +58,7 @@ async function store(client, key, event) {
     await client.query('BEGIN');
   }
   const row = [key, ...fields.slice(1).map((field) => event[field])];
+  if (mistake === 'swapped-statuses') [row[2], row[3]] = [row[3], row[2]];
   await client
     .query(`INSERT INTO history_events(${fields.join(', ')}) VALUES ($1, $2, $3, $4, $5)`, row)
     .catch(ignoredBy('swallowed-error'));

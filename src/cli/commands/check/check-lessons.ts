@@ -1,12 +1,16 @@
 import type { PostgresEngine } from '../../../app/engine.js';
-import { type LoadedScenario, loadFile } from '../../../app/load.js';
+import { UsageError } from '../../../app/errors.js';
+import type { LoadedScenario } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
 import { words } from '../../../app/words.js';
 import { present } from '../../../base/assert.js';
+import { StartUpRefusal } from '../../../engine/own-program/driver-sessions.js';
+import { StepRefused } from '../../../engine/player.js';
 import { faultOf } from '../../../explore/free-run/move.js';
 import { encodeReplayToken } from '../../../explore/replay.js';
 import { type Failure, type GradeOptions, gradeLesson } from '../../../grade/grade.js';
-import { isAsWritten, scheduleOf } from '../../../grade/trials.js';
+import { gradedLessons, trials } from '../../../grade/lessons.js';
+import { isAsWritten, scheduleOf } from '../../../grade/variations.js';
 import { FAULT_KINDS, type Fault } from '../../../model/fault.js';
 import type { Operation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
@@ -15,11 +19,14 @@ import { gradeReporter } from '../../../report/grade/grade-reporter.js';
 import { type LessonResult, toLessonResult } from '../../../report/grade/lesson-result.js';
 import { worstStatus } from '../../../report/reporters/reporter.js';
 import { whyImpossible } from '../../../scenario/grammar/fault.js';
+import { replacedProgram } from '../../../scenario/own-programs.js';
 import { runInOrder } from '../../../suite/in-order.js';
-import { advisedCommand, flagWords } from '../../advised-command.js';
+import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
 import { interruptSignal, unlessAborted } from '../../interrupt.js';
 import { childProgram } from '../../own-program/child-program.js';
+import { inputPathsOf } from '../../scenario-inputs.js';
 import { StatusLine } from '../../terminal/status-line.js';
+import { loadAndWarn } from '../load.js';
 import { openSuiteOutputs } from '../test/suite-outputs.js';
 import { classifyError, exitCodeByStatus } from '../test/test-suite.js';
 import type { CheckFlags } from './check-flags.js';
@@ -37,26 +44,31 @@ export async function checkLessons(
   engines: readonly Promise<PostgresEngine>[],
 ): Promise<number> {
   const { lessons, flags, lang } = request;
-  const files = lessons.map(readScenario);
+  const loaded: LoadedScenario[] = [];
+  for (const target of lessons) loaded.push(withConsumer(await loadAndWarn(readScenario(target), lang, flags)));
+  const files = loaded.map(({ file }) => file);
+  const trialFiles = files.flatMap(({ target, name }) => (trials.includes(target) ? name : []));
   const targets = flags.reporter ?? [{ reporter: 'default', file: null }];
-  const outputs = openSuiteOutputs(targets, [], lang, (_, display) => gradeReporter(lang, display));
+  const outputs = openSuiteOutputs(targets, loaded.flatMap(inputPathsOf), lang, (_, display) =>
+    gradeReporter(lang, display, trialFiles),
+  );
   const signal = interruptSignal();
   const status = new StatusLine();
   const results: LessonResult[] = [];
-  const cannotStart = () => results[0]?.findings[0]?.code === 'no-start';
+  const cannotStart = () => results[0]?.cannotStart === true;
   const ended = new AbortController();
   try {
     const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
     outputs.begin(files.length);
     await runInOrder(
-      files,
+      loaded,
       started,
-      async (file, { server }) => {
+      async (lesson, { server }) => {
         const start = performance.now();
-        const result = await checkLesson(request, loadFile(file, lang), server, (played, planned) => {
+        const result = await checkLesson(request, lesson, server, (played, planned) => {
           // Once the report has ended, a lesson in progress must start no further process.
           ended.signal.throwIfAborted();
-          status.update(() => words().grade.playing(file.target, played + 1, planned));
+          status.update(() => words().grade.playing(lesson.scenario.id, played + 1, planned));
         });
         return { ...result, durationMs: Math.round(performance.now() - start) };
       },
@@ -71,7 +83,7 @@ export async function checkLessons(
     );
     ended.abort();
     status.clear();
-    const notRun = files.slice(results.length).map(({ target, name }) => ({ name: target, file: name }));
+    const notRun = loaded.slice(results.length).map(({ scenario, file }) => ({ name: scenario.id, file: file.name }));
     const cause = cannotStart() ? 'no-start' : 'bail';
     const endedBy = signal.aborted ? 'interrupted' : notRun.length > 0 ? cause : null;
     outputs.end({ results, notRun, endedBy, obsolete: [], pruned: false });
@@ -80,6 +92,12 @@ export async function checkLessons(
   } finally {
     outputs.abandon();
   }
+}
+
+/** @throws UsageError if one command cannot stand in for the scenario's consumers. */
+function withConsumer(loaded: LoadedScenario): LoadedScenario {
+  if (replacedProgram(loaded.scenario.processes) !== null) return loaded;
+  throw new UsageError(words().grade.noConsumer(loaded.file.name));
 }
 
 async function checkLesson(
@@ -93,14 +111,18 @@ async function checkLesson(
   const lesson = { name: scenario.id, file: file.name, title: scenario.title[lang] };
   try {
     const grade = await gradeLesson(scenario, childProgram(command, flags), server, {
-      faultsOf: flags.everyFault ? faultsOf : undefined,
-      hasStarted: scenario.id !== lessons[0],
+      kind: gradedLessons.includes(file.target) ? 'lesson' : trials.includes(file.target) ? 'trial' : 'file',
+      everyFault: flags.everyFault,
+      faultsOf,
+      hasStarted: file.target !== lessons[0],
       onSchedule,
     });
     return toLessonResult(lesson, grade, (failure) => commandToShow(request, loaded, failure), lang);
   } catch (error) {
     const { status, code, text } = classifyError(error, file.name, lang, undefined);
-    return { ...lesson, status, snapshot: null, findings: [{ code, text, line: null, frame: [] }] };
+    const refusal = error instanceof StepRefused ? error.refusal : null;
+    const finding = { code, text, line: null, frame: [], causeKey: refusal?.reason ?? text };
+    return { ...lesson, status, snapshot: null, findings: [finding], cannotStart: refusal instanceof StartUpRefusal };
   }
 }
 
@@ -111,15 +133,18 @@ function faultsOf(operation: Operation): Fault[] {
 function commandToShow(
   { command, flags }: CheckRequest,
   { scenario, file }: LoadedScenario,
-  { trial }: Failure,
+  { variation }: Failure,
 ): string {
-  const branch = present(scenario.branches[trial.branch], 'branch');
+  const branch = present(scenario.branches[variation.branch], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1, asWritten: true };
-  const changed = { schedule: scheduleOf(branch, trial), violated: trial.withDrain ? ['drained'] : [] };
-  const which = isAsWritten(trial)
+  const changed = { schedule: scheduleOf(branch, variation), violated: variation.withDrain ? ['drained'] : [] };
+  const which = isAsWritten(variation)
     ? { branch: branch.name ?? undefined }
     : { replay: encodeReplayToken(base, changed) };
   // `--program` would read `debug=1 ./history` as the command of a process named debug.
   const program = /^[a-z]\w*=/.test(command) ? `env ${command}` : command;
-  return advisedCommand(['run', scenario.id, ...flagWords(which)].join(' '), { ...flags, program: [program] });
+  return advisedCommand(['run', pathWord(file.target), ...flagWords(which)].join(' '), {
+    ...flags,
+    program: [program],
+  });
 }

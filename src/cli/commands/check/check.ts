@@ -1,22 +1,25 @@
+import { existsSync, statSync } from 'node:fs';
 import { catalogue } from '../../../app/catalogue.js';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
-import { gradedLessons } from '../../../grade/lessons.js';
+import { gradedLessons, trials } from '../../../grade/lessons.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
-import { advisedCommand, pathWord } from '../../advised-command.js';
+import { advisedCommand } from '../../advised-command.js';
 import { startEngines } from '../../engine.js';
-import { isYaml } from '../../scenario-paths.js';
+import { expandTargets, isYaml } from '../../scenario-paths.js';
 import { languageOf } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
+
+const bundled = [...gradedLessons, ...trials];
 
 /** Grades the program that `command` starts. Returns the exit code. */
 export async function check(command: string, named: readonly string[], flags: CheckFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  if (command.trim() === '' || isLesson(command)) throw new UsageError(words().grade.noCommand);
-  const unknown = named.find((id) => !gradedLessons.includes(id));
-  if (unknown !== undefined) throw new UsageError(whyNotGraded(unknown, command, named, flags));
-  const lessons = named.length > 0 ? [...new Set(named)] : gradedLessons;
+  if (command.trim() === '' || isLesson(command) || (isYaml(command) && !/\s/.test(command)))
+    throw new UsageError(words().grade.noCommand);
+  const targets = named.flatMap((word) => targetsOf(word, command, named, flags));
+  const lessons = named.length > 0 ? [...new Set(targets)] : bundled;
   const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
   try {
     const { checkLessons } = await import('./check-lessons.js');
@@ -27,15 +30,20 @@ export async function check(command: string, named: readonly string[], flags: Ch
 }
 
 function isLesson(word: string): boolean {
-  return catalogue().some(({ id }) => id === word);
+  return trials.includes(word) || catalogue().some(({ id }) => id === word);
 }
 
-function whyNotGraded(word: string, command: string, named: readonly string[], flags: CheckFlags): string {
-  const { notGraded, isFile, misspelt, unquoted } = words().grade;
-  if (isLesson(word)) return [notGraded(word), ...gradedLessons].join('\n  ');
-  if (isYaml(word)) return isFile(advisedCommand(`test ${pathWord(word)}`, { ...flags, program: [command] }));
-  const near = nearest(word, gradedLessons);
-  if (near.length > 0) return misspelt(visible(word), near.join(', '));
+/** @throws UsageError unless the word names a graded lesson, a trial, scenario files or a folder of them. */
+function targetsOf(word: string, command: string, named: readonly string[], flags: CheckFlags): string[] {
+  if (bundled.includes(word)) return [word];
+  if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
+  const { notGraded, misspelt, unquoted } = words().grade;
+  if (isLesson(word)) throw new UsageError([notGraded(word), ...bundled].join('\n  '));
+  // A word of an unquoted command, such as `run`, is also part of a trial's name.
+  const near = nearest(word, word.includes('-') ? bundled : gradedLessons);
+  if (near.length > 0) throw new UsageError(misspelt(visible(word), near.join(', ')));
   const whole = shellWord([command, ...named.filter((each) => !isLesson(each)).map(shellWord)].join(' '));
-  return unquoted(visible(word), advisedCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags));
+  throw new UsageError(
+    unquoted(visible(word), advisedCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags)),
+  );
 }

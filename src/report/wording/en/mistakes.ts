@@ -72,7 +72,7 @@ export const mistakes: Readonly<Record<MistakeKind, MistakeText>> = {
   },
   'exits-on-error': {
     name: 'An exit after a database error',
-    what: 'The simulator made a statement fail, and the program exited instead of answering.',
+    what: 'A statement failed, and the program exited instead of answering.',
     advice:
       'Handle the error without log.Fatal, a panic or an uncaught exception: answer "unknown: TEXT" and keep reading.',
   },
@@ -85,5 +85,80 @@ export const mistakes: Readonly<Record<MistakeKind, MistakeText>> = {
     name: '"applied" without a row',
     what: 'The program answered applied, but committed no history row with the id of the event.',
     advice: 'Insert the marker and the history row, commit, and only then answer.',
+  },
+  'other-connection': {
+    name: 'Another connection than the transaction',
+    what: "A statement went through another connection than its transaction, so it is committed alone and does not see that transaction's rows.",
+    advice: 'Send every statement through the transaction (tx, client, session), not through the pool.',
+  },
+  'row-before-marker': {
+    name: 'Two transactions',
+    what: 'The history row is committed without the marker, so after a failure between them the event looks new.',
+    advice: 'Write both between one BEGIN and one COMMIT, on the same connection.',
+  },
+  'overwrites-duplicate': {
+    name: 'A duplicate changes the row',
+    what: 'The program updates the history row of an event that is already stored.',
+    advice: 'Check whether the marker was inserted. If not, write nothing and answer already-applied.',
+  },
+  'applied-for-duplicate': {
+    name: '"applied" for a duplicate',
+    what: 'Another delivery stored the event, but the program answered applied.',
+    advice: 'Take the answer from the INSERT of the marker: already-applied if it inserted no row.',
+  },
+  'any-constraint': {
+    name: 'Any violated constraint treated as a duplicate',
+    what: 'A NOT NULL, CHECK or foreign key violation was answered already-applied, so the event is dropped without a trace.',
+    advice: 'Answer already-applied only for 23505 on the key of the inbox, and unknown for any other error.',
+  },
+  'answer-before-commit': {
+    name: 'The answer before the COMMIT',
+    what: 'The program answered applied and committed afterwards, so the offset can advance although the COMMIT fails.',
+    advice: 'Answer only after COMMIT has returned without an error.',
+  },
+  'exits-on-invalid': {
+    name: 'An exit on an invalid record',
+    what: 'The record comes again after each restart, so the program would never get past it.',
+    advice: 'Parse and validate inside the error handling: answer "unknown: TEXT" and keep reading.',
+  },
+  'accepts-invalid': {
+    name: 'An invalid record reported as stored',
+    what: 'The record is no complete event, but the program answered applied or already-applied, so the offset moves past it.',
+    advice:
+      'Require all five fields, without defaults. If one is missing or unreadable, write nothing and answer "unknown: TEXT".',
+  },
+  'memory-decides': {
+    name: 'A duplicate decided without the inbox',
+    what: 'The program answered already-applied without asking the inbox about this event, and the event is not stored.',
+    advice: 'Do not trust offsets, or ids remembered before their COMMIT. Let the INSERT of the marker decide.',
+  },
+  'other-duplicate-test': {
+    name: 'A new event treated as a duplicate',
+    what: 'The program answered already-applied for an event that is not stored.',
+    advice:
+      'Only a committed marker with the same event_id makes a duplicate. A similar row, a later time or a busy lock does not.',
+  },
+  'wrong-values': {
+    name: 'Wrong values in the row',
+    what: 'The stored row does not hold the values of its event.',
+    advice:
+      'Store each field unchanged in the column of its name. Pass the values as parameters, and keep the time zone and the fraction of changed_at.',
+  },
+  'rejects-valid': {
+    name: 'A valid record rejected',
+    what: 'The record goes to the dead-letter topic, although another delivery could store it.',
+    advice: 'Answer rejected only if the record itself is invalid. After a database error, answer "unknown: TEXT".',
+  },
+  'wrong-answer': {
+    name: 'The answer does not match the result',
+    what: 'The program did one thing and reported another.',
+    advice:
+      'Answer applied if this delivery has committed the event, already-applied if an earlier one has, and unknown only after an error.',
+  },
+  'never-stored': {
+    name: 'A valid event is never stored',
+    what: 'The program answers unknown for it, although nothing fails any more.',
+    advice:
+      'Mend the error that its answer names. Accept any text in a field, pass the values as parameters, and replace a broken connection.',
   },
 };

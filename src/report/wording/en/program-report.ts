@@ -2,6 +2,8 @@ import type { RunVerdict } from '../../../engine/run.js';
 import { mistakes } from './mistakes.js';
 
 const answers = 'Answer each record with one line: applied, already-applied or unknown: TEXT.';
+const noMigrations =
+  'The scenario has already created the tables, so turn off Flyway, Liquibase or any other migration at the start.';
 
 /** What reports say about an own program. */
 export const programReport = {
@@ -36,6 +38,13 @@ export const programReport = {
     `The program printed "${line}" but no answer in time. ${answers} Then flush the output. If it is just slow, raise --program-timeout.`,
   nearMiss: (line: string, wanted: string) =>
     `The program printed "${line}", but the answer must be exactly "${wanted}".`,
+  cannotReject: (line: string) =>
+    `The program printed "${line}", which is no answer here. "rejected: TEXT" is one only if the group has a dead-letter topic, which DEAD_LETTER_TOPIC then names, and only for an invalid record. Otherwise answer "unknown: TEXT".`,
+  missingTable: (message: string) =>
+    `At its start it asked for a table that the scenario does not have (${message}). ${noMigrations}`,
+  refusedAtStart: `The program sent this before it handled a record, as migration tools do. ${noMigrations}`,
+  wantsBroker:
+    'Its log mentions a Kafka broker, and there is none to connect to: records arrive on standard input. Write an entry point that passes each line to your handler and starts no Kafka client.',
   misplaced: (line: string) =>
     `The program printed "${line}", but not as an answer. Print exactly one answer for each record, on standard output, and end it with a line break.`,
   blocksItself: (statement: string) =>

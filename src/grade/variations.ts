@@ -1,15 +1,18 @@
 // The schedules that `check` plays besides the branches of a lesson.
 
+import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
 import type { Run } from '../engine/run.js';
 import type { Fault } from '../model/fault.js';
 import { isSqlOperation, type Operation } from '../model/names.js';
+import { ownVariantName } from '../model/own-program.js';
+import { recordName } from '../model/record.js';
 import type { OperationOccurrence, Schedule, ScheduledFault } from '../scenario/generate/schedule.js';
 import type { BranchSpec, Step } from '../scenario/scenario.js';
 import { eventsOf, stepsOf } from '../trace/steps.js';
 import { deliveriesOf } from './deliveries.js';
 
 /** A branch of a lesson, as written or with one change. Steps count from 1. */
-export interface Trial {
+export interface Variation {
   /** An index into the lesson's branches. */
   readonly branch: number;
   /** Replaces the lesson's fault of the same operation, if there is one. */
@@ -18,7 +21,7 @@ export interface Trial {
   readonly withDrain?: { readonly without: readonly string[] };
 }
 
-export function isAsWritten({ added, withDrain }: Trial): boolean {
+export function isAsWritten({ added, withDrain }: Variation): boolean {
   return !added && !withDrain;
 }
 
@@ -30,12 +33,13 @@ interface Site extends OperationOccurrence {
 
 /** Out of memory, which can hit any statement. */
 const serverError: Fault = { kind: 'error', code: '53200' };
+const serializationFailure: Fault = { kind: 'error', code: '40001' };
 
 export function runsProcess({ steps }: BranchSpec, name: string): boolean {
   return steps.some((step) => step.action === 'run' && step.actor === name);
 }
 
-export function applyTrial(branch: BranchSpec, { added, withDrain }: Trial): BranchSpec {
+export function applyVariation(branch: BranchSpec, { added, withDrain }: Variation): BranchSpec {
   const steps = branch.steps.map((step, index): Step => {
     if (added?.step !== index + 1) return step;
     const { operation, occurrence, fault } = added;
@@ -45,16 +49,16 @@ export function applyTrial(branch: BranchSpec, { added, withDrain }: Trial): Bra
   return { ...branch, steps, invariants: withDrain ? [...branch.invariants, 'drained'] : branch.invariants };
 }
 
-/** The trial as a schedule over the steps as written, for a replay token. */
-export function scheduleOf(branch: BranchSpec, trial: Trial): Schedule {
-  const steps = applyTrial(branch, trial).steps.map(({ faults }, step) =>
-    trial.added?.step === step + 1 ? { step, faults: faults.map(({ line: _, ...fault }) => fault) } : { step },
+/** The variation as a schedule over the steps as written, for a replay token. */
+export function scheduleOf(branch: BranchSpec, variation: Variation): Schedule {
+  const steps = applyVariation(branch, variation).steps.map(({ faults }, step) =>
+    variation.added?.step === step + 1 ? { step, faults: faults.map(({ line: _, ...fault }) => fault) } : { step },
   );
-  return { steps, without: trial.withDrain ? { processes: trial.withDrain.without } : {} };
+  return { steps, without: variation.withDrain ? { processes: variation.withDrain.without } : {} };
 }
 
-/** The trials that find what the branch as written cannot. `run` is the program's run of that branch. */
-export function extraTrials(branch: number, run: Run): Trial[] {
+/** The variations that find what the branch as written cannot. `run` is the program's run of that branch. */
+export function extraVariations(branch: number, run: Run): Variation[] {
   const sites = sitesOf(run).filter(({ operation }) => isSqlOperation(operation));
   // Without COMMIT, the statement that writes is the one that commits.
   const moved = run.branch.steps.flatMap(({ faults }, index) => {
@@ -71,8 +75,12 @@ export function extraTrials(branch: number, run: Run): Trial[] {
     .map((site) => ({ ...site, fault: serverError }));
   // Only `drained` objects to a program that keeps answering unknown.
   const without = [...run.world.processes.keys()].filter((name) => !runsProcess(run.branch, name));
+  const outcomes = new Map(eventsOf(run.trace, 'concluded').map((each) => [recordName(each.record), each.outcome]));
+  // Without the built-in variant, a record that stays unknown may be one that no program can handle.
   const needsDrain =
-    !run.branch.invariants.includes('drained') && eventsOf(run.trace, 'concluded').at(-1)?.outcome === 'unknown';
+    !run.branch.invariants.includes('drained') &&
+    [...outcomes.values()].includes('unknown') &&
+    canBuiltInRun(run.invariants);
   return [
     ...(needsDrain ? [{ branch, withDrain: { without } }] : []),
     ...[...moved, ...refused, ...lostBeforeDuplicate(run, sites)].map((added) => ({ branch, added })),
@@ -83,7 +91,7 @@ export function extraTrials(branch: number, run: Run): Trial[] {
  * The lessons restart a consumer before it sees a failed event again, which hides what it keeps in memory. So if a branch
  * only delivers one event twice, the first delivery loses its last statement.
  */
-function lostBeforeDuplicate({ trace, branch }: Run, sites: readonly Site[]): NonNullable<Trial['added']>[] {
+function lostBeforeDuplicate({ trace, branch }: Run, sites: readonly Site[]): NonNullable<Variation['added']>[] {
   const [first, second, third] = deliveriesOf(trace);
   if (!first || third || first.process !== second?.process || first.record.event !== second.record.event) return [];
   if (branch.steps.some((step) => step.action === 'restart' && step.actor === first.process)) return [];
@@ -91,12 +99,12 @@ function lostBeforeDuplicate({ trace, branch }: Run, sites: readonly Site[]): No
   return last ? [{ ...last, fault: { kind: 'lost-request' } }] : [];
 }
 
-/** One trial for each fault at each operation of `run`: the program's statements and its consumer's requests. */
-export function singleFaultTrials(
+/** One variation for each fault at each operation of `run`: the program's statements and its consumer's requests. */
+export function singleFaultVariations(
   branch: number,
   run: Run,
   faultsOf: (operation: Operation) => readonly Fault[],
-): Trial[] {
+): Variation[] {
   return sitesOf(run).flatMap((site) =>
     faultsOf(site.operation)
       .filter((fault) => JSON.stringify(fault) !== JSON.stringify(site.fault))
@@ -104,17 +112,38 @@ export function singleFaultTrials(
   );
 }
 
+/**
+ * One variation for each fault at each statement of the last step, and one with an error that programs tend to retry. A
+ * delivery that commits nothing gets only the faults that its program can notice and survive.
+ */
+export function lastStepVariations(
+  branch: number,
+  run: Run,
+  faultsOf: (operation: Operation) => readonly Fault[],
+): Variation[] {
+  const last = run.branch.steps.length;
+  const isDuplicate = deliveriesOf(run.trace).some(({ step, wasStored }) => step === last && wasStored);
+  const faultsAt = (operation: Operation): readonly Fault[] =>
+    isDuplicate
+      ? faultsOf(operation).filter(({ kind }) => kind === 'lost-request' || kind === 'error')
+      : [...faultsOf(operation), ...(operation === 'begin' || operation === 'rollback' ? [] : [serializationFailure])];
+  return singleFaultVariations(branch, run, (operation) =>
+    isSqlOperation(operation) ? faultsAt(operation) : [],
+  ).filter(({ added }) => added?.step === last);
+}
+
 /** A statement that follows a wait belongs to the step that ran its process, not to the step that ended the wait. */
-function sitesOf({ trace }: Run): Site[] {
+function sitesOf({ trace, world }: Run): Site[] {
   const sites: Site[] = [];
   const runSteps = new Map<string | null, number>();
   for (const { began, events } of stepsOf(trace)) {
     if (began.line === null) break;
     const isSkipped = eventsOf(events, 'step-skipped').some(({ why }) => why === 'waiting');
-    if (began.action === 'run' && !isSkipped) runSteps.set(began.actor, began.step);
-    for (const { actor, name: operation, arrived, client, fault } of eventsOf(events, 'operation')) {
+    const isOwn = world.processes.get(began.actor ?? '')?.variant === ownVariantName;
+    if (began.action === 'run' && isOwn && !isSkipped) runSteps.set(began.actor, began.step);
+    for (const { actor, name: operation, arrived, client, fault, ofProgram } of eventsOf(events, 'operation')) {
       const step = runSteps.get(actor);
-      if (step === undefined || arrived || client === 'not-sent') continue;
+      if (step === undefined || arrived || client === 'not-sent' || ofProgram?.isPassive) continue;
       const earlier = sites.filter((site) => site.step === step && site.operation === operation);
       sites.push({ step, operation, occurrence: earlier.length + 1, fault });
     }
