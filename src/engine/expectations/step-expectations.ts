@@ -1,8 +1,9 @@
 import { isoInstant } from '../../base/time.js';
+import { exceptionOf } from '../../kafka/errors.js';
 import { rowCountOf } from '../../model/sql.js';
 import type { ExpectedRecord, ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
 import type { Step } from '../../scenario/scenario.js';
-import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
+import type { OperationDone, OperationError, RecordRef, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { printRecords, printRows } from './comparison-text.js';
 import type { ExpectationChecker } from './expectation-checker.js';
@@ -59,19 +60,28 @@ function checkResults(
   }
 }
 
-/** Compares the error code of every operation. For a `run` step, only the program's first error counts. */
+/**
+ * Compares the error of every operation. A Kafka error matches by the broker's name or by the client's exception. For a
+ * `run` step, only the program's first error counts.
+ */
 function checkExpectedErrors(
   checker: ExpectationChecker,
   step: Step,
   { line, value }: ExpectedValue<readonly string[]>,
   operations: readonly OperationDone[],
 ): void {
-  const codes = operations.map(({ error }) => error?.code ?? '-');
-  const failed = codes.find((code) => code !== '-') ?? '-';
-  const found = step.action === 'run' ? [failed] : codes.length > 0 ? codes : ['-'];
+  const all = operations.map(({ error }) => error);
+  const errors = step.action === 'run' || all.length === 0 ? [all.find((error) => error !== null) ?? null] : all;
   const [only = '-'] = value;
-  const expected = value.length === 1 ? found.map(() => only) : value;
+  const expected = value.length === 1 ? errors.map(() => only) : value;
+  const found = errors.map((error, at) => (error ? nameOf(error, expected[at] ?? '') : '-'));
   checker.compare(line, 'error', expected, found);
+}
+
+/** `expected` if that is a name of the error, or else its code. */
+function nameOf({ code, exception = exceptionOf(code) }: OperationError, expected: string): string {
+  // An error that the client raises itself has the exception as its code.
+  return expected === exception || exceptionOf(expected) === code ? expected : code;
 }
 
 /** An actor's operation must succeed unless the step expects an error or injects a fault. */

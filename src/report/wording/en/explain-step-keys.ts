@@ -62,7 +62,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
     'The rows that the statement must return, in order. Write values as PostgreSQL prints them, and NULL as ~.',
   'expect.count': 'The number of rows that the statement must return or change.',
   'expect.tag': 'The expected command tag, such as INSERT 0 1.',
-  'expect.error': 'The expected error: an SQLSTATE, a Kafka error or the error of an effect.',
+  'expect.error': 'The expected error: an SQLSTATE, a Kafka error or its Java exception, or the error of an effect.',
   'expect.constraint': 'The name of the constraint that the statement must violate.',
   'expect.blocked': 'The sessions whose locks the statement must wait for; true for any, false for none.',
   'expect.resumed': 'The sessions that this step must unblock, optionally each with its row count.',
