@@ -1,4 +1,6 @@
 import { InvariantMonitor } from '../invariants/registry.js';
+import type { EventIdPlaces } from '../model/event-id.js';
+import type { NewRecord } from '../model/record.js';
 import type { SqlValue } from '../model/sql.js';
 import type { BranchSpec } from '../scenario/scenario.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
@@ -59,6 +61,15 @@ export class Recorder {
     if (event.kind === 'concluded') this.lastConcluded.set(event.process, event);
     this.monitor.observe(event);
     this.onEvent(event, this.monitor.world);
+  }
+
+  /** The record's event id, from the place that its topic names. */
+  eventIdOf(record: Omit<NewRecord, 'partition'>): string | null {
+    return this.monitor.world.eventIdOf(record);
+  }
+
+  eventIdPlaces(topic: string | null | undefined): EventIdPlaces | undefined {
+    return this.monitor.world.eventIdPlaces.get(topic ?? '');
   }
 
   nextOperation(): number {

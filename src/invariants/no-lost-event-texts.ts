@@ -2,8 +2,8 @@ import type { InvariantTexts } from './invariant.js';
 
 export const texts = {
   explanation: {
-    en: 'Every event is processed or still on its way: a relay will publish its row, or the group will read its record. A record that the broker has stored in the dead-letter topic of the group is parked, not lost. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.',
-    ru: 'Каждое событие либо обработано, либо ещё в пути: его опубликует relay или прочитает группа. Запись, которую брокер сохранил в DLQ группы (dead-letter), не потеряна. События проверяются поштучно, потому что одна потеря и один дубль в сумме незаметны. Нарушается, когда консьюмер коммитит offset дальше необработанной записи.',
+    en: 'Every event is processed or still on its way: a relay will publish its row, or the group will read its record. A record that the broker has stored in the dead-letter topic of the group is parked, not lost. If a relay makes several records of a row, Kafka must get them all. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.',
+    ru: 'Каждое событие либо обработано, либо ещё в пути: его опубликует relay или прочитает группа. Запись, которую брокер сохранил в DLQ группы (dead-letter), не потеряна. Если relay делает из строки несколько записей, в Kafka должны попасть все. События проверяются поштучно, потому что одна потеря и один дубль в сумме незаметны. Нарушается, когда консьюмер коммитит offset дальше необработанной записи.',
   },
   lesson: 'relay-marks-first',
   notExercised: {
@@ -34,6 +34,14 @@ export const texts = {
     'lost-after-parking': ({ record, group, topic }) => ({
       en: `group ${group} parked ${record} in ${topic}, but that copy was deleted before any group applied it.`,
       ru: `Группа ${group} отложила ${record} в ${topic}, но копия удалена раньше, чем её обработали.`,
+    }),
+    'lost-tombstone': ({ event, table, key }) => ({
+      en: `${event} of ${table} is in Kafka, but its tombstone for the key ${key} is not.`,
+      ru: `${event} из ${table} есть в Kafka, а его tombstone для ключа ${key} туда не попал.`,
+    }),
+    'lost-part': ({ event, table, number, count }) => ({
+      en: `${event} of ${table} becomes ${count} records, but record ${number} is not in Kafka.`,
+      ru: `Для ${event} из ${table} запись ${number} из ${count} не попала в Kafka.`,
     }),
     'lost-before-publish': ({ event, table }) => ({
       en: `${event} counts as published in ${table}, but it is not in Kafka.`,

@@ -13,6 +13,7 @@ import {
   trackOutcomeWithoutId,
   unreadableRecords,
 } from './parking.js';
+import { judgeRowRecords, newRowRecords, type RowRecords, trackRowRecords } from './row-records.js';
 import { type SourceRows, trackSourceRows } from './source-rows.js';
 
 type Code = keyof typeof texts.evidence;
@@ -34,6 +35,7 @@ export interface State {
   /** By group and partition: the latest step at which a consumer crashed or stopped, and so lost its position. */
   readonly consumerStoppedAt: Record<string, number>;
   readonly sourceRows: SourceRows;
+  readonly rowRecords: RowRecords;
   readonly outcomesWithoutId: OutcomesWithoutId;
 }
 
@@ -53,9 +55,11 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
     truncatedAt: newDictionary(),
     consumerStoppedAt: newDictionary(),
     sourceRows: newDictionary(),
+    rowRecords: newRowRecords(),
     outcomesWithoutId: newDictionary(),
   }),
   step: (state, event, world) => {
+    trackRowRecords(state.rowRecords, event, world);
     trackOutcomeWithoutId(state.outcomesWithoutId, event, world);
     if (event.kind === 'offset-committed' && event.process === null)
       state.initialOffsets[partitionKey(event.group, event.topic, event.partition)] = event.offset;
@@ -119,7 +123,12 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
     return verdictOf(findings);
   },
   // The rest of the state is constant or affects only the evidence.
-  fingerprint: ({ sourceRows, lastRecords, outcomesWithoutId }) => ({ sourceRows, lastRecords, outcomesWithoutId }),
+  fingerprint: ({ sourceRows, rowRecords, lastRecords, outcomesWithoutId }) => ({
+    sourceRows,
+    rowRecords,
+    lastRecords,
+    outcomesWithoutId,
+  }),
   interest: (event) =>
     ['rows-committed', 'record-appended', 'log-truncated'].includes(event.kind) || concludesWithoutId(event)
       ? 'event'
@@ -168,16 +177,25 @@ function judgeSources(findings: Findings<Code>, state: State, world: WorldState)
       if (table.ofEvent(event).some((row) => table.isPending(row))) pending.add(event);
     }
   }
+  const missingParts = judgeRowRecords(state.rowRecords);
   for (const [event, { table, step, canCountAsPublished }] of Object.entries(state.sourceRows)) {
     findings.exercised = true;
-    if (pending.has(event) || world.recordsOf(event).length > 0 || isJudgedPerGroup(state, world, event)) continue;
+    if (pending.has(event)) continue;
+    const part = missingParts.get(event);
+    if (part) {
+      const args = { event, table, key: part.key ?? 'NULL', number: String(part.number), count: String(part.count) };
+      addEvidence(findings, { code: part.value === null ? 'lost-tombstone' : 'lost-part', step, args });
+    }
+    if (part !== undefined || world.recordsOf(event).length > 0 || isJudgedPerGroup(state, world, event)) continue;
     addEvidence(findings, {
       code: canCountAsPublished ? 'lost-before-publish' : 'never-published',
       step,
       args: { event, table },
     });
   }
-  return pending;
+  // The records of a fan-out may have ids of their own.
+  const parts = [...pending].flatMap((event) => state.rowRecords.versions[event]?.flat() ?? []);
+  return new Set([...pending, ...parts.flatMap(({ id }) => id ?? [])]);
 }
 
 /** Whether the event reached the topic of a group with `effect` tables, even if the log has lost the record since. */

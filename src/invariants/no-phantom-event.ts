@@ -2,6 +2,7 @@ import { recordName } from '../model/record.js';
 import { sourceEventOf } from '../model/sql.js';
 import { addEvidence, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { partsOfRows } from './row-records.js';
 
 const texts = {
   explanation: {
@@ -42,6 +43,10 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
     for (const { table, after } of event.changes) {
       const id = sourceEventOf(world.table(event.database, table).info, after);
       if (id !== null) state.sourceEvents[id] = true;
+    }
+    // The records of a fan-out may have ids of their own.
+    for (const [, parts] of partsOfRows(event, world)) {
+      for (const { id } of parts) if (id !== null) state.sourceEvents[id] = true;
     }
   },
   interest: (event) =>

@@ -168,6 +168,15 @@ export interface WarningArgs {
   readonly 'missing-translation': { readonly what: string };
   readonly 'numeric-event-id': NoArgs;
   readonly 'no-event-id': { readonly found: NonNullable<Found> };
+  /** `place` is where the id was looked for, and `guess` is where the records seem to have it. */
+  readonly 'topic-without-ids': {
+    readonly topic: string;
+    readonly place: string;
+    readonly invariant: string;
+    readonly guess: string | null;
+  };
+  /** `value` is the column's default as YAML, or a placeholder. */
+  readonly 'never-pending': { readonly column: string; readonly why: 'not-null' | 'default'; readonly value: string };
   /** `line` is that of the step that sends the id first. */
   readonly 'repeated-event-id': {
     readonly id: string;
@@ -243,6 +252,8 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'missing-translation': true,
   'numeric-event-id': true,
   'no-event-id': true,
+  'topic-without-ids': true,
+  'never-pending': true,
   'repeated-event-id': true,
   'wall-clock': true,
   'plain-transaction-id': true,

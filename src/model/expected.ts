@@ -59,6 +59,8 @@ export const PLAIN_EXPECTATIONS = [
   'partition-with-offset',
   'occurrence-of-operation',
   'pending-in-source',
+  'pending',
+  'event-id-place',
   'group-not-in-source',
   'partitions-without-subscribe',
   'discovery-alone',

@@ -34,19 +34,6 @@ export function recordName(record: {
   return `${record.topic}-${record.partition}@${record.offset}`;
 }
 
-/** The `event_id` in a record's JSON value; null when the value carries none. */
-export function eventIdOf(value: string | null): string | null {
-  if (value === null) return null;
-  try {
-    const parsed: unknown = JSON.parse(value);
-    if (typeof parsed !== 'object' || parsed === null) return null;
-    const id = (parsed as Record<string, unknown>).event_id;
-    return typeof id === 'string' && isWellFormedText(id) ? id : null;
-  } catch {
-    return null;
-  }
-}
-
 /** Whether UTF-8 can encode the string. JSON allows lone surrogates, which a database cannot store. */
 export function isWellFormedText(value: string): boolean {
   return !/\p{Surrogate}/u.test(value);

@@ -62,8 +62,10 @@ export interface RoleBinding {
   readonly table: string;
   readonly role: TableRole;
   readonly eventColumn: string;
-  /** A row waits for a relay while all these columns, such as `published_at`, are NULL. */
+  /** A row waits for a relay while all these columns, such as `published_at`, are NULL or have a pending value. */
   readonly pendingColumns?: readonly string[];
+  /** The values of each of `pendingColumns`; absent if NULL is the only one. */
+  readonly pendingValues?: readonly (readonly SqlValue[])[];
   /** The consumer group that writes the table, if several groups share the database. */
   readonly group?: string;
 }

@@ -1,10 +1,14 @@
 // The interfaces through which programs reach the outside world. The engine implements them and injects the faults.
 
 import type { Instant } from '../base/time.js';
+import type { EventIdPlaces } from '../model/event-id.js';
 import type { Outcome, StatementName } from '../model/names.js';
+import type { OutboxRow } from '../model/outbox-records.js';
 import type { ProgramAnswer } from '../model/own-program.js';
 import type { Headers, NewRecord } from '../model/record.js';
 import type { SqlResult, SqlValue } from '../model/sql.js';
+
+export type { OutboxRow };
 
 /** A PostgreSQL driver error. `code` is the server's SQLSTATE, or one of class 08 if the connection is lost. */
 export class SqlError extends Error {
@@ -69,6 +73,8 @@ export interface ConsumedRecord {
 
 /** A process's Kafka consumer. Requests to the broker reject with {@link KafkaError}. */
 export interface ConsumerClient {
+  /** Where the topic has the event id, if it says so. */
+  readonly eventId?: EventIdPlaces | undefined;
   /** Returns the next record of any assigned partition, or null if there is none. */
   fetch(): Promise<ConsumedRecord | null>;
   /** Commits `offset`, the next one to read, and waits for the broker's reply. */
@@ -87,6 +93,8 @@ export interface QueuedRecord {
 export interface ProducerClient {
   /** The topic that the process writes to. */
   readonly topic: string;
+  /** Where that topic wants the event id, if it says so. */
+  readonly eventId?: EventIdPlaces | undefined;
   /** Sends a record and waits for the broker's ack. Rejects with {@link KafkaError}. */
   send(record: NewRecord): Promise<void>;
   /** Buffers a record and returns at once. The broker may never receive it. @throws KafkaError */
@@ -100,9 +108,6 @@ export interface CommittedTransaction {
   /** The rows that it inserted into the outbox, in insertion order. */
   readonly rows: readonly OutboxRow[];
 }
-
-/** Values by column name. */
-export type OutboxRow = Readonly<Record<string, SqlValue>>;
 
 /**
  * A replication slot and the connection that streams from it. The server stores the confirmed position, and a new

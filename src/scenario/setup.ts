@@ -1,4 +1,5 @@
 import type { Instant } from '../base/time.js';
+import type { EventIdPlaces } from '../model/event-id.js';
 import type { ResetPolicy } from '../model/names.js';
 import type { OwnProgram } from '../model/own-program.js';
 import type { Headers, NewRecord } from '../model/record.js';
@@ -64,6 +65,8 @@ export interface TopicSpec {
   readonly name: string;
   readonly partitions: number;
   readonly config: ConfigValues;
+  /** Absent if the event id is the text in `value.event_id`. */
+  readonly eventId?: EventIdPlaces;
   /** The records before the first step, oldest first. */
   readonly records?: readonly InitialRecord[];
 }

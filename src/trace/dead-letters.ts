@@ -13,6 +13,8 @@ interface Copy extends StoredRecord {
 export class DeadLetters {
   /** By topic that such a group reads: its records in append order, including those below the log start. */
   readonly #originals = new Map<string, StoredRecord[]>();
+  /** The topic and the event id of each of those records that has one. */
+  readonly #ids = new Set<string>();
   /** By dead-letter topic, then by `idKey` and by `contentKey`. */
   readonly #copies = new Map<string, Map<string, Copy[]>>();
   /** The copy whose `produce` operation is the next one in the trace. */
@@ -26,7 +28,9 @@ export class DeadLetters {
   }
 
   append(stored: StoredRecord, isInitial: boolean): void {
-    this.#originals.get(stored.record.topic)?.push(stored);
+    const originals = this.#originals.get(stored.record.topic);
+    originals?.push(stored);
+    if (originals && stored.event !== null) this.#ids.add(JSON.stringify([stored.record.topic, stored.event]));
     const index = this.#copies.get(stored.record.topic);
     if (!index) return;
     const copy: Copy = { ...stored, group: null };
@@ -63,15 +67,15 @@ export class DeadLetters {
 
   /**
    * The latest copy that the broker has stored, even if retention has deleted it since. A copy has the same event id,
-   * or the same key and value if one of the two records has no id.
+   * or else the same key and value, unless its id shows that it is the copy of another record.
    */
-  copyOf({ name, deadLetter }: GroupInfo, original: Identified | undefined): LogRecord | undefined {
+  copyOf({ name, topic, deadLetter }: GroupInfo, original: Identified | undefined): LogRecord | undefined {
     const index = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);
     if (!index || !original) return undefined;
     const counts = ({ group }: Copy) => group === null || group === name;
     const hasId = original.event !== null;
     const byId = hasId ? index.get(idKey(original))?.findLast(counts) : undefined;
-    const fits = (copy: Copy) => counts(copy) && (!hasId || copy.event === null);
+    const fits = (copy: Copy) => counts(copy) && (!hasId || !this.#ids.has(JSON.stringify([topic, copy.event])));
     return (byId ?? index.get(contentKey(original))?.findLast(fits))?.record;
   }
 

@@ -1,8 +1,8 @@
 import type { Instant } from '../base/time.js';
 import type { Fault } from '../model/fault.js';
 import type { ItemRead, ItemWrite } from '../model/item.js';
-import type { ActorStep, InvariantName, Operation, Outcome, ResetPolicy, WorldStep } from '../model/names.js';
-import type { RowChange, SentSql, SqlValue, TableInfo } from '../model/sql.js';
+import type { ActorStep, Operation, Outcome, WorldStep } from '../model/names.js';
+import type { RowChange, SentSql, SqlValue } from '../model/sql.js';
 import type { LocalText, Quiz } from '../model/text.js';
 import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event.js';
 import type {
@@ -17,6 +17,7 @@ import type {
 import type { ProgramEvent, ProgramStatement } from './program-event.js';
 import type { StepSkipped } from './skip-event.js';
 import type {
+  BrokerChanged,
   EffectDone,
   LogStartMoved,
   LogTruncated,
@@ -28,6 +29,9 @@ import type {
   RecordQueued,
   RowsCommitted,
 } from './store-event.js';
+import type { WorldBegan } from './world-event.js';
+
+export type * from './world-event.js';
 
 /** A trace is the ordered list of these events. Invariants and reports see a run only through its trace. */
 export type TraceEvent =
@@ -64,52 +68,6 @@ export type TraceEvent =
   | RunStopped
   | RunEnded;
 
-export interface DatabaseInfo {
-  readonly name: string;
-  /** Absent for a primary. */
-  readonly replica?: ReplicaInfo;
-  readonly tables: readonly TableInfo[];
-}
-
-/** A replica replays the commits of the primary named in `of`. */
-export interface ReplicaInfo {
-  readonly of: string;
-  /** The replay delay in milliseconds; null if the steps control the replay. */
-  readonly lag: number | null;
-}
-
-export interface GroupInfo {
-  readonly name: string;
-  readonly topic: string;
-  readonly reset: ResetPolicy;
-  readonly deadLetter?: string;
-}
-
-/** A process, which runs a program, or an actor, which the steps script. */
-export interface ParticipantInfo {
-  readonly name: string;
-  /** Null for an actor, as is `variant`. */
-  readonly program: string | null;
-  readonly variant: string | null;
-  /** The consumer group; null if the participant does not consume. */
-  readonly group: string | null;
-  /** The database of the first session; null if the participant has no session. */
-  readonly database: string | null;
-  /** The manually assigned partitions; null for a group member, empty if the participant does not consume. */
-  readonly partitions: readonly number[] | null;
-  /** The opt-in invariants that the process's variant promises to keep, such as the repository contract. */
-  readonly claims: readonly InvariantName[];
-}
-
-export interface WorldBegan {
-  readonly kind: 'world-began';
-  readonly clock: Instant;
-  readonly databases: readonly DatabaseInfo[];
-  readonly topics: readonly { readonly name: string; readonly partitions: number }[];
-  readonly groups: readonly GroupInfo[];
-  readonly processes: readonly ParticipantInfo[];
-}
-
 export interface StepBegan {
   readonly kind: 'step-began';
   /** Counts from 1. Late arrivals and the drain follow the scenario's steps as one extra step. */
@@ -119,6 +77,7 @@ export interface StepBegan {
   readonly actor: string | null;
   readonly action: WorldStep | ActorStep | 'arrivals' | 'drain';
   readonly subject: StepSubject;
+  /** The question shown to the user before the step. */
   readonly ask: LocalText | null;
   /** Absent if the scenario gives no answers. */
   readonly quiz?: Quiz;
@@ -262,13 +221,6 @@ export interface RecordConcluded {
   readonly errorFrom: number | 'other' | null;
   /** The message of an `other` error. It appears in stored snapshots and traces, so programs must never reword it. */
   readonly reason: string | null;
-}
-
-export interface BrokerChanged {
-  readonly kind: 'broker-changed';
-  readonly text: string;
-  /** Present if the change pauses a topic's replication or ends the pause. */
-  readonly replication?: { readonly topic: string; readonly isPaused: boolean };
 }
 
 /** A `kill-session` step or a timeout ended a session. A lost connection emits no such event. */

@@ -92,3 +92,10 @@ export interface QueryAnswered {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly SqlValue[])[];
 }
+
+export interface BrokerChanged {
+  readonly kind: 'broker-changed';
+  readonly text: string;
+  /** Present if the change pauses a topic's replication or ends the pause. */
+  readonly replication?: { readonly topic: string; readonly isPaused: boolean };
+}

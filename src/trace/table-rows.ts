@@ -1,5 +1,5 @@
 import { present } from '../base/assert.js';
-import type { Row, RowChange, TableInfo } from '../model/sql.js';
+import type { Row, RowChange, SqlValue, TableInfo } from '../model/sql.js';
 
 export interface StoredRow {
   readonly values: Row;
@@ -43,8 +43,10 @@ export class TableRows {
   }
 
   /** Whether the row is still waiting for a relay to publish it. */
-  isPending({ values }: StoredRow): boolean {
-    return this.#pendingIndices.length > 0 && this.#pendingIndices.every((index) => values[index] === null);
+  isPending({ values }: Pick<StoredRow, 'values'>): boolean {
+    const waits = (index: number, at: number) =>
+      (this.info.binding?.pendingValues?.[at] ?? [null]).some((value) => unpadded(value) === unpadded(values[index]));
+    return this.#pendingIndices.length > 0 && this.#pendingIndices.every(waits);
   }
 
   apply(change: RowChange, step: number): void {
@@ -98,4 +100,9 @@ export class TableRows {
     }
     return id;
   }
+}
+
+/** Removes what a column's type modifier adds: the blanks of `char(n)` and the zeros of `numeric(p, s)`. */
+function unpadded(value: SqlValue | undefined): string | undefined {
+  return value?.trimEnd().replace(/^(-?\d+)(?:(\.\d*[1-9])|\.)0*$/, '$1$2');
 }

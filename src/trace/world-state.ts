@@ -1,6 +1,7 @@
 import { present } from '../base/assert.js';
 import type { Instant } from '../base/time.js';
-import { type LogRecord, partitionKey } from '../model/record.js';
+import { type EventIdPlaces, eventIdOf } from '../model/event-id.js';
+import { type LogRecord, type NewRecord, partitionKey } from '../model/record.js';
 import type { TableRole } from '../model/sql.js';
 import { DeadLetters } from './dead-letters.js';
 import type { GroupInfo, ParticipantInfo, ReplicaInfo, TraceEvent, WorldBegan } from './event.js';
@@ -17,6 +18,8 @@ export class WorldState {
   clock: Instant = 0;
   readonly databases = new Map<string, Map<string, TableRows>>();
   readonly partitions = new Map<string, PartitionState[]>();
+  /** By topic, unless it uses the default. */
+  readonly eventIdPlaces = new Map<string, EventIdPlaces>();
   readonly groups = new Map<string, GroupInfo>();
   readonly processes = new Map<string, ParticipantInfo & { alive: boolean }>();
   /** The latest state of each group that has or had members. */
@@ -113,7 +116,8 @@ export class WorldState {
       this.replicas.set(name, replica);
       for (const each of [name, replica.of]) this.commitCounts.set(each, 1);
     }
-    for (const { name, partitions } of event.topics) {
+    for (const { name, partitions, eventId } of event.topics) {
+      if (eventId) this.eventIdPlaces.set(name, eventId);
       this.partitions.set(name, []);
       this.#addPartitions(name, partitions);
     }
@@ -159,6 +163,10 @@ export class WorldState {
   /** False once retention or `delete-records` has removed the record. */
   holds({ topic, partition, offset }: Pick<LogRecord, 'topic' | 'partition' | 'offset'>): boolean {
     return offset >= this.partition(topic, partition).start;
+  }
+
+  eventIdOf(record: Omit<NewRecord, 'partition'>): string | null {
+    return eventIdOf(record, this.eventIdPlaces.get(record.topic));
   }
 
   groupOf(participant: string): GroupInfo | undefined {
@@ -276,6 +284,6 @@ function partitionName(topic: string, partition: number): string {
   return `${topic}-${partition}`;
 }
 
-function plainRecord({ record: { key, value, timestamp } }: StoredRecord): unknown {
-  return [key, value, timestamp];
+function plainRecord({ record: { key, value, timestamp }, event }: StoredRecord): unknown {
+  return [key, value, timestamp, event];
 }

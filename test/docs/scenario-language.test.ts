@@ -66,5 +66,5 @@ test('the page mentions every key and every fault', () => {
 });
 
 test('the page has snippets', () => {
-  expect(snippets.length).toBe(25);
+  expect(snippets.length).toBe(26);
 });

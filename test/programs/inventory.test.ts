@@ -9,6 +9,8 @@ import {
   reserveThenMark,
 } from '../../src/programs/inventory/handlers.js';
 import { decodeOrderPlaced, type InventoryRepository } from '../../src/programs/inventory/repository.js';
+import { requireEventId } from '../../src/programs/require-event-id.js';
+import { consumed } from '../support/fake-ports.js';
 
 const order = { eventId: 'e1', productId: 'p1', quantity: 2 };
 const failure = new Error('no answer');
@@ -77,9 +79,10 @@ describe('a handler of the inventory', () => {
 
 describe('the payload of an order', () => {
   const payload = (rest: string) => `{"event_id": "e1"${rest}}`;
+  const decode = (value: string | null) => decodeOrderPlaced(requireEventId(consumed(0, { value }), undefined), value);
 
   test('is read', () => {
-    expect(decodeOrderPlaced(payload(', "product_id": "p1", "quantity": 2, "more": true'))).toEqual(order);
+    expect(decode(payload(', "product_id": "p1", "quantity": 2, "more": true'))).toEqual(order);
   });
 
   test.each([
@@ -92,6 +95,6 @@ describe('the payload of an order', () => {
     [payload(', "product_id": "p1", "quantity": 0'), 'the value has no whole number "quantity" above 0'],
     [payload(', "product_id": "p1", "quantity": 1.5'), 'the value has no whole number "quantity" above 0'],
   ])('%s is none', (value, message) => {
-    expect(() => decodeOrderPlaced(value)).toThrow(message);
+    expect(() => decode(value)).toThrow(message);
   });
 });

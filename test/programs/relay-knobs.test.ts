@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { eventIdOf } from '../../src/model/record.js';
+import { eventIdOf } from '../../src/model/event-id.js';
 import { type GapMemory, rowsBeforeGap } from '../../src/programs/relay/gaps.js';
 import type { TraceDocument } from '../../src/trace/document.js';
 import { cli, type Ended, inFolder } from '../support/cli.js';
@@ -37,7 +37,7 @@ async function logOf(text: string, ...flags: string[]): Promise<string | undefin
   const { final, problems } = JSON.parse(out) as TraceDocument;
   expect(problems).toEqual([]);
   return final.log.t?.[0]
-    ?.map(({ key, value }) => `${key}:${value === null ? 'tombstone' : eventIdOf(value)}`)
+    ?.map((record) => `${record.key}:${record.value === null ? 'tombstone' : eventIdOf(record)}`)
     .join(' ');
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { present } from '../../src/base/assert.js';
+import { toRecords } from '../../src/model/outbox-records.js';
 import type { OutboxRow } from '../../src/programs/ports.js';
-import { toRecord } from '../../src/programs/relay/outbox.js';
 import { newRelayMemory, type RelayDesign, relayOnce } from '../../src/programs/relay/relay.js';
 import { claim, flag, idCursor, timestampCursor } from '../../src/programs/relay/strategies.js';
 import { fakeOutside, type OutsideScript } from '../support/fake-outside.js';
@@ -181,9 +182,11 @@ describe('a relay that streams', () => {
 
 describe('the record of a row', () => {
   const mint = () => 'minted';
+  const toRecord = (of: OutboxRow, newId?: () => string) =>
+    present(toRecords(of, { topic: 't', records: 'one-record' }, newId)[0], 'record');
 
   test('of the ticket service carries the payload, keyed by the ticket', () => {
-    expect(toRecord(row(1), 't', 'row', mint)).toEqual({
+    expect(toRecord(row(1))).toEqual({
       topic: 't',
       partition: null,
       key: 'ticket-42',
@@ -200,16 +203,14 @@ describe('the record of a row', () => {
       event_type: 'OrderPlaced',
       payload: '{"order_id": "order-7"}',
     };
-    expect(toRecord(ofOrder, 't', 'row', mint)).toMatchObject({
+    expect(toRecord(ofOrder)).toMatchObject({
       key: 'order-7',
       value: '{"event_type":"OrderPlaced","order_id":"order-7","event_id":"u1"}',
     });
-    expect(toRecord(ofOrder, 't', 'publish', mint).value).toContain('"event_id":"minted"');
+    expect(toRecord(ofOrder, mint).value).toContain('"event_id":"minted"');
   });
 
   test('keeps a payload that is no object beside its id', () => {
-    expect(toRecord({ event_id: 'e1', payload: '[1]' }, 't', 'row', mint).value).toBe(
-      '{"payload":[1],"event_id":"e1"}',
-    );
+    expect(toRecord({ event_id: 'e1', payload: '[1]' }).value).toBe('{"payload":[1],"event_id":"e1"}');
   });
 });

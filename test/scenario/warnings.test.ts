@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { WARNING_CODES } from '../../src/model/diagnostic.js';
 import { programs } from '../../src/programs/registry.js';
 import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
+import { diagnosticExamples } from '../../src/report/explain/diagnostic-examples.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { maxSendsInUnit } from '../../src/scenario/max-sends.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
@@ -30,6 +31,17 @@ const operations = [
 type Row = readonly [example: string, ...said: string[]];
 
 const rows: Row[] = [
+  [
+    diagnosticExamples['topic-without-ids'].wrong,
+    '6:3 topic-without-ids: no record of tickets has an event id in value.event_id, and no-lost-event needs one; if the id is in value.eventId, write "event-id: value.eventId" in the topic',
+  ],
+  [
+    diagnosticExamples['never-pending'].wrong,
+    '9:46 never-pending: a row counts as waiting only while sent is NULL, but this column is NOT NULL; name the value of a waiting row: "pending: {sent: false}"',
+  ],
+  [
+    'databases: {db: {schema: tickets}}\nprocesses: {relay: {program: relay, database: db, topic: tickets, strategy: cdc}}\nsteps:\n  - crash: relay\n  - recreate-slot: relay',
+  ],
   [
     `steps:${'\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 2}}'.repeat(2)}`,
     '11:8 repeated-event-id: "count" starts at 1 in every step, so "a-1" repeats an event id of line 10; for new events, use another event_id',

@@ -1,4 +1,5 @@
-import { eventIdOf, type NewRecord } from '../../src/model/record.js';
+import { eventIdOf } from '../../src/model/event-id.js';
+import type { NewRecord } from '../../src/model/record.js';
 import type { SqlResult } from '../../src/model/sql.js';
 import {
   type CommittedTransaction,
@@ -39,7 +40,7 @@ export function fakeOutside(script: OutsideScript): { ports: Ports; calls: strin
   };
   const sql = async (name: string, detail = '') => call(name, detail, (code) => new SqlError(code, null, 'no answer'));
   const produce = async (record: NewRecord) => {
-    call('produce', eventIdOf(record.value) ?? '-', () => new KafkaError('REQUEST_TIMED_OUT', 'no answer'));
+    call('produce', eventIdOf(record) ?? '-', () => new KafkaError('REQUEST_TIMED_OUT', 'no answer'));
     records.push(record);
   };
   const unused = (): never => {
@@ -61,7 +62,7 @@ export function fakeOutside(script: OutsideScript): { ports: Ports; calls: strin
       topic: 't',
       send: produce,
       enqueue: (record) => {
-        calls.push(`enqueue ${eventIdOf(record.value) ?? '-'}`);
+        calls.push(`enqueue ${eventIdOf(record) ?? '-'}`);
         return { deliver: () => produce(record) };
       },
     },

@@ -2,12 +2,12 @@ import type { Instant } from '../../base/time.js';
 import { Consumer } from '../../kafka/consumer/consumer.js';
 import type { ConsumerEvent } from '../../kafka/consumer/consumer-event.js';
 import type { Outcome } from '../../model/names.js';
-import { eventIdOf, type LogRecord } from '../../model/record.js';
+import type { LogRecord } from '../../model/record.js';
 import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.js';
 import type { RecordConcluded } from '../../trace/event.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
-type ConcludedRecord = Pick<LogRecord, 'topic' | 'partition' | 'offset' | 'value'>;
+type ConcludedRecord = Omit<LogRecord, 'timestamp'>;
 
 /**
  * The Kafka consumer of a participant until it crashes or stops. Wraps the client and copies its events into the trace.
@@ -115,12 +115,12 @@ export class ConsumerSession {
     unit = 0,
     error: Pick<RecordConcluded, 'errorFrom' | 'reason'> = { errorFrom: null, reason: null },
   ): void {
-    const { topic, partition, offset, value } = record;
+    const { topic, partition, offset } = record;
     this.world.recorder.emit({
       kind: 'concluded',
       process: this.owner,
       unit,
-      record: { topic, partition, offset, event: eventIdOf(value) },
+      record: { topic, partition, offset, event: this.world.recorder.eventIdOf(record) },
       outcome,
       ...error,
     });

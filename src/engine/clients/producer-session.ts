@@ -2,7 +2,7 @@ import type { Instant } from '../../base/time.js';
 import { findIdempotenceConflict } from '../../kafka/config/client-config.js';
 import { type EnqueuedRecord, Producer } from '../../kafka/producer/producer.js';
 import { numberedRecord } from '../../model/numbered-record.js';
-import { eventIdOf, type NewRecord } from '../../model/record.js';
+import type { NewRecord } from '../../model/record.js';
 import type { RecordTemplate } from '../../scenario/link/record.js';
 import type { ConfigValues } from '../../scenario/setup.js';
 import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../participants/memory.js';
@@ -44,7 +44,7 @@ export class ProducerSession {
       value: evaluatePayload(value, scope),
       headers: headers.map(([name, header]) => [name, evaluate(header, scope)] as const),
     };
-    return { record: numberedRecord(record, number, count), timestamp };
+    return { record: numberedRecord(record, number, count, this.world.recorder.eventIdPlaces(topic)), timestamp };
   }
 
   /**
@@ -56,15 +56,16 @@ export class ProducerSession {
   }
 
   recordQueued(actor: string, { record }: EnqueuedRecord): void {
-    const { topic, partition, key, value } = record;
-    this.world.recorder.emit({ kind: 'record-queued', actor, topic, partition, key, event: eventIdOf(value) });
+    const { topic, partition, key } = record;
+    const { recorder } = this.world;
+    recorder.emit({ kind: 'record-queued', actor, topic, partition, key, event: recorder.eventIdOf(record) });
   }
 
   /** Fails a buffered record: the delivery report carries `error`, and nothing reaches the broker. */
   failQueued(actor: string, enqueued: EnqueuedRecord, error: string): void {
     this.client.handleSendError(enqueued, error);
     const { recorder } = this.world;
-    const event = eventIdOf(enqueued.record.value);
+    const event = recorder.eventIdOf(enqueued.record);
     recorder.emit({
       kind: 'operation',
       id: recorder.nextOperation(),

@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import { pollException } from '../../kafka/client-exceptions.js';
 import type { SentCommit } from '../../kafka/consumer/async-commits.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
-import { eventIdOf, type LogRecord } from '../../model/record.js';
+import type { LogRecord } from '../../model/record.js';
 import { type ConsumedRecord, KafkaError } from '../../programs/ports.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { FetchObstacle } from '../../trace/group-event.js';
@@ -58,7 +58,7 @@ export class FetchCall extends KafkaCall {
       for (let offset = position; records.length < max; offset++) {
         const record = offset < log.highWatermark ? log.read(offset) : null;
         if (!record) break;
-        records.push({ topic: group.topic, partition, offset: record.offset, event: eventIdOf(record.value) });
+        records.push({ topic: group.topic, partition, offset: record.offset, event: world.recorder.eventIdOf(record) });
       }
     }
     return this.#resultFor(records);

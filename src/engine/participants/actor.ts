@@ -80,11 +80,11 @@ export class Actor extends Participant<ActorLife> {
   /** How many requests the step would send now. It counts as one if a value is missing. */
   countRequests(step: Step & ActorAction): number {
     if (!this.life) return 1;
-    const { memory, lastFetched } = this.life;
+    const { life } = this;
     try {
-      const items = step.each === null ? [null] : memory.itemsOf(step.each);
+      const items = step.each === null ? [null] : life.memory.itemsOf(step.each);
       if (step.action === 'ack')
-        return items.flatMap((item) => evaluateQueued(step.name, step.each, { memory, item, lastFetched })).length;
+        return items.flatMap((item) => evaluateQueued(step.name, step.each, scopeOf(this.world, life, item))).length;
       if (step.action === 'commit-offset') return items.length * step.offsets.length;
       return items.length * (step.action === 'produce' ? step.count : 1);
     } catch (error) {
@@ -119,7 +119,7 @@ export class Actor extends Participant<ActorLife> {
     const { step, life } = progress;
     const remember = (value: MemoryValue) => storeResult(progress, value);
     for (const item of step.each === null ? [null] : life.memory.itemsOf(step.each)) {
-      const scope: Scope = { memory: life.memory, item, lastFetched: life.lastFetched };
+      const scope = scopeOf(this.world, life, item);
       progress.failed = false;
       progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
       yield* runActorStep(step.action, step, { world: this.world, life, scope, remember });
@@ -184,6 +184,10 @@ export class Actor extends Participant<ActorLife> {
       if (column !== null) skipStep(recorder, { why: 'no-column', subject: column, holds }, origin);
     }
   }
+}
+
+function scopeOf({ recorder }: ParticipantWorld, { memory, lastFetched }: ActorLife, item: MemoryValue | null): Scope {
+  return { memory, item, lastFetched, eventIdOf: (record) => recorder.eventIdOf(record) };
 }
 
 /** The first result of a step replaces the value under its `as` name. Later results are appended. */

@@ -1,7 +1,8 @@
 import { present } from '../../base/assert.js';
 import { lastHeader } from '../../kafka/headers.js';
 import type { EnqueuedRecord } from '../../kafka/producer/producer.js';
-import { eventIdOf, type LogRecord } from '../../model/record.js';
+import { memberOf, parseExactly } from '../../model/json.js';
+import type { LogRecord, NewRecord } from '../../model/record.js';
 import type { Row } from '../../model/sql.js';
 import { isJson, type Payload } from '../../scenario/grammar/values.js';
 import { eachName, type Reference, referenceText, type Template, type ValueTemplate } from '../../scenario/template.js';
@@ -107,6 +108,7 @@ export interface Scope {
   readonly item: MemoryValue | null;
   /** A reference without a name means the event of the current `each` record, or else of this record. */
   readonly lastFetched: LogRecord | null;
+  eventIdOf(record: NewRecord): string | null;
 }
 
 /** PostgreSQL needs its real transaction ids and OIDs back. Everything else gets the renumbered ones. */
@@ -165,10 +167,10 @@ export function evaluateQueued(name: string, each: string | null, scope: Scope):
 function referencedValue(reference: Reference, scope: Scope, recipient: Recipient): string | null {
   if (reference.name === '') {
     const [record = scope.lastFetched] = scope.item?.kind === 'records' ? scope.item.records : [];
-    return record && eventIdOf(record.value);
+    return record && scope.eventIdOf(record);
   }
   const { value, rest } = resolve(reference, scope);
-  const found = value && scalarOf(value, rest, recipient);
+  const found = value && scalarOf(value, rest, scope, recipient);
   if (found === undefined) throw new NoValue(referenceText(reference), describeContents(reference, scope));
   return found;
 }
@@ -195,7 +197,12 @@ function rowOf(value: Extract<MemoryValue, { kind: 'rows' }>, index: number): Me
   return { ...value, rows: value.rows.slice(index, index + 1), rawRows: value.rawRows.slice(index, index + 1) };
 }
 
-function scalarOf(value: MemoryValue, path: readonly string[], recipient: Recipient): string | null | undefined {
+function scalarOf(
+  value: MemoryValue,
+  path: readonly string[],
+  scope: Scope,
+  recipient: Recipient,
+): string | null | undefined {
   switch (value.kind) {
     case 'value':
       return path.length === 0 ? value.value : undefined;
@@ -210,7 +217,7 @@ function scalarOf(value: MemoryValue, path: readonly string[], recipient: Recipi
     }
     case 'records': {
       const [record, ...others] = value.records;
-      return record && others.length === 0 ? partOf(record, path) : undefined;
+      return record && others.length === 0 ? partOf(record, path, scope) : undefined;
     }
     case 'queued':
       return undefined;
@@ -220,8 +227,8 @@ function scalarOf(value: MemoryValue, path: readonly string[], recipient: Recipi
 const recordParts = ['topic', 'partition', 'offset', 'next', 'key', 'event', 'value', 'headers'] as const;
 
 /** Reads one of `recordParts`, `value.<member>` or `headers.<name>`. */
-function partOf(record: LogRecord, [part = '', ...rest]: readonly string[]): string | null | undefined {
-  if (part === 'value' && rest.length > 0) return memberOf(record.value, rest);
+function partOf(record: LogRecord, [part = '', ...rest]: readonly string[], scope: Scope): string | null | undefined {
+  if (part === 'value' && rest.length > 0) return memberText(record.value, rest);
   if (part === 'headers') return lastHeader(record.headers, rest.join('.'));
   if (rest.length > 0) return undefined;
   switch (part) {
@@ -237,13 +244,13 @@ function partOf(record: LogRecord, [part = '', ...rest]: readonly string[]): str
     case 'value':
       return record[part];
     case 'event':
-      return eventIdOf(record.value);
+      return scope.eventIdOf(record);
     default:
       return undefined;
   }
 }
 
-function memberOf(value: string | null, path: readonly string[]): string | null | undefined {
+function memberText(value: string | null, path: readonly string[]): string | null | undefined {
   let found: unknown;
   try {
     found = value === null ? undefined : JSON.parse(value);
@@ -256,5 +263,8 @@ function memberOf(value: string | null, path: readonly string[]): string | null 
   }
   if (found === undefined) return undefined;
   if (found === null) return null;
+  // JavaScript rounds a 64-bit id.
+  if (Number.isInteger(found) && !Number.isSafeInteger(found))
+    return String(path.reduce(memberOf, parseExactly(value ?? '')));
   return typeof found === 'string' ? found : JSON.stringify(found);
 }

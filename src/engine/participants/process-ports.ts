@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
 import type { EnqueuedRecord } from '../../kafka/producer/producer.js';
-import { eventIdOf, type NewRecord } from '../../model/record.js';
+import type { NewRecord } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
 import {
   type ChangeStream,
@@ -98,9 +98,10 @@ function endsTransaction({ name }: SqlRequest): boolean {
   return name === 'commit' || name === 'rollback';
 }
 
-function consumerClient({ name }: Owner, clients: Clients, send: Send): ConsumerClient {
+function consumerClient({ name, world }: Owner, clients: Clients, send: Send): ConsumerClient {
   const consumer = () => present(clients.consumer, `consumer of ${name}`);
   return {
+    eventId: world.recorder.eventIdPlaces(clients.consumer?.group.topic),
     fetch: async () => (await send(fetchOne(consumer()))) as ConsumedRecord | null,
     commitOffset: async (_topic, partition, offset) => void (await send(commitOne(consumer(), partition, offset))),
     seek: (_topic, partition, offset) => withKafkaErrors(() => consumer().seek(partition, offset)),
@@ -116,11 +117,12 @@ function producerClient({ name, world, topic }: Owner, clients: Clients, send: S
     get topic() {
       return present(topic, `topic of ${name}`);
     },
-    send: (record) => deliver(eventIdOf(record.value), () => enqueue(record)),
+    eventId: world.recorder.eventIdPlaces(topic),
+    send: (record) => deliver(world.recorder.eventIdOf(record), () => enqueue(record)),
     enqueue: (record) => {
       const enqueued = withKafkaErrors(() => enqueue(record));
       producer().recordQueued(name, enqueued);
-      return { deliver: () => deliver(eventIdOf(record.value), () => enqueued) };
+      return { deliver: () => deliver(world.recorder.eventIdOf(record), () => enqueued) };
     },
   };
 }

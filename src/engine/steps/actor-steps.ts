@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { ActorStep } from '../../model/names.js';
-import { eventIdOf, type LogRecord } from '../../model/record.js';
+import type { LogRecord } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { ActorAction } from '../../scenario/steps/registry.js';
@@ -51,7 +51,7 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
     const { producer } = context.life;
     for (let number = 1; number <= count; number++) {
       const prepared = producer.prepare(record, number, count, context.scope);
-      const event = eventIdOf(prepared.record.value);
+      const event = context.scope.eventIdOf(prepared.record);
       const call = new ProduceCall(context.world, producer, event, () => producer.enqueue(prepared), false);
       yield produceRequest(call, context);
     }
@@ -70,7 +70,13 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
     const { producer } = context.life;
     for (const enqueued of evaluateQueued(name, each, context.scope)) {
       producer.client.checkInFlight(enqueued);
-      const call = new ProduceCall(context.world, producer, eventIdOf(enqueued.record.value), () => enqueued, true);
+      const call = new ProduceCall(
+        context.world,
+        producer,
+        context.scope.eventIdOf(enqueued.record),
+        () => enqueued,
+        true,
+      );
       yield produceRequest(call, context);
     }
   },

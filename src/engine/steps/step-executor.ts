@@ -12,7 +12,7 @@ import { skipStep } from './skip-step.js';
 import { runWorldStep } from './world-steps.js';
 
 /** Expressions cannot read the memory of a program. */
-const emptyScope: Scope = { memory: new ActorMemory({}), item: null, lastFetched: null };
+const emptyScope: Scope = { memory: new ActorMemory({}), item: null, lastFetched: null, eventIdOf: () => null };
 
 /** Dispatches a step to its function in world-steps.ts or actor-steps.ts. The player and the explorer both use it. */
 export class StepExecutor {

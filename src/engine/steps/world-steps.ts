@@ -3,7 +3,7 @@ import type { WorldStep } from '../../model/names.js';
 import { sessionName } from '../../model/session-name.js';
 import type { Step } from '../../scenario/scenario.js';
 import { type BrokerChange, brokerText } from '../../scenario/steps/world/broker.js';
-import type { BrokerChanged } from '../../trace/event.js';
+import type { BrokerChanged } from '../../trace/store-event.js';
 import type { ExpectationChecker } from '../expectations/expectation-checker.js';
 import type { FaultPlan } from '../operations/fault-plan.js';
 import type { World } from '../world/world.js';

@@ -19,6 +19,7 @@ import type { DatabaseInfo } from '../../trace/event.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
 import { variantOf } from '../participants/variant.js';
 import { ScenarioFailed, SetupStopped } from '../scenario-failed.js';
+import { withTypedPendingValues } from './pending-values.js';
 import type { Replication } from './replication.js';
 
 export interface CreatedDatabase {
@@ -43,11 +44,15 @@ export async function createDatabase(
   const definition = schemaOf(spec, processes, variant);
   const database = await runDefinition(spec, definition.sql, server);
   const tables = database.initial;
-  for (const binding of definition.bindings) checkBinding(spec, binding, tables);
+  const bindings: RoleBinding[] = [];
+  for (const binding of definition.bindings) {
+    checkBinding(spec, binding, tables);
+    bindings.push(await withTypedPendingValues(binding, spec, database));
+  }
   const info = tables.map(({ table, columns }) => ({
     name: table,
     columns,
-    binding: definition.bindings.find((binding) => binding.table === table) ?? null,
+    binding: bindings.find((binding) => binding.table === table) ?? null,
   }));
   return { database, info: { name: spec.name, tables: info }, rows: initialRows(database) };
 }

@@ -1,7 +1,6 @@
 import { present } from '../../base/assert.js';
 import { Producer } from '../../kafka/producer/producer.js';
 import { numberedRecord } from '../../model/numbered-record.js';
-import { eventIdOf } from '../../model/record.js';
 import type { TopicSpec } from '../../scenario/setup.js';
 import type { KafkaWorld } from './kafka-world.js';
 
@@ -10,14 +9,14 @@ import type { KafkaWorld } from './kafka-world.js';
  * recorded: `key-order` ranks events by their first appearance, and a published event is older than a pending row.
  */
 export function appendInitialRecords({ cluster, recorder }: KafkaWorld, topics: readonly TopicSpec[]): void {
-  for (const { records } of topics) {
+  for (const { records, eventId } of topics) {
     if (!records) continue;
     const producer = new Producer(cluster, { 'enable.idempotence': false });
     for (const initial of records) {
       for (let number = 1; number <= initial.count; number++) {
-        const enqueued = producer.enqueue(numberedRecord(initial, number, initial.count), initial.timestamp);
+        const enqueued = producer.enqueue(numberedRecord(initial, number, initial.count, eventId), initial.timestamp);
         const record = present(producer.ack(enqueued, cluster.now).appended, 'initial record');
-        recorder.emit({ kind: 'record-appended', record, event: eventIdOf(record.value), initial: true });
+        recorder.emit({ kind: 'record-appended', record, event: recorder.eventIdOf(record), initial: true });
       }
     }
   }

@@ -1,4 +1,5 @@
 import type { Instant } from '../../base/time.js';
+import type { RecordsPerRow } from '../../model/outbox-records.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
 import type { DatabaseInfo, ParticipantInfo, WorldBegan } from '../../trace/event.js';
@@ -16,17 +17,19 @@ export function worldBeganEvent(
     kind: 'world-began',
     clock,
     databases,
-    topics: scenario.topics.map(({ name, partitions }) => ({ name, partitions })),
+    topics: scenario.topics.map(({ name, partitions, eventId }) => ({ name, partitions, ...(eventId && { eventId }) })),
     groups: branch.groups.map(({ committed, ...group }) => group),
     processes: [
-      ...scenario.processes.map((spec) => processInfo(spec, variant)),
+      ...scenario.processes.map((spec) => processInfo(spec, variant, scenario)),
       ...scenario.actors.map((spec) => actorInfo(spec)),
     ],
   };
 }
 
-function processInfo(spec: ProcessSpec, override: string | undefined): ParticipantInfo {
-  const { variant } = variantOf(spec, override);
+function processInfo(spec: ProcessSpec, override: string | undefined, { topics }: Scenario): ParticipantInfo {
+  const { variant, knobs } = variantOf(spec, override);
+  const topic = topics.find(({ name }) => name === spec.topic);
+  const records = (knobs.publishes ?? 'one-record') as RecordsPerRow;
   return {
     name: spec.name,
     program: spec.program,
@@ -35,6 +38,7 @@ function processInfo(spec: ProcessSpec, override: string | undefined): Participa
     database: spec.database,
     partitions: spec.consumer ? spec.consumer.partitions : [],
     claims: variant.claims,
+    ...(topic && records !== 'one-record' && { publishes: { topic: topic.name, eventId: topic.eventId, records } }),
   };
 }
 

@@ -1,4 +1,5 @@
 import { canonicalJson } from '../../base/canonical.js';
+import { memberOf, parseExactly } from '../../model/json.js';
 import type { SqlValue } from '../../model/sql.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { parseDecimal } from './decimal.js';
@@ -23,30 +24,11 @@ export function rowsOf(world: WorldState, { database, table }: TableRef): NamedR
 
 /** The fields of a record's JSON value. A name such as `order.id` reads a nested field. */
 export function fieldsOf(value: string | null): Fields {
-  const root = parseJson(value ?? '');
+  const root = parseExactly(value ?? '');
   return (name) => {
-    const direct = propertyOf(root, name);
-    const found = direct === undefined ? name.split('.').reduce(propertyOf, root) : direct;
+    const found = memberOf(root, name);
     return found == null || typeof found === 'string' ? found : JSON.stringify(found);
   };
-}
-
-function propertyOf(value: unknown, name: string): unknown {
-  return typeof value === 'object' && value !== null && Object.hasOwn(value, name)
-    ? Reflect.get(value, name)
-    : undefined;
-}
-
-/** Keeps long numbers as text, because JavaScript would round a 64-bit id. Returns undefined for invalid JSON. */
-function parseJson(text: string): unknown {
-  const keepDigits = (token: string) => (token.startsWith('"') || token.length <= 15 ? token : `"${token}"`);
-  try {
-    // The pattern below is only right for valid JSON.
-    JSON.parse(text);
-    return JSON.parse(text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, keepDigits));
-  } catch {
-    return undefined;
-  }
 }
 
 /** Identifies a row or an event by the named values; null if one of them is missing or NULL. */
@@ -72,7 +54,7 @@ export function isOlder(version: string, than: string): boolean {
 
 function comparable(text: string): string | bigint {
   if (text === 'true' || text === 'false') return text.charAt(0);
-  if (/^[[{]/.test(text)) return canonicalJson(parseJson(text) ?? text);
+  if (/^[[{]/.test(text)) return canonicalJson(parseExactly(text) ?? text);
   return parseDecimal(text) ?? utcTimestamp(text) ?? text;
 }
 

@@ -1,6 +1,6 @@
-import { eventIdOf } from '../../model/record.js';
 import { type HandlerResult, tryRollback } from '../history/process-once.js';
 import type { ConsumedRecord, Ports, SqlClient } from '../ports.js';
+import { requireEventId } from '../require-event-id.js';
 
 /** Whether billing stores event ids to detect duplicates. */
 export type Deduplication = 'events' | 'nothing';
@@ -15,14 +15,13 @@ RETURNING event_id`;
  * before the marker is committed: a crash in between then causes a second charge rather than a missing one.
  */
 export async function chargeOnce(
-  { sql, effects }: Pick<Ports, 'sql' | 'effects'>,
+  { sql, effects, consumer }: Pick<Ports, 'sql' | 'effects' | 'consumer'>,
   record: ConsumedRecord,
   remembers: Deduplication,
 ): Promise<HandlerResult> {
-  const eventId = eventIdOf(record.value);
-  if (eventId === null) return { outcome: 'unknown', error: new Error('the value has no text "event_id"') };
-  const charge = () => effects.perform('charge', eventId);
   try {
+    const eventId = requireEventId(record, consumer.eventId);
+    const charge = () => effects.perform('charge', eventId);
     if (remembers === 'nothing') {
       await charge();
       return { outcome: 'applied' };

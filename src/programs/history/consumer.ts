@@ -2,6 +2,7 @@
 
 import type { ConsumedRecord, ConsumerPorts, Ports, SqlClient } from '../ports.js';
 import type { UnitEnd } from '../program.js';
+import { requireEventId } from '../require-event-id.js';
 import { type Checkpoint, type CheckpointRule, markFetched, markResolved, newCheckpoint } from './checkpoint.js';
 import type { HandlerResult } from './process-once.js';
 import { decodeHistoryEvent, type HistoryEvent, type HistoryRepository } from './repository.js';
@@ -101,7 +102,8 @@ async function decodeAndHandle(
 ): Promise<HandlerResult> {
   let event: HistoryEvent;
   try {
-    event = decodeHistoryEvent(record.value);
+    const places = ports.consumer.eventId;
+    event = decodeHistoryEvent(record.value, places && requireEventId(record, places));
   } catch (error) {
     return { outcome: design.unreadable, error };
   }

@@ -1,3 +1,4 @@
+import { isJsonObject, parseOrNull } from '../../model/json.js';
 import { isWellFormedText } from '../../model/record.js';
 import type { SqlClient } from '../ports.js';
 
@@ -41,31 +42,23 @@ export function sqlHistoryRepository(sql: SqlClient): HistoryRepository {
   };
 }
 
-/** Parses a record's JSON value. @throws Error if it is not a valid event. */
-export function decodeHistoryEvent(value: string | null): HistoryEvent {
-  const payload = parseJson(value);
-  if (typeof payload !== 'object' || payload === null || Array.isArray(payload)) {
-    throw new Error('the value is not a JSON object');
-  }
+/**
+ * Parses a record's JSON value. `eventId` is for a topic that has the id elsewhere than in `event_id`.
+ * @throws Error if it is not a valid event.
+ */
+export function decodeHistoryEvent(value: string | null, eventId?: string): HistoryEvent {
+  const payload = parseOrNull(value);
+  if (!isJsonObject(payload)) throw new Error('the value is not a JSON object');
   const field = (name: string): string => {
-    const found = (payload as Record<string, unknown>)[name];
+    const found = payload[name];
     if (typeof found !== 'string' || !isWellFormedText(found)) throw new Error(`the value has no text "${name}"`);
     return found;
   };
   return {
-    eventId: field('event_id'),
+    eventId: eventId ?? field('event_id'),
     ticketId: field('ticket_id'),
     fromStatus: field('from_status'),
     toStatus: field('to_status'),
     changedAt: field('changed_at'),
   };
-}
-
-/** Returns null for invalid JSON, because the parser's error messages differ between JavaScript engines. */
-function parseJson(value: string | null): unknown {
-  try {
-    return value === null ? null : JSON.parse(value);
-  } catch {
-    return null;
-  }
 }

@@ -7,8 +7,9 @@ import {
 } from '../history/consumer.js';
 import type { HandlerResult } from '../history/process-once.js';
 import { onUnknown } from '../history/program.js';
-import type { ConsumedRecord, SqlClient } from '../ports.js';
+import type { ConsumedRecord, ConsumerPorts } from '../ports.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
+import { requireEventId } from '../require-event-id.js';
 import { keylessInventory } from '../schemas.js';
 import {
   checkAndReserve,
@@ -90,9 +91,14 @@ const variants: readonly InventoryVariant[] = [
   },
 ];
 
-async function decodeAndHandle(sql: SqlClient, record: ConsumedRecord, handler: Handler): Promise<HandlerResult> {
+async function decodeAndHandle(
+  { sql, consumer }: ConsumerPorts,
+  record: ConsumedRecord,
+  handler: Handler,
+): Promise<HandlerResult> {
   try {
-    return await handler(sqlInventoryRepository(sql), decodeOrderPlaced(record.value));
+    const order = decodeOrderPlaced(requireEventId(record, consumer.eventId), record.value);
+    return await handler(sqlInventoryRepository(sql), order);
   } catch (error) {
     return { outcome: 'unknown', error };
   }
@@ -120,7 +126,7 @@ export const inventory: Program = {
       newMemory: newConsumerMemory,
       unit: (ports, memory, knobs) =>
         consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, (record) =>
-          decodeAndHandle(ports.sql, record, handler),
+          decodeAndHandle(ports, record, handler),
         ),
     }),
   ),

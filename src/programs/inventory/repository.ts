@@ -1,4 +1,5 @@
-import { eventIdOf, isWellFormedText } from '../../model/record.js';
+import { isJsonObject, parseOrNull } from '../../model/json.js';
+import { isWellFormedText } from '../../model/record.js';
 import { rowCountOf } from '../../model/sql.js';
 import type { SqlClient } from '../ports.js';
 
@@ -52,10 +53,10 @@ export function sqlInventoryRepository(sql: SqlClient): InventoryRepository {
 }
 
 /** Parses a record's JSON value. @throws Error if it is not a valid event. */
-export function decodeOrderPlaced(value: string | null): OrderPlaced {
-  const eventId = eventIdOf(value);
-  if (eventId === null) throw new Error('the value has no text "event_id"');
-  const { product_id: productId, quantity } = JSON.parse(value ?? '') as Record<string, unknown>;
+export function decodeOrderPlaced(eventId: string, value: string | null): OrderPlaced {
+  const payload = parseOrNull(value);
+  if (!isJsonObject(payload)) throw new Error('the value is not a JSON object');
+  const { product_id: productId, quantity } = payload;
   if (typeof productId !== 'string' || !isWellFormedText(productId))
     throw new Error('the value has no text "product_id"');
   if (typeof quantity !== 'number' || !Number.isSafeInteger(quantity) || quantity < 1) {

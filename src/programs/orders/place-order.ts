@@ -1,5 +1,6 @@
+import { withEventId } from '../../model/event-id.js';
 import type { NewRecord } from '../../model/record.js';
-import type { Ports, Request, SqlClient } from '../ports.js';
+import type { Ports, ProducerClient, Request, SqlClient } from '../ports.js';
 import type { UnitEnd } from '../program.js';
 
 /** Where the service writes, and in which order. A dual write is unsafe: no transaction covers both systems. */
@@ -31,10 +32,10 @@ const handlers: Readonly<Record<WriteStrategy, (ports: OrderPorts, request: Requ
   outbox: ({ sql }, request) => inTransaction(sql, () => saveWithEvent(sql, request)),
   'dual-db-first': async ({ sql, producer }, request) => {
     await inTransaction(sql, () => saveOrder(sql, request));
-    await producer.send(toOrderPlacedRecord(request, producer.topic));
+    await producer.send(toOrderPlacedRecord(request, producer));
   },
   'dual-broker-first': async ({ sql, producer }, request) => {
-    await producer.send(toOrderPlacedRecord(request, producer.topic));
+    await producer.send(toOrderPlacedRecord(request, producer));
     await inTransaction(sql, () => saveOrder(sql, request));
   },
 };
@@ -63,10 +64,10 @@ async function inTransaction(sql: SqlClient, work: () => Promise<unknown>): Prom
 }
 
 /** A dual write stores no event id, so the event uses the order's id. */
-function toOrderPlacedRecord(request: Request, topic: string): NewRecord {
+function toOrderPlacedRecord(request: Request, { topic, eventId }: ProducerClient): NewRecord {
   const id = orderIdOf(request);
-  const value = JSON.stringify({ event_type: 'OrderPlaced', ...request, event_id: id });
-  return { topic, partition: null, key: id, value, headers: [] };
+  const value = JSON.stringify({ event_type: 'OrderPlaced', ...request });
+  return withEventId<NewRecord>({ topic, partition: null, key: id, value, headers: [] }, eventId, id);
 }
 
 function orderIdOf({ order_id = '' }: Request): string {

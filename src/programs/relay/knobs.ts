@@ -1,5 +1,6 @@
+import type { RecordsPerRow } from '../../model/outbox-records.js';
 import { durationKnob, enumKnob, type Knob, type KnobValues, rowCountKnob } from '../knob.js';
-import type { EventIdSource, RecordsPerRow } from './outbox.js';
+import type { EventIdSource } from './outbox.js';
 import type { MarkAfter, MarkTiming, RelayDesign } from './relay.js';
 import { claim, flag, gapAwareCursor, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.js';
 

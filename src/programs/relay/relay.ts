@@ -1,8 +1,9 @@
 import type { Instant } from '../../base/time.js';
+import { type RecordsPerRow, toRecords } from '../../model/outbox-records.js';
 import type { CommittedTransaction, OutboxRow, Ports, QueuedRecord } from '../ports.js';
 import type { UnitEnd } from '../program.js';
 import { type GapMemory, rowsBeforeGap } from './gaps.js';
-import { type EventIdSource, type RecordsPerRow, rowsOf, toRecord, toRecords } from './outbox.js';
+import { type EventIdSource, rowsOf } from './outbox.js';
 import type { PollingStrategy } from './strategies.js';
 
 /** When the relay marks a row as published. Only `after-ack` is safe. */
@@ -87,7 +88,8 @@ async function publishRow(
   queued: QueuedRecord[],
 ): Promise<boolean> {
   const { producer } = ports;
-  const records = toRecords(row, perRow, (each) => toRecord(each, producer.topic, eventId, ports.newId));
+  const publishing = { topic: producer.topic, eventId: producer.eventId, records: perRow };
+  const records = toRecords(row, publishing, eventId === 'publish' ? ports.newId : undefined);
   switch (markTiming) {
     case 'after-ack':
     case 'before-send': {

@@ -6,6 +6,12 @@ export interface Example {
   readonly right: string;
 }
 
+const camelCaseId = (topic: string) =>
+  `topics:\n  tickets: ${topic}\ninvariants: [no-lost-event]\nsteps:\n  - publisher: {produce: {topic: tickets, value: {eventId: e1}}}\n  - run: history`;
+
+const statusColumn = (pending: string) =>
+  `databases:\n  history: {schema: history}\n  shop:\n    schema: CREATE TABLE outbox (event_id text,\n      sent boolean NOT NULL DEFAULT false)\n    roles: {source: {table: outbox, pending: ${pending}}}\nsteps:\n  - run: history`;
+
 export const diagnosticExamples: Readonly<Record<DiagnosticCode, Example>> = {
   'yaml-syntax': {
     wrong: 'teaches: Remember: an offset is no proof',
@@ -207,6 +213,11 @@ steps:
     wrong: 'events:\n  e1: {topic: tickets, value: {event_id: null}}\nsteps:\n  - publisher: {produce: e1}',
     right: 'events:\n  e1: {topic: tickets, value: {event_id: e1}}\nsteps:\n  - publisher: {produce: e1}',
   },
+  'topic-without-ids': {
+    wrong: camelCaseId('{partitions: 1}'),
+    right: camelCaseId('{partitions: 1, event-id: value.eventId}'),
+  },
+  'never-pending': { wrong: statusColumn('sent'), right: statusColumn('{sent: false}') },
   'repeated-event-id': {
     wrong:
       'steps:\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 2}}\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 3}}',

@@ -9,6 +9,7 @@ import { problemsOf } from '../findings/problems.js';
 import { notExercisedReason } from '../findings/run-findings.js';
 import type { Report } from '../report.js';
 import { overriddenProcesses } from '../run-facts/running-variants.js';
+import { missingIdTexts } from '../story/missing-ids.js';
 import { parkedTexts } from '../story/parked.js';
 import { suggestionsFor } from '../story/suggestions.js';
 import { evidenceTexts, invariantReasons } from '../story/verdicts.js';
@@ -31,6 +32,7 @@ export function endOf(report: Report, run: Run): PictureEnd {
     problems: sentences((_, format) => [
       ...problemsOf(run, format.wording, limits.report).map(({ text }) => text),
       ...invariantReasons(run, format),
+      ...(run.verdict === 'as-announced' ? [] : missingIdTexts(run, format)),
       ...mistakeTexts(run, format.wording),
       blocked && format.wording.atEnd.stillBlocked(blocked),
     ]),

@@ -3,7 +3,6 @@
  * Snapshots use them too, so a change here can change stored output.
  */
 import { lsnText } from '../../model/lsn.js';
-import { eventIdOf } from '../../model/record.js';
 import type { Row, RowChange } from '../../model/sql.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { GroupMember } from '../../trace/group-event.js';
@@ -39,9 +38,9 @@ export function changedRow({ kind, before, after }: RowChange): StoreRow {
 
 /** The last `limit` records of a partition. */
 export function logRows({ records }: PartitionState, step: number, limit: number): StoreRow[] {
-  return records.slice(-limit).map(({ record: { offset, key, value }, step: appended }) => ({
+  return records.slice(-limit).map(({ record: { offset, key, value }, event, step: appended }) => ({
     sign: appended === step && step > 0 ? '+' : '',
-    values: [String(offset), key, eventIdOf(value) ?? value],
+    values: [String(offset), key, event ?? value],
   }));
 }
 

@@ -2,6 +2,7 @@ import { limits } from '../../base/limits.js';
 import { formatDuration } from '../../base/time.js';
 import { variantOf } from '../../engine/participants/variant.js';
 import { schemaOf } from '../../engine/world/databases.js';
+import type { RoleBinding } from '../../model/sql.js';
 import type { Language } from '../../model/text.js';
 import { knobText } from '../../programs/knob.js';
 import { programOf } from '../../programs/registry.js';
@@ -35,8 +36,12 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
     [script.databases, databases.map((database) => databaseEntry(database, processes, wording))],
     [
       script.topics,
-      topics.map(({ name, partitions, config, records = [] }) => ({
-        text: joinParts([`${name}: ${script.partitions(partitions)}`, ...settings('', config)]),
+      topics.map(({ name, partitions, config, eventId, records = [] }) => ({
+        text: joinParts([
+          `${name}: ${script.partitions(partitions)}`,
+          ...(eventId ? [`event-id ${eventId.join(' | ')}`] : []),
+          ...settings('', config),
+        ]),
         details: records.map((record) => `${script.record} ${initialRecordText(record, events)}`),
       })),
     ],
@@ -103,10 +108,10 @@ function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[]
     text: joinParts([`${name}: ${source}`, ...changedBy.map((variant) => `variant ${variant}`)]),
     sql: sql.split('\n').filter((line) => line.trim() !== ''),
     details: [
-      ...(bindings ?? []).map(({ role, table, eventColumn, pendingColumns, group }) =>
+      ...(bindings ?? []).map(({ role, table, eventColumn, pendingColumns, pendingValues, group }) =>
         joinParts([
           `${role} ${table} (${eventColumn})`,
-          ...(pendingColumns === undefined ? [] : [`pending ${pendingColumns.join(', ')}`]),
+          ...(pendingColumns === undefined ? [] : [`pending ${pendingText(pendingColumns, pendingValues)}`]),
           ...(group === undefined ? [] : [`group ${group}`]),
         ]),
       ),
@@ -117,6 +122,12 @@ function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[]
       }),
     ],
   };
+}
+
+function pendingText(columns: readonly string[], values: RoleBinding['pendingValues']): string {
+  if (!values) return columns.join(', ');
+  const listOf = (at: number) => (values[at] ?? []).map((value) => value ?? 'NULL').join(', ');
+  return `{${columns.map((column, at) => `${column}: [${listOf(at)}]`).join(', ')}}`;
 }
 
 /** The schema that a run creates, and the variants that replace or extend it. */

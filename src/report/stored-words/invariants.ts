@@ -44,6 +44,10 @@ export const evidenceEn: EvidenceSentences = {
     `group ${group} will not read ${record} again, but has neither applied it nor parked it in ${topic}.`,
   'lost-after-parking': ({ record, group, topic }) =>
     `group ${group} parked ${record} in ${topic}, but that copy was deleted before any group applied it.`,
+  'lost-tombstone': ({ event, table, key }) =>
+    `${event} of ${table} is in Kafka, but its tombstone for the key ${key} is not.`,
+  'lost-part': ({ event, table, number, count }) =>
+    `${event} of ${table} becomes ${count} records, but record ${number} is not in Kafka.`,
   'never-published': ({ event, table }) => `${event} has a row in ${table}, and no record carries it.`,
   'event-without-fact': ({ event, record, table }) =>
     `${record} tells of ${event}, of which ${table} never had a committed row.`,
@@ -101,6 +105,10 @@ export const evidenceRu: EvidenceSentences = {
     `Группа ${group} больше не прочитает ${record}, хотя не обработала эту запись и не отложила её в ${topic}.`,
   'lost-after-parking': ({ record, group, topic }) =>
     `Группа ${group} отложила ${record} в ${topic}, но копия удалена раньше, чем её обработали.`,
+  'lost-tombstone': ({ event, table, key }) =>
+    `${event} из ${table} есть в Kafka, а его tombstone для ключа ${key} туда не попал.`,
+  'lost-part': ({ event, table, number, count }) =>
+    `Для ${event} из ${table} запись ${number} из ${count} не попала в Kafka.`,
   'never-published': ({ event, table }) => `У ${event} есть строка в ${table}, но ни одна запись его не несёт.`,
   'event-without-fact': ({ event, record, table }) =>
     `${record} сообщает о ${event}, а закоммиченной строки о нём в ${table} никогда не было.`,

@@ -9,6 +9,7 @@ import { notExercisedReason } from '../findings/run-findings.js';
 import { differenceLine } from '../text/layout.js';
 import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
+import { missingIdTexts } from './missing-ids.js';
 import { excuseLines } from './own-program.js';
 import { parkedTexts } from './parked.js';
 
@@ -40,6 +41,7 @@ export function invariantLines(run: Run, format: Formatter): string[] {
     ...excuseLines(run, format),
     ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
     ...holding.flatMap((invariant) => columnLines(invariant, format)),
+    ...missingIdTexts(run, format).flatMap((text) => format.item(visible(text)).map(paint.warning)),
     ...parkedTexts(run.world, format).flatMap((text) => format.item(text).map(paint.warning)),
     ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
   ];

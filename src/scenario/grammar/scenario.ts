@@ -1,5 +1,7 @@
+import { isMap } from 'yaml';
 import { limits } from '../../base/limits.js';
 import { parseDuration } from '../../base/time.js';
+import { eventIdPlacePattern } from '../../model/event-id.js';
 import { INVARIANTS, RESET_POLICIES } from '../../model/names.js';
 import { TABLE_ROLES } from '../../model/sql.js';
 import {
@@ -14,7 +16,7 @@ import {
   scalarOr,
   shorthand,
 } from '../yaml/collections.js';
-import type { Located } from '../yaml/reader.js';
+import { type Located, spanOf } from '../yaml/reader.js';
 import { described, duration, integer, matching, type Read, type Rule, sqlValue, text } from '../yaml/rules.js';
 import { config } from './config.js';
 import { invariantName, orDataInvariant } from './data-invariant.js';
@@ -35,15 +37,36 @@ const group = {
   committed: optional(entries(partitionKey, offset)),
 };
 
+const eventIdPlace = described(
+  'Where a record has its event id: value.eventId, value.meta.id, header.ce_id or key. The default is value.event_id.',
+  matching(eventIdPlacePattern, 'event-id-place'),
+);
+
 const deadLetter = described(
   'The topic in which the group parks the records that it cannot process. A record that the broker has stored there is not lost.',
   topicName,
 );
 
+const pendingColumns = oneOrMore(text);
+const pendingValues = entries(text, oneOrMore(sqlValue));
+
+/** The values that each column has while a row waits. A column without values is NULL then. */
+const pending: typeof pendingValues = {
+  expects: 'pending',
+  schema: { oneOf: [pendingColumns.schema, { ...pendingValues.schema, minProperties: 1 }] },
+  read: (node, reader) => {
+    if (!isMap(node)) return pendingColumns.read(node, reader)?.map((name) => ({ name, value: [{ sql: null }] }));
+    const errors = reader.errorCount;
+    const read = pendingValues.read(node, reader) ?? [];
+    const isEmpty = read.length === 0 || read.some(({ value }) => value.length === 0);
+    return isEmpty && reader.errorCount === errors ? reader.wrongValue(spanOf(node), 'pending') : read;
+  },
+};
+
 /** Binds a table to a role. */
 export const binding = shorthand(
   'table',
-  mapping({ table: required(text), event: optional(text), pending: optional(oneOrMore(text)), group: optional(text) }),
+  mapping({ table: required(text), event: optional(text), pending: optional(pending), group: optional(text) }),
 );
 
 const [marker, effect, source] = TABLE_ROLES;
@@ -124,6 +147,7 @@ export const scenario = mapping({
       topicName,
       mapping({
         partitions: required(integer(1, limits.partitions)),
+        'event-id': optional(eventIdPlace),
         config: optional(config),
         records: optional(initialRecords),
       }),

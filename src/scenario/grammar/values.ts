@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
 import type { Span } from '../../model/diagnostic.js';
-import { eventIdOf } from '../../model/record.js';
+import type { Found } from '../../model/expected.js';
 import { parseTemplate, type Template, type ValueTemplate } from '../template.js';
 import { describeNode, isRestOfText, pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../yaml/reader.js';
 import { type Rule, sqlValue, text } from '../yaml/rules.js';
@@ -50,6 +50,10 @@ export function isJson(payload: Payload): payload is JsonTemplate {
 export interface ReadPayload {
   readonly payload: Payload;
   readonly span: Span;
+  /** An `event_id` that is not a string. By default, invariants treat such a record as having no event. */
+  readonly oddEventId?:
+    | { readonly span: Span; readonly isNumber: boolean; readonly found: NonNullable<Found> }
+    | undefined;
 }
 
 /**
@@ -67,18 +71,15 @@ export const payload: Rule<ReadPayload> = {
     const before = reader.diagnostics.length;
     const json = jsonParts(node, reader);
     if (reader.diagnostics.length > before) return undefined;
-    warnOfEventId(node, reader);
-    return { payload: { json: mergeLiterals(json) }, span: spanOf(node) };
+    return { payload: { json: mergeLiterals(json) }, span: spanOf(node), oddEventId: findOddEventId(node) };
   },
 };
 
-/** Warns of a non-string `event_id`: invariants treat such a record as having no event. */
-function warnOfEventId(node: Node, reader: Reader): void {
+function findOddEventId(node: Node): ReadPayload['oddEventId'] {
   const pair = pairsOf(node).find(({ key }) => isScalar(key) && sourceOf(key) === 'event_id');
   const id = pair && valueNode(pair);
-  if (!id || (isScalar(id) && id.value !== null && !isJsonLiteral(id))) return;
-  if (isScalar(id) && typeof id.value === 'number') reader.report('numeric-event-id', spanOf(id), {});
-  else reader.report('no-event-id', spanOf(id), { found: describeNode(id) });
+  if (!id || (isScalar(id) && id.value !== null && !isJsonLiteral(id))) return undefined;
+  return { span: spanOf(id), isNumber: isScalar(id) && typeof id.value === 'number', found: describeNode(id) };
 }
 
 function jsonParts(node: Node, reader: Reader): JsonTemplate['json'] {
@@ -134,10 +135,4 @@ export function constantPayload(read: Payload): string | null | undefined {
   if (read === null) return null;
   const parts = isJson(read) ? read.json : read;
   return parts.every((part) => typeof part === 'string') ? parts.join('') : undefined;
-}
-
-/** The event id in a payload; null if it has none or contains expressions. */
-export function eventOf(read: Payload): string | null {
-  const constant = constantPayload(read);
-  return constant == null ? null : eventIdOf(constant);
 }

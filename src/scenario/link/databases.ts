@@ -1,11 +1,12 @@
 import { limits } from '../../base/limits.js';
-import { type RoleBinding, TABLE_ROLES } from '../../model/sql.js';
+import { type RoleBinding, type SqlValue, TABLE_ROLES } from '../../model/sql.js';
 import { adaptDefinition, unqualifierFor, withoutPsqlCommands } from '../../postgres/sql/adapted-sql.js';
 import { MergedSchemas } from '../../postgres/sql/merged-schemas.js';
 import { splitStatements } from '../../postgres/sql/split.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { DatabaseSpec, SchemaSource } from '../setup.js';
+import type { Entry } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
 import type { ReadFile } from './read-file.js';
 import { linkRows } from './rows.js';
@@ -161,14 +162,22 @@ function linkRoles(
       if (group && !groups.includes(group.value)) reader.unknownName('group', group, groups);
       if (group && role === 'source') reader.wrongValue(group.span, 'group-not-in-source');
       const [stray] = role === 'source' ? [] : (pending ?? []);
-      if (stray) reader.wrongValue(stray.span, 'pending-in-source');
+      if (stray) reader.wrongValue(stray.name.span, 'pending-in-source');
       return {
         table: table.value,
         role,
         eventColumn: event?.value ?? 'event_id',
-        ...(pending ? { pendingColumns: pending.map(({ value }) => value) } : {}),
+        ...(pending ? linkPending(pending) : {}),
         ...(group ? { group: group.value } : {}),
       };
     }),
   );
+}
+
+function linkPending(
+  pending: readonly Entry<readonly { readonly sql: SqlValue }[]>[],
+): Pick<RoleBinding, 'pendingColumns' | 'pendingValues'> {
+  const pendingColumns = pending.map(({ name }) => name.value);
+  const pendingValues = pending.map(({ value }) => value.map(({ sql }) => sql));
+  return pendingValues.flat().every((value) => value === null) ? { pendingColumns } : { pendingColumns, pendingValues };
 }

@@ -72,11 +72,11 @@ function linkInitialRecord(written: ReadRecord, topic: TopicSpec, symbols: Symbo
 }
 
 /** The broker's error code for the record, or null. Of `count` records, the last is the largest. */
-function refusalOf(record: InitialRecord, { name, config }: TopicSpec): string | null {
+function refusalOf(record: InitialRecord, { name, config, eventId }: TopicSpec): string | null {
   const log = new PartitionLog(name, 0, configure(topicSettings, config), scenarioStart);
   const options = { createTime: record.timestamp ?? scenarioStart, now: scenarioStart, identity: null };
   try {
-    log.appendBatch(numberedRecord(record, record.count, record.count), options);
+    log.appendBatch(numberedRecord(record, record.count, record.count, eventId), options);
     return null;
   } catch (error) {
     if (error instanceof KafkaRefusal) return error.code;

@@ -1,11 +1,11 @@
 import type { Instant } from '../../base/time.js';
 import type { Span } from '../../model/diagnostic.js';
 import type { sentRecord } from '../grammar/record.js';
-import { isJson, type Payload } from '../grammar/values.js';
+import { isJson, type Payload, type ReadPayload } from '../grammar/values.js';
 import type { ActorContext } from '../steps/word.js';
 import { type Template, templateText, type ValueTemplate } from '../template.js';
 import { type Read, unsignedInteger } from '../yaml/rules.js';
-import type { SymbolTable } from './symbol-table.js';
+import { findByName, type SymbolTable } from './symbol-table.js';
 
 /** A record that a step sends. Its expressions are evaluated at run time. */
 export interface RecordTemplate {
@@ -41,6 +41,7 @@ export function linkRecord(written: Read<typeof sentRecord>, context: RecordCont
   const { partition } = written;
   if (partition?.template && !checkPartition(partition.template, topic, partition.span, symbols)) return undefined;
   if (written.value) checkPayload(written.value.payload, written.value.span, context);
+  if (written.value) warnOfOddEventId(written.value, topic, symbols);
   const literal = (value: string | null): ValueTemplate => (value === null ? null : [value]);
   return {
     event: event?.name ?? null,
@@ -53,6 +54,13 @@ export function linkRecord(written: Read<typeof sentRecord>, context: RecordCont
       : (event?.headers ?? []).map(([header, value]) => [header, literal(value)] as const),
     timestamp: written.timestamp ? Date.parse(written.timestamp.value) : (event?.timestamp ?? null),
   };
+}
+
+/** Warns of an `event_id` that is not a string, unless the topic has its id in another place or accepts numbers. */
+export function warnOfOddEventId({ oddEventId: id }: ReadPayload, topic: string, symbols: SymbolTable): void {
+  if (!id || findByName(symbols.topics, topic)?.eventId) return;
+  if (id.isNumber) symbols.reader.report('numeric-event-id', id.span, {});
+  else symbols.reader.report('no-event-id', id.span, { found: id.found });
 }
 
 function checkPayload(payload: Payload, span: Span, context: RecordContext): void {

@@ -1,10 +1,11 @@
 import type { Span } from '../../model/diagnostic.js';
 import { tablesOf } from '../../postgres/sql/defined-tables.js';
 import type { Token } from '../../postgres/sql/lexer.js';
-import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
+import { isWord, splitStatements } from '../../postgres/sql/split.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { SeedRow } from '../setup.js';
 import { type Located, type Reader, spanFrom } from '../yaml/reader.js';
+import { splitColumnList } from './column-rules.js';
 
 type ReadRows = NonNullable<NonNullable<ReadScenario['databases']>[number]['value']['rows']>;
 
@@ -90,17 +91,4 @@ function columnOf(name: string, part: readonly Token[]): Column {
     isDate: ['date', 'timestamp', 'timestamptz'].includes(type),
     hasDefault: /^(?:big|small)?serial$/.test(type) || part.some((token) => isWord(token, 'default', 'generated')),
   };
-}
-
-/** Splits the contents of the outermost parentheses at top-level commas. */
-function splitColumnList(tokens: readonly Token[]): Token[][] {
-  const parts: Token[][] = [];
-  let depth = 0;
-  for (const token of tokens) {
-    if (isOperator(token, ')')) depth--;
-    if (depth > 0 && !(depth === 1 && isOperator(token, ','))) parts.at(-1)?.push(token);
-    if (isOperator(token, '(')) depth++;
-    if (depth === 1 && (isOperator(token, '(') || isOperator(token, ','))) parts.push([]);
-  }
-  return parts;
 }

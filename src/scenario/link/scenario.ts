@@ -24,9 +24,11 @@ import { linkState } from './expectation.js';
 import { linkGroups, overrideGroups } from './groups.js';
 import { withInitialRecords } from './initial-records.js';
 import { linkProcesses, withAddedTables } from './processes.js';
+import { warnOfOddEventId } from './record.js';
 import { linkStatement } from './statement.js';
 import { StepLinker } from './steps.js';
 import { SymbolTable } from './symbol-table.js';
+import { linkTopics } from './topics.js';
 
 type ReadInvariant = NonNullable<ReadBranch['invariants']>[number];
 
@@ -48,11 +50,7 @@ export class Linker {
   /** `hashOf` gets the contents of the scenario's SQL files. */
   link(hashOf: (files: readonly string[]) => string): Scenario {
     const { read, symbols, reader } = this;
-    symbols.topics = (read.topics ?? []).map(({ name, value }) => ({
-      name: name.value,
-      partitions: value.partitions.value,
-      config: linkConfig('topic', value.config, reader),
-    }));
+    symbols.topics = linkTopics(read, reader);
     symbols.broker = linkConfig('broker', read.broker, reader);
     const { databases, files } = linkDatabases(read, symbols, this.readFile);
     symbols.events = (read.events ?? []).flatMap((entry) => this.#linkEvent(entry) ?? []);
@@ -144,6 +142,7 @@ export class Linker {
         reader.wrongValue(value.partition.span, 'partition-number', partition ?? '');
       else symbols.checkPartition({ value: number, span: value.partition.span }, topic.name);
     }
+    warnOfOddEventId(value.value, topic.name, symbols);
     const text = requireConstant(value.value.payload, value.value.span);
     return {
       name: name.value,

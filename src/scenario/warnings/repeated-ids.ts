@@ -1,10 +1,10 @@
 import type { Span } from '../../model/diagnostic.js';
-import { eventIdOf } from '../../model/record.js';
 import type { ReadScenario } from '../grammar/scenario.js';
-import { constantPayload, isJson, type Payload } from '../grammar/values.js';
+import { constantPayload } from '../grammar/values.js';
 import type { TopicSpec } from '../setup.js';
 import type { Reader } from '../yaml/reader.js';
 import type { StepPair } from './step-warnings.js';
+import { idOf, sketchOf } from './written-ids.js';
 
 /** A step or an initial record with a constant event id. */
 interface Send {
@@ -51,8 +51,9 @@ export function warnOfSharedIds(sends: readonly Send[], reader: Reader): void {
 export function initialSends(topics: readonly TopicSpec[], read: ReadScenario, reader: Reader): Send[] {
   return topics.flatMap(({ name, records = [] }) => {
     const written = read.topics?.find((topic) => topic.name.value === name)?.value.records;
-    return records.flatMap(({ event, key, value, count }, index) => {
-      const id = eventIdOf(value);
+    return records.flatMap((record, index) => {
+      const { event, key, value, count } = record;
+      const id = idOf(record, topics);
       const span = written?.[index]?.span;
       if (id === null || !span) return [];
       const content = JSON.stringify([key, value]);
@@ -61,11 +62,11 @@ export function initialSends(topics: readonly TopicSpec[], read: ReadScenario, r
   });
 }
 
-export function sendsOf(steps: readonly StepPair[]): Send[] {
+export function sendsOf(steps: readonly StepPair[], topics: readonly TopicSpec[]): Send[] {
   return steps.flatMap(({ read, step }) => {
     if (step.action !== 'produce' && step.action !== 'enqueue') return [];
     const { topic, event, key, value } = step.record;
-    const id = constantId(value);
+    const id = idOf(sketchOf(step.record, null), topics);
     if (id === null) return [];
     const constantKey = constantPayload(key);
     return {
@@ -80,10 +81,4 @@ export function sendsOf(steps: readonly StepPair[]): Send[] {
       mayFail: step.faults.length > 0 || Boolean(step.expect?.error),
     };
   });
-}
-
-/** Null if the id is missing or has an expression. Other members of the payload may have expressions. */
-function constantId(payload: Payload): string | null {
-  if (!isJson(payload)) return eventIdOf(constantPayload(payload) ?? null);
-  return eventIdOf(payload.json.map((part) => (typeof part === 'string' ? part : 'null')).join(''));
 }

@@ -1,15 +1,18 @@
-import { eventIdOf } from '../../model/record.js';
 import type { ExpandedScenario } from '../expand/scenario.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ReadStep } from '../grammar/step.js';
-import { eventOf } from '../grammar/values.js';
+import { constantPayload } from '../grammar/values.js';
+import { findByName } from '../link/symbol-table.js';
 import type { BranchSpec, Scenario, Step } from '../scenario.js';
 import { branchInVariant } from '../variants.js';
 import type { Entry, ReadText } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
 import { warnOfKeylessOutbox } from './keyless-outbox.js';
+import { warnOfPendingColumns } from './pending-columns.js';
 import { initialSends, sendsOf, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
+import { warnOfTopicsWithoutIds } from './topics-without-ids.js';
+import { idOf, sketchOf } from './written-ids.js';
 
 /** Warns of things that are legal but probably mistakes. The scenario must have no errors. */
 export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScenario, reader: Reader): void {
@@ -20,7 +23,7 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
   for (const steps of branches) addStepWarnings(steps, scenario.processes, reader);
   const initial = initialSends(scenario.topics, read, reader);
   for (const steps of branches) {
-    const sends = [...initial, ...sendsOf(steps)];
+    const sends = [...initial, ...sendsOf(steps, scenario.topics)];
     warnOfRepeatedIds(sends, reader);
     warnOfSharedIds(sends, reader);
   }
@@ -28,6 +31,8 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
   warnOfUnused(all, scenario, read, reader);
   warnOfLabels(all, reader);
   warnOfKeylessOutbox(scenario, read, reader);
+  warnOfTopicsWithoutIds(scenario, all, read, reader);
+  warnOfPendingColumns(scenario, read, reader);
   warnOfTranslations(textsOf(read), reader);
   if (all.length === 0) reader.report('no-steps', read.id.span, {});
   else if (!verifiesEveryBranch(scenario)) reader.report('nothing-judged', read.id.span, {});
@@ -49,16 +54,21 @@ function branchSteps({ branches }: Scenario, read: ReadScenario, variant?: strin
 function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ReadScenario, reader: Reader): void {
   const produced = new Set(all.flatMap(({ step }) => ('record' in step && step.record.event) || []));
   // An inline record may carry the same event id.
-  const producedIds = new Set(all.flatMap(({ step }) => ('record' in step && eventOf(step.record.value)) || []));
-  for (const { event, value } of scenario.topics.flatMap(({ records }) => records ?? [])) {
-    const id = eventIdOf(value);
-    if (event !== null) produced.add(event);
+  const { topics, events } = scenario;
+  const constant = all.flatMap(({ step }) =>
+    'record' in step && constantPayload(step.record.value) !== undefined ? step.record : [],
+  );
+  const producedIds = new Set(constant.flatMap((record) => idOf(sketchOf(record, null), topics) || []));
+  for (const record of topics.flatMap(({ records }) => records ?? [])) {
+    const id = idOf(record, topics);
+    if (record.event !== null) produced.add(record.event);
     if (id !== null) producedIds.add(id);
   }
   // Other scenarios may use an included entry.
   const own = <T>(entries: readonly Entry<T>[] = []) => entries.filter(({ name }) => !reader.fileAt(name.span.start));
-  for (const { name, value } of own(read.events)) {
-    const id = eventOf(value.value.payload);
+  for (const { name } of own(read.events)) {
+    const event = findByName(events, name.value);
+    const id = event ? idOf(event, topics) : null;
     if (!produced.has(name.value) && (id === null || !producedIds.has(id)))
       reader.report('never-produced', name.span, { event: name.value });
   }

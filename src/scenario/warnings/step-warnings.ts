@@ -14,6 +14,9 @@ export interface StepPair {
   readonly step: Step;
 }
 
+/** These steps act on the server, so they work while the participant is down. */
+const serverSteps: readonly Step['action'][] = ['kill-session', 'recreate-slot'];
+
 /** Warns of faults that can never fire, and of steps of crashed participants, in one branch. */
 export function addStepWarnings(steps: readonly StepPair[], processes: readonly ProcessSpec[], reader: Reader): void {
   /** For each participant that is certainly down, the line of its crash. */
@@ -29,7 +32,7 @@ export function addStepWarnings(steps: readonly StepPair[], processes: readonly 
       paused.delete(actor);
       continue;
     }
-    if (crashLine !== undefined && step.action !== 'kill-session') {
+    if (crashLine !== undefined && !serverSteps.includes(step.action)) {
       const [key] = read.actions;
       reader.report('dead-actor', key?.span ?? read.span, { name: actor, line: crashLine });
     }

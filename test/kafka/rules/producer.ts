@@ -1,7 +1,8 @@
 import { limits } from '../../../src/base/limits.js';
 import type { Cluster } from '../../../src/kafka/broker/cluster.js';
 import { Producer } from '../../../src/kafka/producer/producer.js';
-import { eventIdOf, type NewRecord } from '../../../src/model/record.js';
+import { eventIdOf } from '../../../src/model/event-id.js';
+import type { NewRecord } from '../../../src/model/record.js';
 import { bounds, clusterWith, newRecord, type Rule, refusal, topic } from './lab.js';
 
 /** Where each of `records` is placed, in one producer session over three partitions. */
@@ -19,7 +20,7 @@ function stored(cluster: Cluster): unknown {
   return cluster
     .partition(topic, 1)
     .records()
-    .map(({ offset, value }) => [offset, eventIdOf(value)]);
+    .map((record) => [record.offset, eventIdOf(record)]);
 }
 
 export const producerRules: readonly Rule[] = [

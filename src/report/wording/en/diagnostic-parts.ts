@@ -66,6 +66,8 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'partition-with-offset': '"partition" only with "offset": "offsets" already lists the partitions',
   'occurrence-of-operation': '"occurrence" only with an operation: a run becomes idle only once',
   'pending-in-source': '"pending" only in a "source": only its rows get published',
+  pending: 'a column that is NULL while a row waits, or columns with their values then, such as {status: [new, retry]}',
+  'event-id-place': 'the place of the event id, such as value.eventId, value.meta.id, header.ce_id or key',
   'group-not-in-source': '"group" only in a "marker" or an "effect": consumer groups do not write to a source',
   'only-lag-beside-replica': 'only "lag" with "replica-of": a replica gets its schema and rows from the primary',
   'lag-of-replica': '"lag" only with "replica-of"',

@@ -104,6 +104,10 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     'event_id is a number in this JSON, and the checks know events by texts; quote it if a text is meant',
   'no-event-id': ({ found }) =>
     `event_id is no text here but ${parts.found(found)}, so that this record carries no event; write a text, in quotes if need be, or leave event_id out`,
+  'topic-without-ids': ({ topic, place, invariant, guess }) =>
+    `no record of ${topic} has an event id in ${place}, and ${invariant} needs one; ${guess ? `if the id is in ${guess}, write "event-id: ${guess}" in the topic` : 'say in the topic where it is, as in "event-id: value.eventId", "event-id: header.ce_id" or "event-id: key"'}`,
+  'never-pending': ({ column, why, value }) =>
+    `a row counts as waiting only while ${column} is NULL, but this column ${why === 'not-null' ? 'is NOT NULL' : 'has a default'}; name the value of a waiting row: "pending: {${column}: ${value}}"`,
   'repeated-event-id': ({ id, why, line }) =>
     ({
       each: `every record of this "each" gets the event id "${id}"; take the id from the row, as in "\${each.event_id}"`,

@@ -185,11 +185,21 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'numeric-event-id': {
     means: 'The event_id in a record is a JSON number.',
-    why: 'Checks match event ids as strings, and a text column stores "900". A record with a numeric id counts as having no event_id.',
+    why: 'Checks match event ids as strings, and a text column stores "900". A record with a numeric id counts as having no event_id, unless its topic says "event-id: value.event_id".',
   },
   'no-event-id': {
     means: 'The event_id in a record is true, false, null, a list or a mapping.',
     why: 'Checks match event ids as strings. A record with any other event_id counts as having no event, so the invariants ignore it.',
+  },
+  'topic-without-ids': {
+    means:
+      'No record of a topic has an event id where the topic looks for it: in value.event_id, unless "event-id" names another place.',
+    why: 'Invariants match records with rows and with each other by the event id. Without it, a published event looks lost, and a duplicate looks new.',
+  },
+  'never-pending': {
+    means:
+      '"pending" names only a column, so a row waits while that column is NULL. But the column is NOT NULL or has a default.',
+    why: 'Every new row would count as published, and no-lost-event would report it as lost. List the values of a waiting row instead.',
   },
   'repeated-event-id': {
     means:

@@ -23,7 +23,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'roles.source': 'The table with the events to publish, such as an outbox.',
   'marker.table': 'The table that has this role.',
   'marker.event': 'The column with the event id; event_id by default.',
-  'marker.pending': 'One or more columns of a "source" table. A row waits to be published while all of them are NULL.',
+  'marker.pending':
+    'Says when a row of a "source" table waits to be published: while the named columns are NULL, or while each has one of its values, as in {status: [new, retry]}.',
   'marker.group': 'The consumer group that writes the table.',
   'topics.partitions': 'The number of partitions that the topic starts with.',
   'topics.config': 'Topic settings, under their Kafka names.',
@@ -32,7 +33,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'events.key': 'The key of the record. The producer picks a partition by it, unless the record names one.',
   'events.headers': 'The headers of the record, as a list: [{trace: t1}].',
   'events.value':
-    'The payload of the record. A mapping becomes JSON, and its event_id identifies the event. ~ is a tombstone.',
+    'The payload of the record. A mapping becomes JSON, and by default its event_id identifies the event. ~ is a tombstone.',
   'events.timestamp': 'The time of the record, such as "2026-10-03T08:00:00Z".',
   'groups.topic': 'The topic that the group reads.',
   'groups.reset':

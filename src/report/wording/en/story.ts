@@ -22,6 +22,8 @@ export const story = {
   markerKnown: 'false: already seen',
   outcome: { applied: 'applied', 'already-applied': 'already applied', unknown: 'unknown', rejected: 'rejected' },
   rejects: (process: string, reason: string | null) => `${process} rejects the record${reason ? `: ${reason}` : ''}`,
+  missingIds: (topic: string, place: string, example: string) =>
+    `No record of ${topic} has an event id in ${place}. Say in the topic where it is, as in "event-id: ${example}".`,
   parked: (group: string, record: string, copy: string) => `Group ${group} has parked ${record} as ${copy}.`,
   returnsUnknown: (process: string, error: string | null) =>
     `${process} returns unknown${error === null ? '' : ` with ${error}`}`,

@@ -65,6 +65,8 @@ const plain = {
   'partition-with-offset': '"partition" только вместе с "offset": в "offsets" partitions уже перечислены',
   'occurrence-of-operation': '"occurrence" только вместе с операцией: idle наступает один раз',
   'pending-in-source': '"pending" только в "source": строки других таблиц не публикуются',
+  pending: 'колонка, в которой у неотправленной строки NULL, или колонки со значениями: {status: [new, retry]}',
+  'event-id-place': 'место, где лежит id события: value.eventId, value.meta.id, header.ce_id или key',
   'group-not-in-source': '"group" только в "marker" или "effect": консьюмеры не пишут в "source"',
   'only-lag-beside-replica': 'только "lag", если задан "replica-of": схему и данные реплика получает с основной базы',
   'lag-of-replica': '"lag" только вместе с "replica-of"',

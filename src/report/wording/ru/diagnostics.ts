@@ -115,6 +115,10 @@ export const ru = {
       'event_id в этом JSON — число, а инварианты сравнивают id событий как строки; если нужна строка, добавьте кавычки',
     'no-event-id': ({ found }) =>
       `event_id здесь не строка (найдено: ${parts.found(found)}), поэтому запись не считается событием; укажите строку или уберите event_id`,
+    'topic-without-ids': ({ topic, place, invariant, guess }) =>
+      `ни у одной записи ${topic} нет id события в ${place}, а он нужен для ${invariant}; ${guess ? `если id лежит в ${guess}, напишите у топика "event-id: ${guess}"` : 'укажите у топика, где он лежит: например, "event-id: value.eventId", "event-id: header.ce_id" или "event-id: key"'}`,
+    'never-pending': ({ column, why, value }) =>
+      `строка считается неотправленной, только пока в ${column} NULL, а у этой колонки ${why === 'not-null' ? 'стоит NOT NULL' : 'есть DEFAULT'}; укажите значение неотправленной строки: "pending: {${column}: ${value}}"`,
     'repeated-event-id': ({ id, why, line }) =>
       ({
         each: `у всех записей этого "each" будет один event_id «${id}»; берите id из строки, например "\${each.event_id}"`,

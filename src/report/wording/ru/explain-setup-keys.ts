@@ -29,9 +29,12 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'roles.source': 'Таблица с событиями для публикации, например outbox.',
   'marker.table': 'Таблица, у которой эта роль.',
   'marker.event': 'Колонка с id события, по умолчанию event_id.',
-  'marker.pending': 'Одна или несколько колонок таблицы "source". Строка ждёт публикации, пока во всех них NULL.',
+  'marker.pending':
+    'Когда строка таблицы "source" ждёт публикации: пока в указанных колонках NULL или пока в каждой одно из её значений, например {status: [new, retry]}.',
   'marker.group': 'Группа консьюмеров, которая пишет в эту таблицу.',
   'topics.partitions': 'Сколько партиций у топика в начале.',
+  'topics.event-id':
+    'Где у записи id события: value.eventId, value.meta.id, header.ce_id или key. По умолчанию — value.event_id.',
   'topics.config': 'Настройки топика. Называются так же, как в Kafka.',
   'topics.records':
     'Записи, которые лежат в топике до первого шага, от старых к новым: имена событий или записи, как в "produce".',
@@ -40,7 +43,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'events.key': 'Ключ записи. По нему продюсер выбирает партицию, если она не указана явно.',
   'events.headers': 'Заголовки записи, списком: [{trace: t1}].',
   'events.value':
-    'Содержимое записи. Словарь превращается в JSON, а поле event_id определяет событие. ~ означает tombstone.',
+    'Содержимое записи. Словарь превращается в JSON, а событие по умолчанию определяет поле event_id. ~ означает tombstone.',
   'events.timestamp': 'Время записи, например "2026-10-03T08:00:00Z".',
   'groups.topic': 'Топик, который читает группа.',
   'groups.reset':

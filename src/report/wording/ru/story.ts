@@ -24,6 +24,8 @@ export const story = {
   markerKnown: 'false: уже было',
   outcome: { applied: 'обработано', 'already-applied': 'уже обработано', unknown: 'unknown', rejected: 'отклонено' },
   rejects: (process, reason) => `${process} отклоняет запись${reason ? `: ${reason}` : ''}`,
+  missingIds: (topic, place, example) =>
+    `Ни у одной записи ${topic} нет id события в ${place}. Укажите у топика, где он лежит, например "event-id: ${example}".`,
   parked: (group, record, copy) => `Группа ${group} отложила ${record} в DLQ: ${copy}.`,
   returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,

@@ -1,6 +1,6 @@
 import { present } from '../../../base/assert.js';
 import { injectableErrors } from '../../../kafka/errors.js';
-import { eventIdOf } from '../../../model/record.js';
+import { eventIdOf } from '../../../model/event-id.js';
 import type { LocalText } from '../../../model/text.js';
 import { findByName, type SymbolTable } from '../../link/symbol-table.js';
 import { mapping, optional, required, scalarOr } from '../../yaml/collections.js';
@@ -121,5 +121,6 @@ function linkTarget({ event, topic, span }: Read<typeof targetRule>, symbols: Sy
   if (topic && !event) return symbols.topic(topic) && { event: null, topic: topic.value };
   if (topic || !event) return symbols.reader.wrongValue(span, 'event-or-topic');
   const defined = findByName(symbols.events, event.value);
-  return { event: (defined && eventIdOf(defined.value)) ?? event.value, topic: null };
+  const id = defined && eventIdOf(defined, findByName(symbols.topics, defined.topic)?.eventId);
+  return { event: id ?? event.value, topic: null };
 }

@@ -1,0 +1,46 @@
+/** The member `name` of a parsed value. A name such as `order.id` also reads a nested member. */
+export function memberOf(root: unknown, name: string): unknown {
+  const direct = propertyOf(root, name);
+  return direct === undefined ? name.split('.').reduce(propertyOf, root) : direct;
+}
+
+/** A copy of a parsed value in which {@link memberOf} finds `member`. */
+export function withMember(root: unknown, name: string, member: unknown): object {
+  const members = isJsonObject(root) ? root : {};
+  const [first = '', ...rest] = Object.hasOwn(members, name) ? [name] : name.split('.');
+  return {
+    ...members,
+    [first]: rest.length > 0 ? withMember(propertyOf(members, first), rest.join('.'), member) : member,
+  };
+}
+
+export function isJsonObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function propertyOf(value: unknown, name: string): unknown {
+  return typeof value === 'object' && value !== null && Object.hasOwn(value, name)
+    ? Reflect.get(value, name)
+    : undefined;
+}
+
+/** Keeps long numbers as text, because JavaScript would round a 64-bit id. Returns undefined for invalid JSON. */
+export function parseExactly(text: string): unknown {
+  const keepDigits = (token: string) => (token.startsWith('"') || token.length <= 15 ? token : `"${token}"`);
+  try {
+    // The pattern below is only right for valid JSON.
+    JSON.parse(text);
+    return JSON.parse(text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, keepDigits));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns null for invalid JSON, because the parser's error messages differ between JavaScript engines. */
+export function parseOrNull(value: string | null): unknown {
+  try {
+    return JSON.parse(value ?? '');
+  } catch {
+    return null;
+  }
+}

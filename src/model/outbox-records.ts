@@ -1,0 +1,54 @@
+// The records that a relay makes of an outbox row. The invariants use this too, to know what a row still owes Kafka.
+
+import { type EventIdPlaces, eventIdOf, withEventId } from './event-id.js';
+import { isJsonObject } from './json.js';
+import type { NewRecord } from './record.js';
+import type { SqlValue } from './sql.js';
+
+/** Values by column name. */
+export type OutboxRow = Readonly<Record<string, SqlValue>>;
+
+export type RecordsPerRow = 'one-record' | 'with-tombstone' | 'fan-out';
+
+export interface Publishing {
+  readonly topic: string;
+  readonly eventId?: EventIdPlaces | undefined;
+  readonly records: RecordsPerRow;
+}
+
+/**
+ * Builds all records of a row of the ticket outbox (`event_id`, `ticket_id`) or the order outbox (`id`,
+ * `aggregate_id`), in the order in which they are sent. `newId` replaces the event id of the row.
+ * @throws SyntaxError if the payload is not JSON.
+ */
+export function toRecords(row: OutboxRow, publishing: Publishing, newId?: () => string): NewRecord[] {
+  const { records, eventId } = publishing;
+  const payload: unknown = JSON.parse(row.payload ?? 'null');
+  if (records === 'fan-out' && Array.isArray(payload))
+    return payload.map((element) => toRecord(elementRow(row, element, eventId), element, publishing, newId));
+  const record = toRecord(row, payload, publishing, newId);
+  return records === 'with-tombstone' && fieldsOf(payload).op === 'd' ? [record, { ...record, value: null }] : [record];
+}
+
+/** The key is the ticket or order id, so all of its events go to one partition. */
+function toRecord(row: OutboxRow, payload: unknown, { topic, eventId }: Publishing, newId?: () => string): NewRecord {
+  const type = row.event_type == null ? {} : { event_type: row.event_type };
+  const key = row.ticket_id ?? row.aggregate_id ?? null;
+  const value = JSON.stringify({ ...type, ...fieldsOf(payload) });
+  const id = newId ? newId() : (row.event_id ?? row.id ?? null);
+  return withEventId<NewRecord>({ topic, partition: null, key, value, headers: [] }, eventId, id);
+}
+
+/** An element of a fan-out has the event id and the key of its row, unless it sets its own. */
+function elementRow(row: OutboxRow, element: unknown, places: EventIdPlaces | undefined): OutboxRow {
+  const fields = fieldsOf(element);
+  const own = ['event_id', 'ticket_id' in row ? 'ticket_id' : 'aggregate_id']
+    .filter((column) => ['string', 'number'].includes(typeof fields[column]))
+    .map((column) => [column, String(fields[column])]);
+  const id = eventIdOf({ key: null, value: JSON.stringify(fields), headers: [] }, places);
+  return { ...row, ...Object.fromEntries(own), ...(id !== null && { event_id: id }) };
+}
+
+function fieldsOf(payload: unknown): Readonly<Record<string, unknown>> {
+  return isJsonObject(payload) ? payload : { payload };
+}

@@ -1,0 +1,61 @@
+import type { Instant } from '../base/time.js';
+import type { EventIdPlaces } from '../model/event-id.js';
+import type { InvariantName, ResetPolicy } from '../model/names.js';
+import type { Publishing } from '../model/outbox-records.js';
+import type { TableInfo } from '../model/sql.js';
+
+/** The first event of a trace, and its parts. */
+
+export interface DatabaseInfo {
+  readonly name: string;
+  /** Absent for a primary. */
+  readonly replica?: ReplicaInfo;
+  readonly tables: readonly TableInfo[];
+}
+
+/** A replica replays the commits of the primary named in `of`. */
+export interface ReplicaInfo {
+  readonly of: string;
+  /** The replay delay in milliseconds; null if the steps control the replay. */
+  readonly lag: number | null;
+}
+
+export interface TopicInfo {
+  readonly name: string;
+  readonly partitions: number;
+  readonly eventId?: EventIdPlaces;
+}
+
+export interface GroupInfo {
+  readonly name: string;
+  readonly topic: string;
+  readonly reset: ResetPolicy;
+  readonly deadLetter?: string;
+}
+
+/** A process, which runs a program, or an actor, which the steps script. */
+export interface ParticipantInfo {
+  readonly name: string;
+  /** Null for an actor, as is `variant`. */
+  readonly program: string | null;
+  readonly variant: string | null;
+  /** The consumer group; null if the participant does not consume. */
+  readonly group: string | null;
+  /** The database of the first session; null if the participant has no session. */
+  readonly database: string | null;
+  /** The manually assigned partitions; null for a group member, empty if the participant does not consume. */
+  readonly partitions: readonly number[] | null;
+  /** The opt-in invariants that the process's variant promises to keep, such as the repository contract. */
+  readonly claims: readonly InvariantName[];
+  /** Present for a relay that can make several records of one outbox row. */
+  readonly publishes?: Publishing;
+}
+
+export interface WorldBegan {
+  readonly kind: 'world-began';
+  readonly clock: Instant;
+  readonly databases: readonly DatabaseInfo[];
+  readonly topics: readonly TopicInfo[];
+  readonly groups: readonly GroupInfo[];
+  readonly processes: readonly ParticipantInfo[];
+}
