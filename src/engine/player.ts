@@ -73,6 +73,7 @@ export class Player {
     recorder.sessions?.history.operationsByStep.push(plan.operationIds);
     await this.#runGuarded(step.line, async () => {
       await world.inFlight.deliverAtStep(step.label);
+      if (step.label !== null && 'actor' in step) await world.resumeIfUnblocked(step.actor);
       await this.#executor.execute(step, plan);
       await world.lockWaits.resumeSenders();
     });

@@ -177,6 +177,8 @@ export class Connection {
 
   /** Ends the session and rolls back its transaction. Requests in flight are executed first. */
   async close(): Promise<void> {
+    // Two losses may be noticed at once, and the first may have unblocked this session.
+    if (this.lockWaits.hasResult(this.session)) this.lockWaits.recordResults();
     this.lose(this.inTransaction);
     const backend = this.#backend;
     if (!backend) return;

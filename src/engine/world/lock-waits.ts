@@ -31,6 +31,11 @@ export class LockWaits {
     this.#continuations.push(continuation);
   }
 
+  /** Whether the session's statement has finished, but its result is not yet in the trace. */
+  hasResult(session: Session): boolean {
+    return this.#resumed.some((resumed) => resumed.session === session);
+  }
+
   /** Phase one: records the results of unblocked statements in order. */
   recordResults(): void {
     for (const resumed of this.#resumed.splice(0)) {

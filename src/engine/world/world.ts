@@ -28,6 +28,7 @@ import { appendInitialRecords } from './initial-records.js';
 import { LockWaits } from './lock-waits.js';
 import { Replication } from './replication.js';
 import { Slots } from './slots.js';
+import { fireTimeouts, nextTimeout } from './timeouts.js';
 import { worldBeganEvent } from './world-began.js';
 
 export interface WorldOptions {
@@ -84,14 +85,18 @@ export class World implements ProcessWorld {
     return this.#clock;
   }
 
-  /** Advances the clock, stopping at each replica replay, delayed message, session timeout and Kafka timer. */
+  /**
+   * Advances the clock, stopping at each replica replay, delayed message, session timeout and Kafka timer. A sender that
+   * one of them unblocks continues at that time. The caller resumes those that are unblocked at the end.
+   */
   async advance(milliseconds: number): Promise<void> {
     const end = this.#clock + milliseconds;
     for (;;) {
+      if (this.#clock < end) await this.lockWaits.resumeSenders();
       // Find the earliest timer: each call looks only up to the earliest one found so far.
       let due = this.replication.nextInstant(end);
       due = this.inFlight.nextInstant(due ?? end) ?? due;
-      due = this.#nextTimeout(due ?? end) ?? due;
+      due = nextTimeout(this.#connections, due ?? end) ?? due;
       due = this.cluster.nextInstant(due ?? end) ?? due;
       if (due === null) break;
       this.#setClock(Math.max(due, this.#clock));
@@ -99,30 +104,12 @@ export class World implements ProcessWorld {
       this.recordKafkaEvents();
       await this.replication.replayDue();
       await this.inFlight.deliverDue(due);
-      await this.#fireTimeouts();
+      await fireTimeouts(this, this.#connections);
     }
-    this.#setClock(end);
+    // A program that has continued meanwhile may have slept past the end.
+    this.#setClock(Math.max(end, this.#clock));
     // Send the heartbeats due by now, before a later step changes the replies that they would get.
-    this.cluster.tick(end);
-  }
-
-  /** When the next session timeout expires; null if none does by `limit`. */
-  #nextTimeout(limit: Instant): Instant | null {
-    const instants = [...this.#connections].flatMap(({ timeout }) => timeout?.instant ?? []);
-    const next = Math.min(...instants);
-    return next <= limit ? next : null;
-  }
-
-  async #fireTimeouts(): Promise<void> {
-    for (const connection of [...this.#connections]) {
-      const { timeout, owner } = connection;
-      if (!timeout || timeout.instant > this.#clock) continue;
-      await connection.timeOut(timeout);
-      this.lockWaits.recordResults();
-      if (timeout.ends === 'statement') continue;
-      const name = connection.name.slice(owner.length + 1);
-      this.recorder.emit({ kind: 'session-ended', actor: owner, session: name, timeout: timeout.setting });
-    }
+    this.cluster.tick(this.#clock);
   }
 
   get idCount(): number {
@@ -163,6 +150,12 @@ export class World implements ProcessWorld {
     return [
       ...new Set([...this.#connectionsInTransaction().map(({ owner }) => owner), ...waiting.map(({ name }) => name)]),
     ];
+  }
+
+  /** Lets a participant continue if a message that has just arrived has ended its wait for a lock. */
+  async resumeIfUnblocked(name: string): Promise<void> {
+    const isUnblocked = ({ owner, session }: Connection) => owner === name && this.lockWaits.hasResult(session);
+    if ([...this.#connections].some(isUnblocked)) await this.lockWaits.resumeSenders();
   }
 
   /** The sessions that wait for a lock. */
