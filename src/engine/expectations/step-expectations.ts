@@ -5,6 +5,7 @@ import type { ExpectedRecord, ExpectedValue, StepExpectation } from '../../scena
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, OperationError, RecordRef, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { isActorStep } from '../steps/actor-steps.js';
 import { printRecords, printRows } from './comparison-text.js';
 import type { ExpectationChecker } from './expectation-checker.js';
 
@@ -92,7 +93,7 @@ function checkUnexpectedErrors(checker: ExpectationChecker, step: Step, operatio
 }
 
 export function unexpectedErrors(step: Step, operations: readonly OperationDone[]): readonly OperationDone[] {
-  if (!('actor' in step) || step.action === 'run' || step.action === 'nack' || expectsErrors(step)) return [];
+  if (!isActorStep(step) || step.action === 'nack' || expectsErrors(step)) return [];
   return operations.filter(({ fault, error, client }) => error && fault === null && client !== 'ok');
 }
 
