@@ -15,13 +15,17 @@ import {
   setupStoppedText,
 } from '../report/errors/failures.js';
 import { wordings } from '../report/wording/wordings.js';
+import { BranchesRefused } from '../suite/play.js';
 import { NothingPlayed, UsageError } from './errors.js';
 import { serverErrorText } from './words.js';
 
 /** Converts an error of a run to a {@link UsageError} or {@link NothingPlayed}. Returns any other error unchanged. */
 export function explainError(error: unknown, file: string, lang: Language, included?: FileLine): unknown {
   const wording = wordings[lang];
-  if (error instanceof StepRefused) return new UsageError(refusalText(error, file, wording), { cause: error });
+  if (error instanceof StepRefused) {
+    const refusals = error instanceof BranchesRefused ? error.refusals : [error];
+    return new UsageError(refusals.map((each) => refusalText(each, file, wording)).join('\n'), { cause: error });
+  }
   if (error instanceof ScenarioFailed)
     return new UsageError(scenarioFailedText(error, file, wording, included), { cause: error });
   if (error instanceof SetupStopped) return new NothingPlayed(setupStoppedText(error, file, wording));

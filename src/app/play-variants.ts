@@ -3,7 +3,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import { declaredCases } from '../suite/cases.js';
 import type { PostgresEngine } from './engine.js';
 import type { LoadedScenario } from './load.js';
-import { playLoaded } from './play.js';
+import { type PlayedBranches, playAllowedBranches } from './play.js';
 
 /** The scenario as written (null), and each other variant that its `violates` names. */
 export function declaredVariants(scenario: Scenario): (string | null)[] {
@@ -15,12 +15,12 @@ export async function playVariants(
   loaded: LoadedScenario,
   { server, about }: PostgresEngine,
   variants: readonly (string | null)[],
-): Promise<Report[]> {
+): Promise<(Report & PlayedBranches)[]> {
   const { scenario, file, lang } = loaded;
-  const reports: Report[] = [];
+  const reports: (Report & PlayedBranches)[] = [];
   for (const variant of new Set(variants)) {
-    const runs = await playLoaded(loaded, server, { variant: variant ?? undefined, withPicture: true });
-    reports.push({ scenario, runs, options: { target: file.target, variant, lang, server: about } });
+    const played = await playAllowedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
+    reports.push({ scenario, ...played, options: { target: file.target, variant, lang, server: about } });
   }
   return reports;
 }

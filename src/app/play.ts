@@ -4,8 +4,9 @@ import { notesText } from '../report/errors/failures.js';
 import { includedEntry, includedStatement } from '../report/errors/included-place.js';
 import { rebalancingNotes } from '../report/findings/rebalancing.js';
 import { wordings } from '../report/wording/wordings.js';
-import { type PlayOptions, playScenario } from '../suite/play.js';
+import { BranchesRefused, type PlayOptions, playScenario } from '../suite/play.js';
 import { explainError } from './error-texts.js';
+import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';
 
 /** Plays every branch. @throws UsageError or NothingPlayed if the scenario cannot be played. */
@@ -18,6 +19,27 @@ export async function playLoaded(
     return await playScenario(scenario, server, options);
   } catch (error) {
     throw explainError(error, file.name, lang, includedEntry(error, scenario, file.name));
+  }
+}
+
+export interface PlayedBranches {
+  readonly runs: readonly Run[];
+  /** Says why branches are missing in `runs`; null if none is. Throw it after reporting the others. */
+  readonly refusal: UsageError | null;
+}
+
+/** Like {@link playLoaded}, but a refused branch is an error only if no other branch could be played. */
+export async function playAllowedBranches(
+  loaded: LoadedScenario,
+  server: DatabaseServer,
+  options: PlayOptions = {},
+): Promise<PlayedBranches> {
+  try {
+    return { runs: await playLoaded(loaded, server, options), refusal: null };
+  } catch (error) {
+    if (!(error instanceof UsageError && error.cause instanceof BranchesRefused && error.cause.runs.length > 0))
+      throw error;
+    return { runs: error.cause.runs, refusal: error };
   }
 }
 

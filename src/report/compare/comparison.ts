@@ -50,7 +50,7 @@ export interface ComparedInvariant extends Both<CheckedInvariant | null> {
   readonly differs: boolean;
 }
 
-/** Each side of `runs` has one run per branch, in the scenario's order. */
+/** Each side of `runs` is in the scenario's order. A branch that one side lacks is left out. */
 export function compare(
   scenario: Scenario,
   variants: Comparison['variants'],
@@ -58,8 +58,8 @@ export function compare(
   lang: Language,
   server: string | null,
 ): Comparison {
-  const branches = runs.left.flatMap((left, index) => {
-    const right = runs.right[index];
+  const branches = runs.left.flatMap((left) => {
+    const right = runs.right.find(({ branch }) => branch.name === left.branch.name);
     return right ? [compareBranch(scenario, { left, right }, lang)] : [];
   });
   return { scenario, variants, branches, lang, server };

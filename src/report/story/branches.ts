@@ -17,13 +17,17 @@ export function branchTitle({ title, name }: BranchSpec, { language }: Formatter
   return title?.[language] ?? name ?? '';
 }
 
-/** A row for each branch: its title, what differs at the end, and the invariants that it violates. */
+/** A row for each branch: its title, what differs at the end, and the invariants that it violates. A refused branch has no run. */
 export function branchTable(scenario: Scenario, runs: readonly Run[], format: Formatter): string[] {
   const { words, paint, columns } = format;
   const ends = differingEnds(scenario, runs, format);
-  const rows = runs.map((run, index) => {
-    const facts = (ends[index] ?? []).map((fact) => visible(fact).replace(/ (?!=)/g, noBreakSpace)).join('\n');
-    const cells = [String(index + 1), visible(branchTitle(run.branch, format)), facts, verdictCell(run, format)];
+  const rows = scenario.branches.map((branch, index) => {
+    const named = [String(index + 1), visible(branchTitle(branch, format))];
+    const at = runs.findIndex((each) => each.branch.name === branch.name);
+    const run = runs[at];
+    if (!run) return { cells: [...named, '', words.branchVerdict.refused], paint: paint.bad };
+    const facts = (ends[at] ?? []).map((fact) => visible(fact).replace(/ (?!=)/g, noBreakSpace)).join('\n');
+    const cells = [...named, facts, verdictCell(run, format)];
     return run.verdict === 'as-announced' ? { cells } : { cells, paint: paint.bad };
   });
   const all = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];

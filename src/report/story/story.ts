@@ -161,20 +161,20 @@ export class Story {
     return this.scenario.branches.length > 1 ? this.verdicts(run) : '';
   }
 
-  /** The end of the report if the run is aborted. */
-  abortedEnding(reason: string): string {
+  /** The end of the report if the run is aborted, or the end of a refused branch if `othersGoOn`. */
+  abortedEnding(reason: string, othersGoOn = false): string {
     const { format } = this;
     const step = this.#steps.current;
     const heading = step
       ? [...headingLines(step, format).map(format.paint.heading), ...statementLines(step, format)]
       : [];
-    const last = format.wording.atEnd.aborted(step?.began.step ?? null);
+    const last = (othersGoOn ? format.words.branchStopped : format.wording.atEnd.aborted)(step?.began.step ?? null);
     return block([...heading, ...[...format.prose(reason), '', ...format.prose(last, 0)].map(format.paint.bad)]);
   }
 
-  /** The table that compares the branches, or '' for a single run. */
+  /** The table that compares the branches, or '' if there is only one. */
   comparison(runs: readonly Run[]): string {
-    return runs.length > 1
+    return this.scenario.branches.length > 1
       ? this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format))
       : '';
   }
@@ -185,6 +185,8 @@ export class Story {
     const { words, wording, paint } = format;
     const verdict = overallVerdict(runs);
     const isExpected = verdict === 'as-announced';
+    // The refusal of a branch is the last word.
+    if (isExpected && runs.length < scenario.branches.length) return '';
     const verdictText = (this.#hasOwnProgram ? wording.programReport.verdict : wording.run)[verdict];
     const conclusion = [
       ...(isExpected && scenario.teaches && this.#overridden.size === 0

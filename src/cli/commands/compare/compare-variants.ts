@@ -1,6 +1,6 @@
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
-import { playLoaded } from '../../../app/play.js';
+import { playAllowedBranches } from '../../../app/play.js';
 import { findScenarioVariant, findVariantPair } from '../../../app/variants.js';
 import { words } from '../../../app/words.js';
 import { ownVariantName } from '../../../model/own-program.js';
@@ -53,8 +53,12 @@ export async function compareVariants(
   const [left, right] = sidesOf(loaded, names, flags);
   return withReportOutput(command, inputPathsOf(loaded), async (output) => {
     const engine = await command.engine;
-    const play = (side: Side) => playLoaded(side.loaded, engine.server, { variant: side.variant });
-    const runs = { left: await play(left), right: await play(right) };
+    const play = (side: Side) => playAllowedBranches(side.loaded, engine.server, { variant: side.variant });
+    const [one, other] = [await play(left), await play(right)];
+    const runs = { left: one.runs, right: other.runs };
+    const refusal = one.refusal ?? other.refusal;
+    const hasPair = one.runs.some((run) => other.runs.some(({ branch }) => branch.name === run.branch.name));
+    if (refusal && !hasPair) throw refusal;
     await engine.close();
     const text = await withoutSignalHandlers(() => {
       const comparison = compare(loaded.scenario, { left: left.info, right: right.info }, runs, lang, engine.about);
@@ -64,6 +68,7 @@ export async function compareVariants(
     });
     await page(text, output, pagerPrompt(flags, lang));
     await output.finish();
+    if (refusal) throw refusal;
     return exitCodes.success;
   });
 }

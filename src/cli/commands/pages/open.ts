@@ -34,7 +34,8 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
     const loaded = await loadAndWarn(file, lang);
     for (const variant of flags.variant ?? []) checkVariant(loaded.scenario, variant);
     const reports = await playVariants(loaded, await engine, flags.variant ?? declaredVariants(loaded.scenario));
-    for (const { runs } of reports) writeStderr(renderNotes(loaded, runs));
+    for (const { runs, refusal } of reports)
+      writeStderr(renderNotes(loaded, runs) + (refusal ? `${refusal.message}\n` : ''));
     const scenario = {
       traces: reports.map(traceDocument),
       source: isLesson ? { lesson: target } : { text: file.text, files: filesToAttach(file) },

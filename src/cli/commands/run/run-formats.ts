@@ -23,7 +23,9 @@ export function renderFormat(
   const { lang } = report.options;
   if (format === 'json') return renderJson(report);
   if (format === 'html') return warnIfLarge(renderHtml({ traces: reports.map(traceDocument), lang }));
-  const pictures = picturesOf(traceDocument(report)).filter((_, index) => branch === 'all' || branch === index + 1);
+  const isWanted = (index: number) =>
+    branch === 'all' || report.runs[index]?.branch.name === report.scenario.branches[branch - 1]?.name;
+  const pictures = picturesOf(traceDocument(report)).filter((_, index) => isWanted(index));
   return pictureRenderers[format](pictures, lang);
 }
 

@@ -1,20 +1,21 @@
 import { abortReasonOf } from '../../../app/error-texts.js';
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
-import { playLoaded, renderNotes } from '../../../app/play.js';
+import { type PlayedBranches, playAllowedBranches, renderNotes } from '../../../app/play.js';
 import { playVariants } from '../../../app/play-variants.js';
 import { checkVariant } from '../../../app/variants.js';
 import { words } from '../../../app/words.js';
 import type { Run } from '../../../engine/run.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
+import { refusalSentence } from '../../../report/errors/failures.js';
 import type { ReportOptions } from '../../../report/report.js';
 import type { TextOptions } from '../../../report/story/formatter.js';
 import { Story } from '../../../report/story/story.js';
 import { visible } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
-import { overallVerdict } from '../../../suite/play.js';
+import { BranchesRefused, overallVerdict } from '../../../suite/play.js';
 import { playBranch } from '../../../suite/play-branch.js';
 import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -65,17 +66,23 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     if (flags.predict) return runQuiz(context);
     const { format } = flags;
     const reports = format === 'text' ? [] : await playVariants(loaded, engine, variants);
-    const { runs, wasReadToEnd } =
+    const { runs, refusal, wasReadToEnd } =
       format === 'text'
         ? await streamReport(context)
-        : { runs: reports.flatMap((each) => each.runs), wasReadToEnd: true };
+        : {
+            runs: reports.flatMap((each) => each.runs),
+            refusal: reports.find((each) => each.refusal)?.refusal,
+            wasReadToEnd: true,
+          };
     if (format !== 'text') {
+      if (refusal && !hasBranch(scenario, runs, textOptions.branch)) throw refusal;
       await engine.close();
       const { renderFormat } = await import('./run-formats.js');
       output.write(await withoutSignalHandlers(() => renderFormat(format, reports, textOptions.branch)));
     }
     await output.finish();
     writeStderr(renderNotes(loaded, runs));
+    if (refusal) throw refusal;
     // The menu counts a lesson as done by its exit code.
     return !wasReadToEnd && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : exitCodeOf(runs);
   });
@@ -105,6 +112,11 @@ function resolveBranch({ branches }: Scenario, requested: string, lang: Language
   if (requested === 'all') return requested;
   const known = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
   throw new UsageError(visible(wordings[lang].story.unknownBranch(requested, known.join(', '))));
+}
+
+/** Whether the branch that `--branch` asks for is among `runs`. */
+function hasBranch({ branches }: Scenario, runs: readonly Run[], wanted: TextOptions['branch']): boolean {
+  return typeof wanted !== 'number' || runs.some(({ branch }) => branch.name === branches[wanted - 1]?.name);
 }
 
 /** Applies a replay token from `explore` to the scenario. @throws UsageError if the token does not fit. */
@@ -155,7 +167,8 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
   const { answers, plain = false } = flags;
   const file = answers === undefined ? null : fileOutput(answers, inputPathsOf(loaded));
   try {
-    const runs = await playLoaded(loaded, server, { variant: flags.variant });
+    const { runs, refusal } = await playAllowedBranches(loaded, server, { variant: flags.variant });
+    if (refusal && !hasBranch(scenario, runs, textOptions.branch)) throw refusal;
     const { predict } = await import('./predict.js');
     const story = new Story(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
     const quitCode = await predict(story, runs, {
@@ -166,6 +179,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
     });
     await output.finish();
     await file?.finish();
+    if (refusal) throw refusal;
     return quitCode ?? exitCodeOf(runs);
   } finally {
     file?.abandon();
@@ -173,9 +187,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
 }
 
 /** Plays every branch, and prints each step of the selected branches as soon as it ends. */
-async function streamReport(
-  context: RunContext,
-): Promise<{ readonly runs: readonly Run[]; readonly wasReadToEnd: boolean }> {
+async function streamReport(context: RunContext): Promise<PlayedBranches & { readonly wasReadToEnd: boolean }> {
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
   const story = new Story(scenario, options, textOptions);
@@ -188,8 +200,13 @@ async function streamReport(
   let branch: BranchSpec | undefined;
   // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
   let hasBegun = false;
+  const addEnding = (reason: string, othersGoOn: boolean) =>
+    pager.add(
+      (branch && !story.shows(branch) ? story.beginBranch(branch) : '') + story.abortedEnding(reason, othersGoOn),
+    );
+  const told = new Set<string>();
   try {
-    const runs = await playLoaded(loaded, server, {
+    const { runs, refusal } = await playAllowedBranches(loaded, server, {
       variant: flags.variant,
       onBranchStart: (next) => {
         branch = next;
@@ -203,15 +220,22 @@ async function streamReport(
         for (const part of story.addEvent(event, world)) pager.add(part);
       },
       onBranchEnd: (run) => pager.add(story.shows(run.branch) ? story.branchEnd(run) : ''),
+      onBranchRefused: (next, refused) => {
+        const reason = refusalSentence(refused, wordings[lang]);
+        // Branches may share the refused step.
+        const key = `${refused.line} ${reason}`;
+        if (story.shows(next) || !told.has(key)) addEnding(reason, scenario.branches.length > 1);
+        told.add(key);
+      },
     });
     pager.add(story.comparison(runs));
     pager.add(story.closing(runs));
-    return { runs, wasReadToEnd: await pager.finish() };
+    return { runs, refusal, wasReadToEnd: await pager.finish() };
   } catch (error) {
     status.clear();
     const reason = abortReasonOf(error, file.name, lang);
     if (reason === null || !hasBegun) throw error;
-    pager.add((branch && !story.shows(branch) ? story.beginBranch(branch) : '') + story.abortedEnding(reason));
+    if (!(error instanceof UsageError && error.cause instanceof BranchesRefused)) addEnding(reason, false);
     await pager.finish();
     await output.finish();
     throw error;

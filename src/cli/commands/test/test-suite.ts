@@ -4,6 +4,7 @@ import { NothingPlayed, UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../model/text.js';
 import type { DatabaseServer } from '../../../postgres/ports.js';
 import { includedEntry } from '../../../report/errors/included-place.js';
+import { linkedFindings } from '../../../report/findings/causes.js';
 import { type SuiteSummary, worstStatus } from '../../../report/reporters/reporter.js';
 import { type CaseResult, type Finding, toCaseResult } from '../../../report/reporters/result.js';
 import type { CaseStatus } from '../../../report/reporters/status.js';
@@ -11,6 +12,7 @@ import { renderSnapshotAsync } from '../../../report/stored/snapshot.js';
 import { wordings } from '../../../report/wording/wordings.js';
 import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import { runInOrder } from '../../../suite/in-order.js';
+import { BranchesRefused } from '../../../suite/play.js';
 import { playCase } from '../../../suite/play-case.js';
 import { seesWholeServer } from '../../../suite/server-wide.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
@@ -125,13 +127,12 @@ async function runEntry(
     const line = (error as { readonly line?: number | null }).line ?? null;
     const included = includedEntry(error, suiteCase.scenario, file);
     const { status, code, text } = classifyError(error, file, lang, included);
-    return {
-      name,
-      file,
-      status,
-      snapshot: null,
-      findings: [{ code, line, text, ...(included && { included }), frame: line === null ? [] : frame(line) }],
-    };
+    const inOtherBranches = error instanceof BranchesRefused ? linkedFindings(error.runs, file, wordings[lang]) : [];
+    const findings = [{ code, line, text, ...(included && { included }) }, ...inOtherBranches].map((finding) => ({
+      ...finding,
+      frame: finding.line === null ? [] : frame(finding.line),
+    }));
+    return { name, file, status, snapshot: null, findings };
   }
 }
 

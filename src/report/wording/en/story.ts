@@ -99,7 +99,9 @@ export const story = {
   allBranches: 'All branches',
   branchColumns: ['branch', 'at the end', 'invariants'],
   hold: 'hold',
-  branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive' },
+  branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive', refused: 'not played' },
+  branchStopped: (step: number | null) =>
+    `This branch stopped ${step === null ? 'after the steps' : `at step ${step}`}, and was not judged.`,
   whatYouSaw: 'What you saw',
   violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
   comparedColumns: (name: string, compared: string) => `${name} compared: ${compared}.`,
