@@ -1,5 +1,8 @@
 import { type RowChange, rowCountOf } from '../model/sql.js';
 import type { SessionResult } from '../postgres/ports.js';
+import { isString, someCode } from '../postgres/sql/code.js';
+import { describeStatement } from '../postgres/sql/statement.js';
+import { usesTransactionIds } from '../postgres/sql/transaction-ids.js';
 import type { TraceEvent } from '../trace/event.js';
 import { maxUncommittedRows, type SessionHistory, type TransactionChange } from '../trace/session-history.js';
 
@@ -17,7 +20,14 @@ export interface LoggedConnection {
  * With such SQL, an extra query could change the run: ids are numbered in the order in which they are read, and a
  * SERIALIZABLE read takes predicate locks. Uncommitted rows are then known only at the end of each step.
  */
-const sensitiveSql = /xid|snapshot|\boid|serializable/i;
+function isSensitive(sql: string): boolean {
+  if (usesTransactionIds(sql)) return true;
+  return someCode(sql, (tokens, index) => {
+    const value = tokens[index]?.value.toLowerCase();
+    if (!isString(tokens[index])) return value === 'oid' || value === 'oidvector' || value === 'serializable';
+    return value === 'serializable' && /transaction_isolation$/i.test(tokens[index - 2]?.value ?? '');
+  });
+}
 
 /** Follows the open transactions statement by statement. That costs queries, so only a run for a picture does it. */
 export class SessionLog {
@@ -31,7 +41,7 @@ export class SessionLog {
   #canQuery: boolean;
 
   constructor(schemas: readonly string[]) {
-    this.#canQuery = !schemas.some((sql) => sensitiveSql.test(sql));
+    this.#canQuery = !schemas.some(isSensitive);
   }
 
   addOperation(id: number, { database, name }: LoggedConnection): void {
@@ -40,13 +50,13 @@ export class SessionLog {
 
   async addStatement(connection: LoggedConnection, statement: string, executed: SessionResult): Promise<void> {
     const { answer, transaction, resumed, changes } = executed;
-    this.#canQuery &&= !sensitiveSql.test(statement);
+    this.#canQuery &&= !isSensitive(statement);
     const rows = (changes.length === 0 && this.#rows.get(connection)) || [];
     this.setRows(connection, rows);
     if (!this.#canQuery || transaction !== 'open' || answer.kind !== 'done' || resumed.length > 0) return;
     // A query right after BEGIN or SET would take the transaction's snapshot too early.
     const mayHaveWritten = rowCountOf(answer.result.tag) !== null && rows.length < maxUncommittedRows;
-    if (mayHaveWritten || (rows.length > 0 && /^\s*rollback\s+to\b/i.test(statement)))
+    if (mayHaveWritten || (rows.length > 0 && describeStatement(statement).kind === 'rollback-to'))
       this.setRows(connection, await connection.session.uncommitted());
   }
 

@@ -8,9 +8,6 @@ const kindOfType = new Map<number, 'transaction' | 'object'>([
   ...[26, 1028, 30, 1013].map((type) => [type, 'object'] as const),
 ]);
 
-/** Matches SQL that may read, compare or store transaction ids. */
-export const transactionIdPattern = /xid|xact|snapshot|xmin|xmax/i;
-
 /** The bounds that an array may begin with, such as `[0:1]=`. */
 const arrayBounds = /^\[[^=]*\]=/;
 
@@ -30,7 +27,7 @@ export class ServerIds {
   /** The scenario's transaction ids: `first` inclusive, `next()` exclusive. */
   #idRange: readonly [first: number, next: () => number] = [0, () => Number.POSITIVE_INFINITY];
 
-  /** The numbers that occur in scenario texts which mention transaction ids. */
+  /** The numbers that occur in SQL which uses transaction ids. */
   readonly #literals = new Set<string>();
 
   /** Starts a scenario. `next` must return the server's next transaction id whenever it is called. */
@@ -38,9 +35,8 @@ export class ServerIds {
     this.#idRange = [next(), next];
   }
 
-  /** Records the numbers in scenario texts that mention transaction ids, to tell them from ids the server assigned. */
+  /** Records the numbers in SQL that uses transaction ids, to tell them from ids the server assigned. */
   recordLiterals(...texts: readonly (string | null)[]): void {
-    if (!texts.some((text) => transactionIdPattern.test(text ?? ''))) return;
     for (const text of texts) for (const [number] of (text ?? '').matchAll(/\d+/g)) this.#literals.add(number);
   }
 

@@ -86,7 +86,7 @@ test.each<[statement: string, answer: string, afterwards: unknown]>([
   ['DO $$ BEGIN INSERT INTO a VALUES (2); COMMIT; INSERT INTO a VALUES (3); END $$', 'DO', '3'],
   ['TRUNCATE a CASCADE', 'TRUNCATE TABLE', '0'],
   ["SELECT repeat('x', 2000000000)", '54000', '1'],
-  ['SELECT * FROM public.a', '42P01', '1'],
+  ['SELECT * FROM public.a', 'SELECT 1', '1'],
   ['SELECT 1 FROM a WHERE', '42601', '1'],
 ])('%s: PostgreSQL answers %s, and lives', async (statement, answer, afterwards) => {
   const loaded = loadScenario(scenarioWith(statement));

@@ -1,5 +1,7 @@
 import type { Instant } from '../../base/time.js';
 import type { Session, SessionResult } from '../../postgres/ports.js';
+import { calledAt, someCode } from '../../postgres/sql/code.js';
+import { isWord, splitStatements } from '../../postgres/sql/split.js';
 import { describeStatement } from '../../postgres/sql/statement.js';
 import type { Failure } from '../operations/server-call.js';
 
@@ -33,8 +35,20 @@ export interface Timeout {
   readonly failure: Failure;
 }
 
-/** Matches statements that may read or set a timeout. */
-const mentionsTimeout = /(?:lock|statement|transaction|session)_timeout\b|\bpg_settings\b|\bshow\s+all\b/i;
+/** The timeouts that a statement may read or set by name; null if it uses none, not even through a list of settings. */
+function timeoutsIn(statement: string): TimeoutSetting[] | null {
+  if (!/_timeout|pg_settings|show/i.test(statement)) return null;
+  const isNamed = (name: string) =>
+    someCode(statement, (tokens, index) => {
+      if (tokens[index]?.value.toLowerCase() !== name) return false;
+      const isArgument = /^(?:set_config|current_setting)$/.test(calledAt(tokens, index - 2));
+      const isCommand = isWord(tokens[index - 1], 'local', 'session', 'show', 'reset', 'set');
+      return isArgument || (isCommand && !isWord(tokens[0], 'update', 'insert', 'with'));
+    });
+  const named = settings.filter(isNamed);
+  const readsAll = isNamed('all') || someCode(statement, (tokens, index) => isWord(tokens[index], 'pg_settings'));
+  return named.length > 0 || readsAll ? named : null;
+}
 
 const millisecondsPerUnit: Readonly<Record<string, number>> = {
   ms: 1,
@@ -60,8 +74,8 @@ export class SessionTimeouts {
   constructor(readonly session: Session) {}
 
   async execute(statement: string, send: () => Promise<SessionResult>, now: Instant): Promise<SessionResult> {
-    const usesTimeouts = mentionsTimeout.test(statement);
-    if (usesTimeouts) await this.#setOnServer(this.#limits);
+    const named = timeoutsIn(statement);
+    if (named) await this.#setOnServer(this.#limits);
     const executed = await send();
     const { answer, transaction } = executed;
     this.#lastActivity = now;
@@ -69,8 +83,8 @@ export class SessionTimeouts {
     this.#inTransaction = transaction !== 'none';
     if (!this.#inTransaction) this.#clear();
     else if (answer.kind === 'done') this.#trackSavepoints(statement, now);
-    if (usesTimeouts && transaction === 'open' && answer.kind === 'done') {
-      this.#limits = await this.#readFromServer(statement);
+    if (named && transaction === 'open' && answer.kind === 'done') {
+      this.#limits = await this.#readFromServer(named);
       await this.#setOnServer(Object.fromEntries(Object.keys(this.#limits).map((name) => [name, 0])));
     }
     return executed;
@@ -108,7 +122,7 @@ export class SessionTimeouts {
     if (Object.keys(this.#limits).length === 0 && this.#savepoints.length === 0 && !/savepoint/i.test(statement))
       return;
     const { kind, chain } = describeStatement(statement);
-    const name = /"(?:[^"]|"")+"|[^\s;]+(?=\s*;?\s*$)/.exec(statement)?.[0].toLowerCase() ?? '';
+    const name = splitStatements(statement)[0]?.tokens.at(-1)?.value ?? '';
     if (chain) {
       this.#clear();
       this.#transactionStart = now;
@@ -130,11 +144,10 @@ export class SessionTimeouts {
    * SHOW takes no snapshot, so it does not affect the transaction. Reads only the settings in use, because older
    * servers lack some.
    */
-  async #readFromServer(statement: string): Promise<Limits> {
+  async #readFromServer(named: readonly TimeoutSetting[]): Promise<Limits> {
     const limits: Limits = {};
     for (const setting of settings) {
-      const isNamed = new RegExp(String.raw`\b${setting}\b`, 'i').test(statement);
-      if (!isNamed && this.#limits[setting] === undefined) continue;
+      if (!named.includes(setting) && this.#limits[setting] === undefined) continue;
       const { answer } = await this.session.execute(`SHOW ${setting}`);
       const shown = answer.kind === 'done' ? answer.result.rows[0]?.[0] : null;
       const [, number = '0', unit = 'ms'] = /^(\d+)(\w*)$/.exec(shown ?? '') ?? [];

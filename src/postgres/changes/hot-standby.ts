@@ -52,15 +52,16 @@ function standbyErrorOf(text: string): StandbyError | null {
 function checkTransactionMode(tokens: readonly Token[]): StandbyError | null {
   const immediate = !isWord(tokens[0], 'set');
   const writes = tokens.some((token, index) => isWord(token, 'read') && isWord(tokens[index + 1], 'write'));
-  const switchesOff =
-    tokens.some((token) => isWord(token, 'transaction_read_only')) &&
-    tokens.some(({ value }) => /^(off|false|no|0|f)$/i.test(value));
+  const setsTo = (name: string, value: RegExp) =>
+    tokens.slice(1, 3).some((token) => token.value === name) && value.test(tokens.at(-1)?.value ?? '');
+  const switchesOff = setsTo('transaction_read_only', /^(?:off|false|no|0|f)$/i);
   // A standby accepts new defaults for later transactions.
   if (isWord(tokens[1], 'session') && isWord(tokens[2], 'characteristics')) return null;
   if (writes || switchesOff) {
     return { code: '0A000', message: 'cannot set transaction read-write mode during recovery', immediate };
   }
-  if (!tokens.some(({ value }) => /^serializable$/i.test(value))) return null;
+  const namesLevel = tokens.some((token, index) => isWord(token, 'level') && isWord(tokens[index + 1], 'serializable'));
+  if (!namesLevel && !setsTo('transaction_isolation', /^serializable$/i)) return null;
   return { code: '0A000', message: 'cannot use serializable mode in a hot standby', immediate };
 }
 

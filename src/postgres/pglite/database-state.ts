@@ -1,9 +1,9 @@
 import { present } from '../../base/assert.js';
 import { captureStatements, columnListsQuery, needsColumnLists, tablesQuery } from '../changes/capture-triggers.js';
-import { transactionIdPattern } from '../server-ids.js';
-import { lockingRead } from '../sessions/open-transaction.js';
+import { hasLockingClause } from '../sessions/open-transaction.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 import { mayChangeSettings } from '../sql/setting-changes.js';
+import { usesTransactionIds } from '../sql/transaction-ids.js';
 import type { Table, TypedTable } from '../table.js';
 import type { Backend } from './backend.js';
 
@@ -39,9 +39,9 @@ export function newDatabaseState(definition: string, roles: DatabaseRoles, readO
     tables: [],
     columnTypes: new Map(),
     changesSettings: mayChangeSettings(definition),
-    locksRows: lockingRead.test(definition),
+    locksRows: hasLockingClause(definition),
     generatesUuids: /uuid/i.test(definition),
-    usesTransactionIds: transactionIdPattern.test(definition),
+    usesTransactionIds: usesTransactionIds(definition),
   };
 }
 

@@ -20,6 +20,7 @@ import { type ResumedCall, WaitQueue, type WorkerCallResult } from '../sessions/
 import type { DatabaseRoles } from '../setup-sql.js';
 import { dropExtensionsSql } from '../sql/extensions.js';
 import { identifier } from '../sql/quote.js';
+import { usesTransactionIds } from '../sql/transaction-ids.js';
 import type { Backend } from './backend.js';
 import { BackendIdentity } from './backend-identity.js';
 import { bootstrapSql, databaseRoles } from './bootstrap.js';
@@ -88,7 +89,7 @@ export class Instance {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     const roles = this.#nextRoles();
     if (this.#databases.size === 0) this.#ids.begin(() => this.backend.waitDetector.nextXid());
-    this.#ids.recordLiterals(definition);
+    if (usesTransactionIds(definition)) this.#ids.recordLiterals(definition);
     this.#used = true;
     this.#savedRows.markChanged(name);
     const reused = this.#reusable.take(name, definition, roles);
@@ -161,7 +162,8 @@ export class Instance {
     assert(session.blocked === null, `the statement of ${session.name} is blocked`);
     this.#restartPolicy.recordSql(call.text);
     session.settings.recordSql(call.text, call.parameters);
-    this.#ids.recordLiterals(call.text, ...call.parameters);
+    if (this.#database(session.database).usesTransactionIds || usesTransactionIds(call.text))
+      this.#ids.recordLiterals(call.text, ...call.parameters);
     this.#reusable.drop();
     this.#waitQueue.checkQueueJump(session, call);
     const turn = this.#scheduler.run(session, call, this.#clock);

@@ -15,6 +15,7 @@ import {
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { describeStatement } from '../sql/statement.js';
+import { usesTransactionIds } from '../sql/transaction-ids.js';
 import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
 import { chainClock, statementClock } from './clock-functions.js';
 import { ServerConnection } from './connection.js';
@@ -245,7 +246,8 @@ export class CallExecutor {
     const result = failure ? null : results.at(-1);
     if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
     const { names, aborter, limits, normaliser } = this.run;
-    await trackTransactionIds(this.run, session.database.definition, call.text, ...call.parameters);
+    if (session.database.usesTransactionIds || usesTransactionIds(call.text))
+      await trackTransactionIds(this.run, call.text, ...call.parameters);
     const changes = this.#changes(session, captured);
     await this.replicas.recordCommit(session.database, captured);
     const { text } = call;

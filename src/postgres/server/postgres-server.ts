@@ -12,6 +12,7 @@ import {
   type SavedState,
   type TableRows,
 } from '../ports.js';
+import { usesTransactionIds } from '../sql/transaction-ids.js';
 import type { TypedTable } from '../table.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
 import { Aborter } from './aborter.js';
@@ -94,11 +95,11 @@ export class PostgresServer implements DatabaseServer {
       if (!this.#hasObjects) {
         this.#hasObjects = true;
         await this.#aborter.guard(run.admin.runInternal(runSchemaSql(run.names.shared)));
-        // Record the scenario's first transaction id. The call does nothing unless a text mentions ids, hence 'xid'.
-        await trackTransactionIds(run, 'xid');
+        // Record the scenario's first transaction id.
+        await trackTransactionIds(run);
       }
       const initial = await defineDatabase(run, database, definition);
-      await trackTransactionIds(run, definition);
+      if (database.usesTransactionIds) await trackTransactionIds(run, definition);
       return this.#toDatabase(database, initial);
     });
   }
@@ -120,7 +121,8 @@ export class PostgresServer implements DatabaseServer {
     const { names, facts } = this.#executor.run;
     const roles = facts.hasSeparateRoles ? names.roles(this.#databases.size + 1) : null;
     const schema = names.schemaOf(name);
-    const database = { name, schema, definition, readOnly, roles, tables: [], columnTypes: new Map() };
+    const state = { tables: [], columnTypes: new Map(), usesTransactionIds: usesTransactionIds(definition) };
+    const database = { name, schema, definition, readOnly, roles, ...state };
     this.#databases.set(name, database);
     return database;
   }

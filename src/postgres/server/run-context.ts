@@ -1,6 +1,5 @@
 import type { Host } from '../../base/host.js';
 import type { Instant } from '../../base/time.js';
-import { transactionIdPattern } from '../server-ids.js';
 import type { EngineLimits } from '../watchdog.js';
 import type { Aborter } from './aborter.js';
 import type { ServerAddress } from './address.js';
@@ -9,15 +8,11 @@ import type { ReplyNormaliser } from './reply-normaliser.js';
 import type { RunNames } from './run-names.js';
 import type { ServerFacts } from './server-facts.js';
 
-/**
- * If one of the scenario's `texts` mentions transaction ids, gives the normaliser its literals and the server's next
- * id.
- */
+/** Call after SQL that uses transaction ids: gives the normaliser the literals of `texts` and the server's next id. */
 export async function trackTransactionIds(
   { aborter, admin, normaliser }: RunContext,
   ...texts: readonly (string | null)[]
 ): Promise<void> {
-  if (!texts.some((text) => transactionIdPattern.test(text ?? ''))) return;
   normaliser.recordLiterals(...texts);
   const { rows } = await aborter.guard(
     admin.runInternal('SELECT pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot())'),

@@ -7,6 +7,7 @@ import type { DriverSql } from '../driver/driver-sql.js';
 import type { Converted, DriverSession, ResumedStatement, SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
 import type { DatabaseRoles } from '../setup-sql.js';
+import { isWord, splitStatements } from '../sql/split.js';
 import type { ServerConnection } from './connection.js';
 import type { ServerTable } from './tables.js';
 import type { SentStatement, Waiter } from './wait-detector.js';
@@ -19,6 +20,8 @@ export interface ServerDatabase {
   /** The schema's name on the server, unquoted. */
   readonly schema: string;
   readonly definition: string;
+  /** Whether its definition may expose or compare transaction ids. */
+  readonly usesTransactionIds: boolean;
   /** True for a replica. */
   readonly readOnly: boolean;
   /** Null if the URL's user is not a superuser. Sessions then run as that user, who also owns the tables. */
@@ -93,5 +96,6 @@ export class ServerSession extends BaseSession implements DriverSession {
 /** Checks only the first keyword of a statement, so ROLLBACK TO counts too. */
 export function endsTransaction({ kind, text }: SessionCall): boolean {
   if (kind === 'describe') return false;
-  return kind === 'commit' || kind === 'rollback' || /^\s*(?:commit|end|rollback|abort)\b/i.test(text);
+  const [first] = splitStatements(text)[0]?.tokens ?? [];
+  return kind === 'commit' || kind === 'rollback' || isWord(first, 'commit', 'end', 'rollback', 'abort');
 }

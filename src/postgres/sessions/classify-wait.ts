@@ -5,7 +5,7 @@ import { lockKinds } from './lock-wait-detector.js';
 import type { LockStrength } from './row-locks.js';
 import type { Wait } from './session-scheduler.js';
 import type { SessionState } from './session-state.js';
-import type { DatabaseFacts, TableFacts } from './table-facts.js';
+import { type DatabaseFacts, type TableFacts, withPartitions } from './table-facts.js';
 import type { RowLock } from './transaction-image.js';
 import type { BlockedForm, RowsForm, WaitingForm } from './waiting-form.js';
 
@@ -59,7 +59,7 @@ export function classifyWait(
   const [, action, tuple, relation = ''] = tupleContext.exec(line) ?? [];
   if (tag.kind !== lockKinds.transaction || !owner || form.kind === 'advisory' || !tuple) return null;
   const table = facts.byName.get(form.table);
-  if (!table?.isPlain) return null;
+  if (!table || !mayWaitOn(table, form, facts)) return null;
   const inDatabase = sessions.filter(({ database }) => database === owner.database);
   const waitForRow = (strength: LockStrength, isForeignKeyCheck = false): ClassifiedWait => {
     const request = { table: relation, ctid: `(${tuple})`, strength };
@@ -74,12 +74,24 @@ export function classifyWait(
   const isInForeignKey = outer.length === 1 && foreignKeyContext.test(outer[0] ?? '');
   if (action === 'locking' && isInForeignKey && !form.isLeading) return waitForRow('KEY SHARE', true);
   if (outer.length > 0) return null;
-  if (action === 'locking' && form.onConflict && relation === form.table) return waitForRow('NO KEY UPDATE');
+  const targets = withPartitions(table, facts);
+  const isTarget = targets.some(({ name }) => name === relation);
+  if (action === 'locking' && form.onConflict && isTarget) return waitForRow('NO KEY UPDATE');
   // Cancelling removes the new row's unique index entries, which on a server would block other sessions. So the wait
   // must come before the first entry: in the ON CONFLICT check, or at the first unique index of a plain INSERT.
-  const hasNoIndexEntry = form.onConflict ? relation === form.table : relation === table.uniqueIndexes[0];
+  const hasNoIndexEntry = form.onConflict
+    ? isTarget
+    : targets.some(({ uniqueIndexes }) => uniqueIndexes[0] === relation);
   if (action !== 'inserting index' || !hasNoIndexEntry) return null;
   return { form, request: null, ctid: null, relation: null, holders: [owner], isForeignKeyCheck: false };
+}
+
+/**
+ * A retry would run triggers and rules again. Of a partitioned table, only an INSERT may wait: the row that another
+ * statement waits for can move to another partition, which a retry would not notice.
+ */
+export function mayWaitOn(table: TableFacts, { kind }: WaitingForm, facts: DatabaseFacts): boolean {
+  return kind === 'insert' ? !withPartitions(table, facts).some(({ runsCode }) => runsCode) : table.isPlain;
 }
 
 /** The session whose prepared transaction, or one of its subtransactions, has the id `xid`. */

@@ -24,11 +24,22 @@ export function parseLeadingInsert(text: string): InsertForm | null {
 }
 
 /** Whether `name` is the only source of the query, and no expression can yield a row without reading it. */
-function readsOnly(query: readonly Token[], name: string): boolean {
+function readsOnly(tokens: readonly Token[], name: string): boolean {
+  const query = withoutFromOfFunctions(tokens);
   const from = query.findIndex((token) => isWord(token, 'from'));
   const [source, next] = [query[from + 1], query[from + 2]];
   const endsSource = !next || isOperator(next, ')') || isWord(next, 'where', 'on', 'returning');
   const hasMore = query.some((token, at) => at !== from && isWord(token, 'from', 'table', 'union', 'or', 'case'));
   const isLazy = depthsOf(query)[from] !== 0 && query.some((token) => isWord(token, 'coalesce'));
   return from > 0 && source?.value === name && endsSource && !hasMore && !isLazy && isPlain(query, 0, true);
+}
+
+/** Drops the FROM of `extract(epoch FROM at)` and its like, which names no table. */
+function withoutFromOfFunctions(tokens: readonly Token[]): Token[] {
+  const callers: (Token | undefined)[] = [];
+  return tokens.filter((token, index) => {
+    if (isOperator(token, '(')) callers.push(tokens[index - 1]);
+    if (isOperator(token, ')')) callers.pop();
+    return !isWord(token, 'from') || !isWord(callers.at(-1), 'extract', 'substring', 'trim', 'overlay');
+  });
 }

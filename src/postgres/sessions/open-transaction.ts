@@ -1,6 +1,7 @@
 import { assert } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { SessionCall } from '../session-call.js';
+import { someCode } from '../sql/code.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import type { TableLock, TransactionImage } from './transaction-image.js';
 import { takesSnapshot } from './transaction-modes.js';
@@ -11,11 +12,19 @@ interface Savepoint {
   xid: number;
 }
 
-/** Matches a locking clause such as FOR UPDATE. A statement without one may still lock rows in a function. */
-export const lockingRead = /\bfor\s+(?:update|no\s+key|share|key)\b/i;
+/** Whether `text` has a clause such as FOR UPDATE. A statement without one may still lock rows in a function. */
+export function hasLockingClause(text: string): boolean {
+  return someCode(
+    text,
+    (tokens, at) => isWord(tokens[at], 'for') && isWord(tokens[at + 1], 'update', 'no', 'share', 'key'),
+  );
+}
 
-/** A BEGIN without options. The `begin` call of a program has an empty text. */
-const plainBegin = /^\s*(?:begin\s*;?\s*)?$/i;
+/** Whether `text` is a BEGIN without options. The `begin` call of a program has an empty text. */
+function isPlainBegin(text: string): boolean {
+  const tokens = splitStatements(text)[0]?.tokens ?? [];
+  return tokens.every((token) => isWord(token, 'begin', 'start', 'transaction', 'work'));
+}
 
 /** Command tags of statements that create state which an image cannot restore. */
 const unrestorableTags = ['DECLARE CURSOR', 'SET CONSTRAINTS'];
@@ -47,7 +56,7 @@ export class OpenTransaction {
     readonly clock: Instant,
     beginText: string,
   ) {
-    this.isUntouched = plainBegin.test(beginText);
+    this.isUntouched = isPlainBegin(beginText);
   }
 
   /** `tag` is the call's command tag, empty after an error. */
@@ -57,7 +66,7 @@ export class OpenTransaction {
     this.callsBeforeQuery?.push(call);
     this.isUntouched = false;
     if (unrestorableTags.includes(tag)) this.canOnlyEnd = true;
-    if (tag === 'SAVEPOINT' || lockingRead.test(text)) this.locksRows = true;
+    if (tag === 'SAVEPOINT' || hasLockingClause(text)) this.locksRows = true;
     if (tag === 'SAVEPOINT') this.savepoints.push({ name: savepointNameOf(text), xid: nextXid });
     if (tag !== 'RELEASE' && tag !== 'ROLLBACK') return;
     const at = this.savepoints.findLastIndex(({ name }) => name === savepointNameOf(text));

@@ -1,18 +1,21 @@
 import { SERVER_ONLY } from '../../model/refusal.js';
 import { EngineRefusal } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
+import { codeTokens, someCode } from '../sql/code.js';
+import { isName } from '../sql/defined-tables.js';
+import type { Token } from '../sql/lexer.js';
 import { describeStatement } from '../sql/statement.js';
 import type { SessionState } from './session-state.js';
 
 /** System views and functions that would show one backend and prepared transactions instead of the sessions. */
 const sessionViews =
-  /\bpg_(?:locks|lock_status|blocking_pids|prepared_xacts?|stat_activity|stat_get_\w+|isolation_test\w*)\b/i;
+  /^pg_(?:locks|lock_status|blocking_pids|prepared_xacts?|stat_activity|stat_get_\w+|isolation_test\w*)$/;
 
 /** A quick filter for {@link SERVER_ONLY}, so that most statements need no parsing. */
 const mayNeedSession = /advisory|currval|lastval|prepare|execute|deallocate|\bhold\b/i;
 
 /** Pools send this when they take a connection back. It is harmless, because no session can hold such a lock. */
-const unlockAll = /^\s*select\s+(?:pg_catalog\.)?pg_advisory_unlock_all\(\)[\s;]*$/i;
+const unlockAll = /^select (?:pg_catalog \. )?pg_advisory_unlock_all \( \)(?: ;)*$/i;
 
 /** @throws EngineRefusal if the statement's result would show that the sessions share a backend. */
 export function checkSupported(session: SessionState, call: SessionCall, sessions: Iterable<SessionState>): void {
@@ -26,12 +29,22 @@ export function checkSupported(session: SessionState, call: SessionCall, session
 
 /** The words in `text` that need a dedicated backend, such as `currval`; null if there are none. */
 export function findServerOnlyWords(text: string, isDriver = false): string | null {
-  if (isDriver && unlockAll.test(text)) return null;
-  const { refusal } = mayNeedSession.test(text) ? describeStatement(text) : { refusal: null };
+  if (!mayNeedSession.test(text)) return null;
+  if (
+    isDriver &&
+    unlockAll.test(
+      codeTokens(text)
+        .map((token) => token.text)
+        .join(' '),
+    )
+  )
+    return null;
+  const { refusal } = describeStatement(text);
   return refusal && SERVER_ONLY.includes(refusal.code) ? refusal.words : null;
 }
 
 /** The reason to refuse a statement while another session has an open transaction; null if it may run. */
 export function concurrencyRefusalOf(text: string): 'views' | null {
-  return sessionViews.test(text) ? 'views' : null;
+  const isView = (token: Token | undefined) => isName(token) && sessionViews.test(token.value);
+  return /pg_/i.test(text) && someCode(text, (tokens, index) => isView(tokens[index])) ? 'views' : null;
 }

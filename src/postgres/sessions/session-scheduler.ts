@@ -15,7 +15,6 @@ import { checkSupported } from './refused-statements.js';
 import { readSequences, type SequenceState } from './sequences.js';
 import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
-import { probeMethodOf } from './table-locks.js';
 import { probeTableWait, type TableWait } from './table-probe.js';
 import { maySetModes, restartBeforeQuery } from './transaction-modes.js';
 
@@ -195,14 +194,15 @@ export class SessionScheduler {
   ): { readonly reply: PgliteReply | null; readonly wait: Wait | null } {
     const { backend, identity, parking, limits } = this.services;
     const table = this.#status === 'E' ? null : probeTableWait(this.services, session, call, this.#status === 'T');
-    if (table && /\bnowait\b/i.test(call.text) && probeMethodOf(call.text) === 'run') {
+    const tokens = splitStatements(call.text)[0]?.tokens ?? [];
+    const [first] = tokens;
+    if (table && isWord(first, 'lock') && isWord(tokens.at(-1), 'nowait')) {
       const message = `could not obtain lock on relation "${table.lock.table}"`;
       return { reply: sendCall(backend, { kind: 'raise', text: '55P03', parameters: [message] }, limits), wait: null };
     }
     if (table) return { reply: null, wait: { tag: null, context: '', sequences: [], table } };
     if (parking.preparedCount === 0 || this.#status === 'E')
       return { reply: sendCall(backend, call, limits), wait: null };
-    const [first] = splitStatements(call.text)[0]?.tokens ?? [];
     const isDataStatement = call.kind === 'execute' && !isWord(first, ...controlKeywords);
     const names = parking.facts(session.database).sequences;
     const hasDefaults = names.length > 0 || this.services.stateOf(session.database).generatesUuids;

@@ -22,6 +22,10 @@ export interface TableFacts {
   readonly uniqueIndexes: readonly string[];
   /** True if it has no user triggers, rules or child tables, and is neither partitioned nor a partition. */
   readonly isPlain: boolean;
+  /** Whether it has user triggers or rules. */
+  readonly runsCode: boolean;
+  /** The name of the table that it is a partition of, if any. */
+  readonly partitionOf: string | null;
 }
 
 /** Catalogue data of one database. It can be cached, because sessions cannot change the schema. */
@@ -47,17 +51,19 @@ export function readTableFacts(backend: Backend, database: string): DatabaseFact
   const columns = readColumns(backend, schema);
   const indexes = readIndexes(backend, schema, columns);
   const { rows } = backend.runInternal(
-    `SELECT c.oid, c.relname, c.relkind, c.relispartition OR c.relkind = 'p' OR c.relhasrules OR c.relhassubclass OR EXISTS (
+    `SELECT c.oid, c.relname, c.relkind, c.relispartition OR c.relkind = 'p' OR c.relhassubclass,
+       (SELECT p.relname FROM pg_catalog.pg_inherits i JOIN pg_catalog.pg_class p ON p.oid = i.inhparent
+        WHERE i.inhrelid = c.oid AND c.relispartition),
+       c.relhasrules OR EXISTS (
        SELECT FROM pg_catalog.pg_trigger t WHERE t.tgrelid = c.oid AND NOT t.tgisinternal
          AND t.tgname NOT IN ('!inbox_sim_rows', '!inbox_sim_truncate'))
      FROM pg_catalog.pg_class c WHERE c.relnamespace = ${schema} AND c.relkind IN ('r', 'p')`,
   );
-  const tables = rows.map(([oid, found, kind, special]): [string, TableFacts] => {
+  const tables = rows.map(([oid, found, kind, hasRelatives, partitionOf = null, code]): [string, TableFacts] => {
     const [id, name] = [present(oid, 'oid'), present(found, 'name')];
-    return [
-      id,
-      buildTableFacts(database, name, kind === 'p', special !== 't', columns.get(id) ?? [], indexes.get(id) ?? []),
-    ];
+    const layout = buildTableFacts(database, name, kind === 'p', columns.get(id) ?? [], indexes.get(id) ?? []);
+    const runsCode = code === 't';
+    return [id, { ...layout, isPlain: !runsCode && hasRelatives !== 't', runsCode, partitionOf }];
   });
   return {
     byOid: new Map(tables),
@@ -76,20 +82,24 @@ export function readTableFacts(backend: Backend, database: string): DatabaseFact
   };
 }
 
+/** The tables that a statement on `table` may write to: itself and its partitions, at any depth. */
+export function withPartitions(table: TableFacts, facts: DatabaseFacts): TableFacts[] {
+  const partitions = [...facts.byName.values()].filter(({ partitionOf }) => partitionOf === table.name);
+  return [table, ...partitions.flatMap((partition) => withPartitions(partition, facts))];
+}
+
 function buildTableFacts(
   database: string,
   name: string,
   isPartitioned: boolean,
-  isPlain: boolean,
   columns: readonly Column[],
   indexes: readonly UniqueIndex[],
-): TableFacts {
+): Omit<TableFacts, 'isPlain' | 'runsCode' | 'partitionOf'> {
   const target = `${identifier(database)}.${identifier(name)}`;
   const writable = columns.filter(({ generated }) => !generated);
   return {
     name,
     target,
-    isPlain,
     source: isPartitioned ? target : `ONLY ${target}`,
     columns: columns.map((column) => column.name),
     insertable: writable.map((column) => column.name),

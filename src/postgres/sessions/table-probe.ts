@@ -1,4 +1,5 @@
 import { type SessionCall, sendCall } from '../session-call.js';
+import { isName } from '../sql/defined-tables.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import { lockKinds } from './lock-wait-detector.js';
 import type { SessionServices } from './session-services.js';
@@ -29,8 +30,9 @@ export function probeTableWait(
   if (!takesLocks || !mayWaitForTable(session, text, sessions.values())) return null;
   const facts = parking.facts(session.database);
   const usesPrepare = probeMethodOf(text) === 'prepare';
+  const tokens = splitStatements(text)[0]?.tokens ?? [];
   // PostgreSQL refuses LOCK TABLE outside a transaction.
-  if (!inTransaction && isWord(splitStatements(text)[0]?.tokens[0], 'lock')) return null;
+  if (!inTransaction && isWord(tokens[0], 'lock')) return null;
   const readLocks = () => parseTableLocks(backend.runInternal(backendLocksSql).rows, facts);
   backend.runInternal(inTransaction ? `SAVEPOINT ${probeName}` : 'BEGIN');
   const held = [...(session.transaction?.tableLocks ?? []), ...readLocks()];
@@ -42,7 +44,7 @@ export function probeTableWait(
   backend.runInternal(inTransaction ? `ROLLBACK TO ${probeName}; RELEASE ${probeName}` : 'ROLLBACK');
   const isHeld = (lock: TableLock) => held.some(({ table, mode }) => table === lock.table && mode === lock.mode);
   const wanted = awaited && wait ? [{ table: awaited.name, mode: wait.mode }] : taken.filter((lock) => !isHeld(lock));
-  const positionOf = ({ table }: TableLock) => text.toLowerCase().indexOf(table.toLowerCase());
+  const positionOf = ({ table }: TableLock) => tokens.findIndex((token) => isName(token) && token.value === table);
   for (const lock of wanted.toSorted((one, other) => positionOf(one) - positionOf(other))) {
     const blockers = blockersOf(session, lock, held, sessions.values());
     if (blockers.length > 0) return { lock, blockers };

@@ -1,6 +1,7 @@
 import type { WaitObstacle } from '../../model/refusal.js';
 import { isPlainCall } from '../sql/plain-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
+import { mayWaitOn } from './classify-wait.js';
 import { formIgnoringSubqueries } from './inline-subqueries.js';
 import type { DatabaseFacts } from './table-facts.js';
 
@@ -31,7 +32,7 @@ export function findObstacle(text: string, facts: DatabaseFacts, knownKind?: 'qu
   const table = 'table' in form ? facts.byName.get(form.table) : undefined;
   if (!table && 'table' in form) return { kind: 'view', words: form.table };
   if (!table) return { kind: 'statement', words: first?.text.toUpperCase() ?? '' };
-  if (!table.isPlain) return { kind: 'table', words: table.name };
+  if (!mayWaitOn(table, form, facts)) return { kind: 'table', words: table.name };
   const column = 'setColumns' in form ? form.setColumns.find((name) => table.uniqueColumns.has(name)) : undefined;
   if (column !== undefined) return { kind: 'key-column', words: column };
   return table.key.length === 0 ? { kind: 'no-key', words: table.name } : { kind: 'rows', words: table.name };

@@ -3,6 +3,7 @@ import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
 import { type Answer, EngineRefusal, type SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
+import { mayCall } from '../sql/code.js';
 import { type ClassifiedWait, classifyWait, ownerOf, rankOf } from './classify-wait.js';
 import { type HeldRows, holdRows, planRetry } from './held-rows.js';
 import { formIgnoringSubqueries, inlineSubqueries } from './inline-subqueries.js';
@@ -57,7 +58,8 @@ export class WaitQueue {
   /** Refuses a shared advisory lock while any advisory lock has a waiter, because it could jump the queue. */
   checkQueueJump(session: SessionState, { text }: SessionCall): void {
     const ahead = this.#waiters().find(({ blocked: { request } }) => request && 'key' in request);
-    if (ahead && /advisory\w*_shared/i.test(text)) throw new EngineRefusal('waits', [session.name, ahead.session.name]);
+    if (ahead && mayCall(text, /^pg_\w*advisory\w*_shared$/))
+      throw new EngineRefusal('waits', [session.name, ahead.session.name]);
   }
 
   /** Fails the session's blocked statement with SQLSTATE `code`. */

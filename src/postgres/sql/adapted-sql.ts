@@ -1,5 +1,5 @@
 import { blankOut, toSpaces } from './blank-out.js';
-import { blockTokens } from './code.js';
+import { blockTokens, isDynamicSql, isString } from './code.js';
 import type { Span, Token } from './lexer.js';
 import { isObjectName, MergedSchemas } from './merged-schemas.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
@@ -7,13 +7,9 @@ import { isOperator, isWord, type StatementTokens, splitStatements } from './spl
 // Adapts SQL written for the schema "public", such as a dump, to run in the schema of a scenario's database. Removed
 // text becomes spaces, so error positions still match the original.
 
-function mentionsPublic(definition: string): boolean {
-  return /\bpublic"?\s*\./i.test(definition);
-}
-
 /** Removes the qualifier `public.` from names. */
 export function withoutPublic(text: string): string {
-  if (!mentionsPublic(text)) return text;
+  if (!/public/i.test(text)) return text;
   return blankOut(
     text,
     splitStatements(text).flatMap(({ tokens }) => findPublicQualifiers(tokens)),
@@ -22,10 +18,9 @@ export function withoutPublic(text: string): string {
 
 /** Returns a function that removes the schema names of `definition` from a step's or an invariant's SQL. */
 export function unqualifierFor(definition: string): (sql: string) => string {
-  const usesPublic = mentionsPublic(definition);
   const schemas = new MergedSchemas(splitStatements(withoutPsqlCommands(definition)));
   return (sql) => {
-    const text = usesPublic ? withoutPublic(sql) : sql;
+    const text = withoutPublic(sql);
     if (schemas.names.size === 0) return text;
     return blankOut(
       text,
@@ -141,18 +136,20 @@ function isPublicOrEmpty(token: Token | undefined): boolean {
 }
 
 /** Finds `public.` before a name: in the statement, in a function body, or in a string such as nextval's argument. */
-function findPublicQualifiers(tokens: readonly Token[]): Span[] {
+function findPublicQualifiers(statement: readonly Token[]): Span[] {
+  const body = blockTokens({ tokens: statement });
+  const isDynamic = body.some((_, index) => isDynamicSql(body, index));
+  const tokens = [...statement, ...body];
   return tokens.flatMap((token, index): Span[] => {
     const next = tokens[index + 1];
-    if (token.kind === 'dollar-string') {
-      return [...token.text.matchAll(/(?<![\w.$])(?:public|"public")\s*\.(?=\s*["\w])/gi)].map((found) => ({
+    if (isString(token)) {
+      // Any string of a body with dynamic SQL may become code. Other strings are data.
+      const mayBeCode = index >= statement.length && (isDynamic || token.kind === 'dollar-string');
+      if (!mayBeCode && !isObjectName(tokens, index)) return [];
+      return [...token.text.matchAll(/(?<![\w.])(?:public|"public")\s*\.(?=\s*["\w])/gi)].map((found) => ({
         start: token.start + found.index,
         end: token.start + found.index + found[0].length,
       }));
-    }
-    const [prefix] = token.kind === 'string' ? (/^'(?:public|"public")\./i.exec(token.text) ?? []) : [];
-    if (prefix !== undefined) {
-      return isObjectName(tokens, index) ? [{ start: token.start + 1, end: token.start + prefix.length }] : [];
     }
     const isName = (token.kind === 'word' || token.kind === 'identifier') && token.value === 'public';
     if (!isName || !next || !isOperator(next, '.') || isOperator(tokens[index - 1], '.')) return [];

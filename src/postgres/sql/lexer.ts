@@ -7,7 +7,7 @@ export interface Span {
 export type TokenKind =
   /** A keyword or a name without quotes. */
   | 'word'
-  /** A name in double quotes, also `U&"..."`. */
+  /** A name in double quotes, also `U&"..."`, or a reserved word after a dot. */
   | 'identifier'
   /** A constant in single quotes, with its prefix (`E`, `B`, `X`, `N`, `U&`) if it has one. */
   | 'string'
@@ -47,6 +47,26 @@ const dollarTag = /\$(?:[A-Za-z_\u0080-\uffff][A-Za-z0-9_\u0080-\uffff]*)?\$/y;
 const quotePrefix = /(?:[eE]|[bBxXnN]|[uU]&)?'|(?:[uU]&)?"/y;
 const operatorCharacters = '+-*/<>=~!@#%^&|`?';
 
+/** Keywords that shape a statement. After a dot they are names, as in `e.offset`. */
+const reservedWords: ReadonlySet<string> = new Set([
+  ...[
+    'select',
+    'from',
+    'where',
+    'group',
+    'having',
+    'window',
+    'order',
+    'limit',
+    'offset',
+    'fetch',
+    'for',
+    'into',
+    'with',
+  ],
+  ...['union', 'intersect', 'except', 'distinct', 'join', 'using', 'on', 'returning', 'values', 'table', 'case', 'end'],
+]);
+
 /** Tokenises SQL as PostgreSQL's scanner does, but keeps comments as tokens. Never throws, even on invalid SQL. */
 export function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
@@ -56,7 +76,8 @@ export function tokensOf(text: string): Token[] {
     if (at >= text.length) break;
     // The fields are copied by name, because rest and spread would dominate the run time.
     const { kind, value, closed, end } = scan(text, at);
-    tokens.push({ kind, text: text.slice(at, end), value, closed, start: at, end });
+    const isField = kind === 'word' && tokens.at(-1)?.text === '.' && reservedWords.has(value);
+    tokens.push({ kind: isField ? 'identifier' : kind, text: text.slice(at, end), value, closed, start: at, end });
     at = end;
   }
   return tokens;

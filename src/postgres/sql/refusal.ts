@@ -2,6 +2,7 @@
 // make runs differ.
 
 import type { RefusalCode } from '../../model/refusal.js';
+import { calledAt } from './code.js';
 import { createdExtension, extensionBundles } from './extensions.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord, type StatementTokens } from './split.js';
@@ -80,9 +81,7 @@ export function refusedCallIn(tokens: readonly Token[], allowed: readonly Refusa
     const next = tokens[index + 1];
     if (isWord(token, 'session') && isWord(next, 'authorization'))
       return refuse('role', tokens.slice(index, index + 2));
-    const isName = token.kind === 'word' || token.kind === 'identifier';
-    if (!isName || !isOperator(next, '(')) continue;
-    const code = checkCall(token.value, tokens, index);
+    const code = checkCall(calledAt(tokens, index), tokens, index);
     if (code && !allowed.includes(code)) return { code, words: token.value, start: token.start, end: token.end };
   }
   return null;

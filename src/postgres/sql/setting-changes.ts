@@ -1,51 +1,82 @@
-// Conservative checks for SQL that changes settings. They match the raw text, so they also see into function bodies.
+// Conservative checks for SQL that changes settings, also in function bodies.
 
-/** White space or a comment. */
-const gap = String.raw`(?:\s|--[^\n]*\n|/\*[\s\S]*?\*/)`;
-const set = String.raw`\b(?:re)?set${gap}+(?:(?:local|session)${gap}+)?`;
+import { bodiesOf, calledAt, isDynamicSql, someCode } from './code.js';
+import type { Token } from './lexer.js';
+import { isOperator, isWord } from './split.js';
 
-/** SQL that could do anything: it runs dynamic SQL or may become the superuser. */
-const arbitrarySql = [
-  String.raw`\bexecute\b(?!${gap}+(?:on|function|procedure)\b)`,
-  String.raw`\bsession(?:_|${gap}+)authorization\b`,
-  String.raw`\bts_stat\b|\bts_rewrite\b|_to_xml`,
-];
+type Check = (tokens: readonly Token[], index: number, isBody: boolean) => boolean;
+
+/** Whether a command can start at `index`, in SQL or in PL/pgSQL. */
+function startsCommand(tokens: readonly Token[], index: number): boolean {
+  const previous = tokens[index - 1];
+  return !previous || isOperator(previous, ';') || isWord(previous, 'begin', 'then', 'else', 'loop');
+}
+
+/** The index of the name in a SET or RESET at `index`; -1 for any other token, also for the SET of an UPDATE. */
+function settingAt(tokens: readonly Token[], index: number): number {
+  if (!isWord(tokens[index], 'set', 'reset')) return -1;
+  const isClause =
+    isWord(tokens[0], 'create', 'alter') &&
+    tokens.slice(1, 4).some((token) => isWord(token, 'function', 'procedure', 'routine'));
+  if (!isClause && !startsCommand(tokens, index)) return -1;
+  return index + (isWord(tokens[index + 1], 'local', 'session') && !isOperator(tokens[index + 2], '.') ? 2 : 1);
+}
+
+/** SQL that could do anything: it runs dynamic SQL, has a body with escapes, or may become the superuser. */
+const isArbitrary: Check = (tokens, index, isBody) =>
+  (isDynamicSql(tokens, index) && (isBody || index === 0)) ||
+  (index === 0 && bodiesOf(tokens).some(({ text }, at) => at > 0 || /^[eu].*\\/is.test(text))) ||
+  (isWord(tokens[index], 'session') && isWord(tokens[index + 1], 'authorization')) ||
+  tokens[settingAt(tokens, index)]?.value.toLowerCase() === 'session_authorization' ||
+  (callsSetConfig(tokens, index, isBody) && tokens[index + 2]?.value.toLowerCase() === 'session_authorization') ||
+  /^ts_(?:stat|rewrite)$|_to_xml/.test(calledAt(tokens, index));
+
+const callsSetConfig: Check = (tokens, index) => calledAt(tokens, index) === 'set_config';
 
 /** SQL that may set a custom setting, that is, one with a dot in its name. */
-const customSettings = [
-  String.raw`${set}(?:u&|[^\s;=,()'*/-]+${gap}*\.)`,
-  String.raw`\bset_config\b(?!${gap}*\(${gap}*'\w+'${gap}*,)`,
-];
+const setsCustom: Check = (tokens, index, isBody) => {
+  if (callsSetConfig(tokens, index, isBody)) {
+    return !/^'\w+'$/.test(tokens[index + 2]?.text ?? '') || !isOperator(tokens[index + 3], ',');
+  }
+  const at = settingAt(tokens, index);
+  return at >= 0 && (/^u&|\./i.test(tokens[at]?.text ?? '') || isOperator(tokens[at + 1], '.'));
+};
 
 /** SQL that changes roles or privileges, which outlive the schemas of the databases. */
-const roleChanges = [
-  String.raw`\balter${gap}+(?:role|user)\b`,
-  String.raw`\bdefault${gap}+privileges\b|\b(?:drop|reassign)${gap}+owned\b`,
-];
+const changesRoles: Check = (tokens, index) =>
+  (isWord(tokens[index], 'alter') && isWord(tokens[index + 1], 'role', 'user', 'default')) ||
+  (isWord(tokens[index], 'drop', 'reassign') && isWord(tokens[index + 1], 'owned'));
 
-const builtInSettings = [
-  `${set}"?(?:all|datestyle|intervalstyle|role|schema|search_path|session|time)`,
-  String.raw`\bset_config\b|\bdiscard\b`,
-];
+const protectedNames = /^(?:all|datestyle|intervalstyle|role|schema|search_path|characteristics|time|timezone)$/i;
 
-const survivesReset = new RegExp([...arbitrarySql, ...customSettings, ...roleChanges].join('|'), 'i');
-const setsUserSetting = new RegExp([...customSettings, String.raw`\bset_config\b`].join('|'), 'i');
-const changesSettings = new RegExp([...arbitrarySql, ...customSettings, ...builtInSettings].join('|'), 'i');
+const setsBuiltIn: Check = (tokens, index) =>
+  protectedNames.test(tokens[settingAt(tokens, index)]?.value ?? '') ||
+  (isWord(tokens[index], 'discard') && startsCommand(tokens, index));
+
+/** A quick filter, because every statement of a session is checked. */
+const mayConcernSettings = /set|execute|do|create|session|ts_|_to_xml|alter|owned|discard/i;
+
+function anyOf(text: string, checks: readonly Check[]): boolean {
+  return (
+    mayConcernSettings.test(text) &&
+    someCode(text, (tokens, index, isBody) => checks.some((check) => check(tokens, index, isBody)))
+  );
+}
 
 /**
  * Whether a statement or definition may leave state that a reset cannot remove; true if in doubt. For example, a custom
  * setting that was once set reads as empty for the life of the backend, but is undefined on a new server.
  */
 export function maySurviveReset(text: string): boolean {
-  return survivesReset.test(text);
+  return anyOf(text, [isArbitrary, setsCustom, changesRoles]);
 }
 
 /** Whether `text` may change the role, the search path, the clock or the output formats; true if in doubt. */
 export function mayChangeSettings(text: string): boolean {
-  return changesSettings.test(text);
+  return anyOf(text, [isArbitrary, setsCustom, callsSetConfig, setsBuiltIn]);
 }
 
 /** Whether `text` may call `set_config` or set a custom setting. */
 export function maySetUserSetting(text: string): boolean {
-  return setsUserSetting.test(text);
+  return anyOf(text, [setsCustom, callsSetConfig]);
 }

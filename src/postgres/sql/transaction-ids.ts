@@ -1,8 +1,55 @@
+import { calledAt, isString, someCode } from './code.js';
+import { isName } from './defined-tables.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
 
 /** The types that are recognised as transaction ids and renumbered for output. */
 const idTypes = ['xid', 'xid8', 'pg_snapshot'];
+
+const idFunctions =
+  /^(?:txid_(?:current|snapshot|status|visible)|pg_(?:current_(?:xact|snapshot)|snapshot_|xact_|visible_in_|last_committed_xact))|^xid8?$/;
+
+/** No table can have a column named `xmin` or `xmax`, and only the types and the system views have the other names. */
+const idWords = new Set([
+  ...[
+    'xmin',
+    'xmax',
+    'xid8',
+    'pg_snapshot',
+    'txid_snapshot',
+    'backend_xid',
+    'backend_xmin',
+    'relfrozenxid',
+    'datfrozenxid',
+  ],
+]);
+
+/** Whether `text` may read, compare or store transaction ids. */
+export function usesTransactionIds(text: string): boolean {
+  return (
+    /xid|xact|snapshot|xmin|xmax/i.test(text) &&
+    someCode(text, (tokens, index) => {
+      const token = tokens[index];
+      if (!token || isString(token)) return false;
+      if (idWords.has(token.value) || idFunctions.test(calledAt(tokens, index))) return true;
+      return token.value === 'xid' && isTypeAt(tokens, index);
+    })
+  );
+}
+
+/** Tells a type from a column of the same name: `1::xid`, `xid '1'`, `CAST(1 AS xid)`, `(id int, seen xid)`. */
+function isTypeAt(tokens: readonly Token[], index: number): boolean {
+  const at = tokens[index - 2]?.value === 'pg_catalog' ? index - 2 : index;
+  const [before, previous, next] = [tokens[at - 2], tokens[at - 1], tokens[index + 1]];
+  if (isOperator(previous, '::') || isString(next) || isWord(previous, 'returns', 'setof')) return true;
+  if (isWord(previous, 'as')) return isOperator(next, ')') || isOperator(next, '[') || isWord(tokens[1], 'domain');
+  const startsDeclaration =
+    ['(', ',', ';'].some((mark) => isOperator(before, mark)) || isWord(before, 'add', 'column', 'exists', 'declare');
+  return (
+    (isWord(previous, 'type') || (startsDeclaration && isName(previous))) &&
+    !isWord(previous, 'select', 'not', 'distinct')
+  );
+}
 
 /**
  * Whether the expression from `index` up to `end` (exclusive) is cast to a type other than an id type, so that it
@@ -22,8 +69,7 @@ export function idColumnsIn(definition: readonly Token[]): string[] {
   const tokens = definition.filter(({ kind }) => kind !== 'comment');
   return tokens.flatMap((token, index) => {
     const before = tokens[index - 1];
-    const isName = before?.kind === 'word' || before?.kind === 'identifier';
-    return isWord(token, ...idTypes) && isName && !isWord(before, 'as', 'type') ? [before.value] : [];
+    return isWord(token, ...idTypes) && isName(before) && !isWord(before, 'as', 'type') ? [before.value] : [];
   });
 }
 

@@ -55,14 +55,20 @@ describe('mayChangeSettings', () => {
     "SELECT set_config('work_mem', '1MB', true)",
     "SET inbox_sim.now = ''",
     "DO $$ BEGIN EXECUTE 'x'; END $$",
+    'DO $$ BEGIN IF true THEN SET LOCAL timezone = 3; END IF; END $$',
+    String.raw`DO E'BEGIN\nSET ROLE x; END'`,
   ])('says so of %s', (text) => {
     expect(mayChangeSettings(text)).toBe(true);
   });
 
-  it.each(['BEGIN', 'SET TRANSACTION READ ONLY', 'SET CONSTRAINTS ALL DEFERRED', 'UPDATE t SET a = 1, b = time'])(
-    'does not of %s',
-    (text) => {
-      expect(mayChangeSettings(text)).toBe(false);
-    },
-  );
+  it.each([
+    'BEGIN',
+    'SET TRANSACTION READ ONLY',
+    'SET CONSTRAINTS ALL DEFERRED',
+    'UPDATE t SET a = 1, b = time',
+    "UPDATE t SET role = 'discard', execute = 'set_config(' -- RESET ALL",
+    'DO $$ BEGIN UPDATE t SET time = 1; /* EXECUTE */ END $$',
+  ])('does not of %s', (text) => {
+    expect(mayChangeSettings(text)).toBe(false);
+  });
 });

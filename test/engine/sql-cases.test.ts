@@ -1,0 +1,33 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Run } from '../../src/engine/run.js';
+import type { DatabaseServer } from '../../src/postgres/ports.js';
+import { playScenario } from '../../src/suite/play.js';
+import { openSharedServer } from '../support/embedded-server.js';
+import { scenarioOf } from '../support/play.js';
+import { openServer } from '../support/server.js';
+
+const folder = new URL('sql-cases/', import.meta.url);
+const embedded = openServer();
+let server: DatabaseServer;
+beforeAll(async () => {
+  server = await openSharedServer();
+});
+afterAll(() => Promise.all([server.close(), embedded.close()]));
+
+function outcomeOf({ branch, verdict, trace }: Run) {
+  const problems = trace.filter(
+    (event) => event.kind === 'step-skipped' || (event.kind === 'expectation' && !event.met),
+  );
+  return { branch: branch.name, verdict, problems };
+}
+
+test.each(readdirSync(folder))('%s ends as it says, with the trace of a server', async (name) => {
+  const scenario = scenarioOf(readFileSync(new URL(name, folder), 'utf8'));
+  const real = await playScenario(scenario, server);
+  expect(real.map(outcomeOf)).toEqual(
+    scenario.branches.map((branch) => ({ branch: branch.name, verdict: 'as-announced', problems: [] })),
+  );
+  const runs = await playScenario(scenario, embedded);
+  expect(runs.map(({ trace }) => trace)).toEqual(real.map(({ trace }) => trace));
+});
