@@ -5,6 +5,7 @@ import { isOperator, isWord, type StatementTokens } from './split.js';
 
 const objectKinds = ['table', 'view', 'sequence', 'type', 'domain', 'function', 'procedure', 'aggregate', 'collation'];
 const nameFunctions = ['nextval', 'setval', 'currval', 'to_regclass', 'pg_get_serial_sequence'];
+const nameTypes = /^reg(?:class|collation|config|dictionary|namespace|oper|operator|proc|procedure|role|type)$/;
 const qualifierOfName = /(^'+)("?(\w+)"?\.)/g;
 const qualifierInDynamicSql = /(\b(?:from|join|into|update|table|truncate|exists|partition of)\s+)("?(\w+)"?\.)/gi;
 
@@ -105,7 +106,7 @@ export class MergedSchemas {
 
 /** Whether the string at `index` names an object, as in `nextval('s')` or `'t'::regclass`. */
 export function isObjectName(tokens: readonly Token[], index: number): boolean {
-  if (isOperator(tokens[index + 1], '::') && /^reg/.test(tokens[index + 2]?.value ?? '')) return true;
+  if (isOperator(tokens[index + 1], '::') && nameTypes.test(tokens[index + 2]?.value ?? '')) return true;
   return isOperator(tokens[index - 1], '(') && nameFunctions.includes(tokens[index - 2]?.value ?? '');
 }
 

@@ -45,6 +45,15 @@ test.each([
   ],
   [`SELECT "nextval"('"public"."s"'::"regclass")`, `SELECT "nextval"(' "s"'::"regclass")`],
   ["SELECT pg_catalog.setval('public.s', 1, false)", "SELECT pg_catalog.setval(' s', 1, false)"],
+  ["SELECT 'public.eu'::region", "SELECT 'public.eu'::region"],
+  [
+    "DO 'BEGIN PERFORM ''public.t'', nextval(''public.s'') FROM public.t; END'",
+    "DO 'BEGIN PERFORM ''public.t'', nextval('' s'') FROM t; END'",
+  ],
+  [
+    "DO $$ DECLARE q text := 'TABLE public.t'; BEGIN EXECUTE q; END $$",
+    "DO $$ DECLARE q text := 'TABLE t'; BEGIN EXECUTE q; END $$",
+  ],
   ["INSERT INTO public.t VALUES ('public.s')", "INSERT INTO t VALUES ('public.s')"],
   [
     "CREATE FUNCTION public.f() RETURNS int LANGUAGE sql SET search_path TO 'public' AS $$ SELECT a FROM public.t $$",
