@@ -52,16 +52,17 @@ export function parseReplicaTables(schema: string, rows: readonly Row[]): Replic
 }
 
 /**
- * Drops the foreign keys and disables the triggers and rules of a new replica, because they have already acted on the
- * primary. Also revokes SELECT on its sequences: on a real standby, their values depend on how far ahead the primary
- * has logged them. `sessionRole` is null if sessions run as the owner.
+ * Drops the foreign keys and checks, and disables the triggers and rules of a new replica, because they have already
+ * acted on the primary. Also revokes SELECT on its sequences: on a real standby, their values depend on how far ahead the
+ * primary has logged them. `sessionRole` is null if sessions run as the owner.
  */
 export function makePassiveSql(schema: string, sessionRole: string | null): string[] {
   return [
     `DO $inbox_sim$ DECLARE statement text; BEGIN
       FOR statement IN
         SELECT pg_catalog.format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
-        FROM pg_catalog.pg_constraint WHERE connamespace = ${namespace(schema)} AND contype = 'f' AND conparentid = 0
+        FROM pg_catalog.pg_constraint WHERE connamespace = ${namespace(schema)} AND conrelid <> 0 AND conparentid = 0
+          AND (contype = 'f' OR contype = 'c' AND coninhcount = 0)
         UNION ALL SELECT pg_catalog.format('ALTER TABLE %s DISABLE TRIGGER USER', c.oid::regclass)
         FROM pg_catalog.pg_class c WHERE c.relnamespace = ${namespace(schema)} AND c.relkind IN ('r', 'p')
         UNION ALL SELECT pg_catalog.format('ALTER TABLE %s DISABLE RULE %I', c.oid::regclass, r.rulename)

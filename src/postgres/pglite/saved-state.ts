@@ -67,16 +67,18 @@ export class SavedRows {
     const stale = [...new Set(tables.map(({ database }) => database))].filter(
       (database) => versions[database] === undefined || versions[database] !== this.#versions.get(database),
     );
-    if (stale.length > 0) {
-      statements.push(
-        'BEGIN',
-        'SET LOCAL session_replication_role = replica',
-        ...stale.flatMap((each) => this.#deleteSql(each)),
-      );
-      for (const table of tables) if (stale.includes(table.database)) statements.push(...this.#insertSql(table));
-      statements.push('COMMIT');
+    const rewrite = [
+      'SET LOCAL session_replication_role = replica',
+      ...stale.flatMap((each) => this.#deleteSql(each)),
+      ...tables.flatMap((table) => (stale.includes(table.database) ? this.#insertSql(table) : [])),
+    ];
+    if (stale.length > 0) statements.push('BEGIN', ...rewrite, 'COMMIT');
+    if (statements.length > 0 && this.backend.script(statements.join(';\n')).failure) {
+      // A CHECK that reads the clock may reject a row that it once accepted. PostgreSQL skips the checks of a table
+      // unless their count is positive. Changing that count is slow, so it is only the second attempt.
+      const toggleChecks = 'UPDATE pg_catalog.pg_class SET relchecks = -relchecks WHERE relchecks <> 0';
+      this.backend.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...rewrite, toggleChecks, 'COMMIT']);
     }
-    if (statements.length > 0) this.backend.runInternal(statements.join(';\n'));
     for (const database of stale) {
       const version = versions[database];
       if (version === undefined) this.#versions.delete(database);

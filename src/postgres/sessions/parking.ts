@@ -1,4 +1,5 @@
 import { Bug, present } from '../../base/assert.js';
+import type { Instant } from '../../base/time.js';
 import type { Row } from '../../model/sql.js';
 import type { TransactionStatus } from '../backend-reply.js';
 import type { CaptureReader } from '../changes/capture-reader.js';
@@ -157,7 +158,7 @@ export class Parking {
    * Rebuilds the parked transaction from its image. The backend must be idle and have the session's identity.
    * @throws EngineRefusal if the transaction cannot be rebuilt exactly.
    */
-  unpark(session: SessionState): void {
+  unpark(session: SessionState, now: Instant): void {
     const transaction = present(session.transaction, 'open transaction');
     const image = present(transaction.image, 'parked transaction');
     // The rebuilt transaction gets a higher id than younger transactions. That matters if the schema uses the ids.
@@ -176,6 +177,7 @@ export class Parking {
     backend.clock.now = transaction.clock;
     // The transaction may have overridden the session's default modes.
     backend.runInternal(transaction.isUntouched ? 'BEGIN' : 'BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE');
+    backend.clock.now = now;
     for (const [level, content] of image.levels.entries()) {
       const savepoint = transaction.savepoints[level - 1];
       if (savepoint) {

@@ -107,7 +107,7 @@ export class SessionScheduler {
     const { transaction } = session;
     if (!transaction) return;
     const aborted = transaction.image?.aborted ?? false;
-    this.services.parking.unpark(session);
+    this.services.parking.unpark(session, this.services.now());
     this.#active = session;
     this.#status = aborted ? 'E' : 'T';
   }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../../src/postgres/ports.js';
-import type { ServerOf } from '../conformance-suite.js';
+import { itWhere } from '../../support/where.js';
+import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 import { brief } from './driver-support.js';
 
 const begun = Date.UTC(2027, 0, 31, 23, 59, 58, 750);
@@ -60,7 +61,7 @@ async function columnAndValue(session: Session, expression: string): Promise<unk
   return answer.kind === 'done' ? [expression, ...answer.result.columns, ...answer.result.rows.flat()] : answer;
 }
 
-export function describeClocks(server: ServerOf): void {
+export function describeClocks(server: ServerOf, { saves }: EngineTraits): void {
   /** A has a transaction that began two minutes ago, and B has run since. */
   async function inTransaction(kind: 'session' | 'driverSession' = 'session'): Promise<[Session, Session]> {
     const database = await server().createDatabase(
@@ -140,6 +141,40 @@ export function describeClocks(server: ServerOf): void {
     ])('leaves the error of %s in its place', async (text, code, position) => {
       const [a] = await inTransaction();
       expect((await a.execute(text)).answer).toMatchObject({ failure: { code, position } });
+    });
+  });
+
+  describe('a CHECK that reads the clock', () => {
+    const definition = `CREATE TABLE t(
+        at timestamptz CHECK (at <= clock_timestamp()), until timestamptz CHECK (until > CURRENT_TIMESTAMP))
+      PARTITION BY RANGE (at); CREATE TABLE rest PARTITION OF t DEFAULT`;
+    const insert = "INSERT INTO t VALUES (clock_timestamp(), now() + '1s')";
+
+    it('does not judge a row again when another session has run, nor on a replica', async () => {
+      const database = await server().createDatabase('d', definition);
+      const replica = await server().createReplica('r', 'd');
+      const a = database.session('A');
+      server().setClock(begun);
+      await a.begin();
+      server().setClock(later);
+      await a.execute(insert);
+      await database.session('B').execute('SELECT 1');
+      expect(brief(await a.execute('SELECT at FROM t'))).toBe(atStatement);
+      await a.commit();
+      await replica.replay(1);
+      expect(await replica.tables()).toEqual(await database.tables());
+    });
+
+    itWhere(saves)('does not judge a restored row again, but the next one', async () => {
+      const database = await server().createDatabase('d', definition);
+      const a = database.session('A');
+      await a.execute(insert);
+      const [saved, rows] = [await server().save(), await database.tables()];
+      server().setClock(later);
+      await a.execute(insert);
+      await server().restore(saved);
+      expect(await database.tables()).toEqual(rows);
+      expect(brief(await a.execute('INSERT INTO t VALUES (now(), now())'))).toBe('23514');
     });
   });
 }

@@ -6,7 +6,7 @@ import { ServerSession } from '../../../src/postgres/server/server-session.js';
 function ended(name: string, blockOrder: number, ...written: readonly string[]): EndedCall {
   const nobody = () => Promise.reject(new Error('nobody asks'));
   const nothing = { definition: '', readOnly: false, roles: null, tables: [], columnTypes: new Map() };
-  const database = { name: 'd', schema: 'd', ...nothing };
+  const database = { name: 'd', schema: 'd', usesTransactionIds: false, ...nothing };
   const session = new ServerSession(name, database, {
     call: nobody,
     cancel: nobody,
