@@ -1,4 +1,5 @@
 import { platform } from '#platform';
+import { decodeText, encodingOf } from '../base/encoding.js';
 import { limits } from '../base/limits.js';
 import { trials } from '../grade/lessons.js';
 import { visible } from '../report/text/visible.js';
@@ -54,8 +55,8 @@ function readText(path: string, name: string): string {
     if (error instanceof UsageError) throw error;
     throw new UsageError(words().cannotRead(shown, fileErrorText(error)));
   }
-  const text = decodeUtf8(bytes);
-  if (text === null) throw new UsageError(words().notUtf8(shown));
+  const text = encodingOf(bytes) === 'utf-8' ? decodeText(bytes) : null;
+  if (text === null || text.includes('\0')) throw new UsageError(words().notUtf8(shown));
   return text;
 }
 
@@ -76,9 +77,8 @@ export function filesBeside(scenarioPath: string, onPath?: (path: string) => voi
       if (!files.exists(path)) return { problem: 'missing' };
       const stats = files.stat(path);
       if (stats.kind !== 'file') return { problem: 'unreadable' };
-      if (stats.bytes > limits.scenarioBytes) return { problem: 'too-large' };
-      const text = decodeUtf8(files.read(path));
-      return text === null ? { problem: 'not-text' } : { text: normalizeSource(text) };
+      // The same text takes twice the bytes in UTF-16.
+      return stats.bytes > 2 * limits.scenarioBytes ? { problem: 'too-large' } : textOf(files.read(path));
     } catch {
       return { problem: 'unreadable' };
     }
@@ -97,12 +97,13 @@ export function filesBeside(scenarioPath: string, onPath?: (path: string) => voi
   return Object.assign(read, { list });
 }
 
-/** Returns null for invalid UTF-8, and for NUL bytes, which suggest UTF-16. */
-function decodeUtf8(bytes: Uint8Array): string | null {
-  if (bytes.includes(0)) return null;
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return null;
-  }
+function textOf(bytes: Uint8Array): ReturnType<ReadFile> {
+  // Without zero bytes and a BOM, the start also shows an archive that PowerShell has recoded.
+  const start = String.fromCharCode(...bytes.subarray(0, 20).filter((byte) => byte > 0 && byte < 0x80));
+  if (/^(PGDMP|toc\.dat)/.test(start)) return { problem: 'dump-archive' };
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return { problem: 'compressed' };
+  const text = decodeText(bytes);
+  const isUtf16 = encodingOf(bytes) !== 'utf-8' && text?.includes('\0') === false;
+  if (bytes.length > limits.scenarioBytes && !isUtf16) return { problem: 'too-large' };
+  return text === null || text.includes('\0') ? { problem: 'not-text' } : { text: normalizeSource(text) };
 }

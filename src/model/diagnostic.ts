@@ -71,10 +71,15 @@ export type FileProblem =
   | 'unreadable'
   | 'too-large'
   | 'not-text'
+  | 'dump-archive'
+  | 'compressed'
   | 'no-migrations'
   | 'too-many-files'
   | 'include-not-available'
   | 'not-available';
+
+/** Why a file in a folder of migrations does not run, although it may be meant to. */
+export type SkipReason = 'not-flyway' | 'callback' | 'looks-down' | 'not-sql';
 
 /** A prerequisite of a step that the actor does not have. */
 export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter';
@@ -162,6 +167,7 @@ export interface WarningArgs {
   readonly 'postgres-spelling': { readonly found: string; readonly right: string };
   readonly 'unused-actor': { readonly name: string; readonly process: boolean };
   readonly 'keyless-outbox': { readonly process: string; readonly database: string };
+  readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason };
   readonly 'unused-label': { readonly label: string };
   /** YAML reads part of a text as a comment or an anchor. */
   readonly 'lost-words': { readonly sign: '#' | '&'; readonly lost: string };
@@ -247,6 +253,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'postgres-spelling': true,
   'unused-actor': true,
   'keyless-outbox': true,
+  'skipped-migration': true,
   'unused-label': true,
   'lost-words': true,
   'missing-translation': true,

@@ -1,3 +1,4 @@
+import { decodeText } from '../base/encoding.js';
 import { limits } from '../base/limits.js';
 import type { LocalText } from '../model/text.js';
 import type { TraceDocument } from './document.js';
@@ -50,7 +51,7 @@ export function traceSizeProblem(bytes: number): LocalText | null {
 export function readTraceDocument(content: Uint8Array | string): TraceReading {
   if (traceSizeProblem(content.length)) return { problem: problems.tooLarge };
   // `trim` also removes a BOM.
-  const text = (typeof content === 'string' ? content : decode(content))?.trim();
+  const text = (typeof content === 'string' ? content : decodeText(content))?.trim();
   if (!text) return { problem: text === '' ? problems.empty : problems.encoding };
   let value: { format?: unknown; version?: unknown } | null;
   try {
@@ -62,18 +63,4 @@ export function readTraceDocument(content: Uint8Array | string): TraceReading {
   if (typeof value.version === 'number' && value.version > 1) return { problem: problems.newer(value.version) };
   const mismatch = firstMismatch(value);
   return mismatch ? { problem: problems.damaged(mismatch) } : { document: value as TraceDocument };
-}
-
-function decode(bytes: Uint8Array): string | null {
-  try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
-}
-
-/** JSON starts with an ASCII character, so a zero byte shows UTF-16 even without a BOM. */
-function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
 }

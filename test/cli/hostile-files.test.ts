@@ -41,6 +41,10 @@ describe('SQL files beside a scenario', () => {
     },
   );
 
+  test.each(['utf16le.sql', 'utf16be.sql'])('%s is read like UTF-8', (name) => {
+    expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
+  });
+
   test('a byte order mark and the line ends of another system make no difference', () => {
     expect(filesBeside(join(inside, 's.yaml'))('bom.sql')).toEqual({ text: `${sql}\n` });
   });
@@ -66,8 +70,6 @@ describe('SQL files beside a scenario', () => {
     ['C:\\x.sql', 'missing'],
     [`${'n'.repeat(300)}.sql`, 'missing'],
     ['large.sql', 'too-large'],
-    ['utf16le.sql', 'not-text'],
-    ['utf16be.sql', 'not-text'],
     ['latin1.sql', 'not-text'],
     ['nul.sql', 'not-text'],
   ])('%s is refused: %s', (name, problem) => {

@@ -2,7 +2,6 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesBeside } from '../../src/app/scenario-files.js';
-import { inMigrationOrder } from '../../src/scenario/link/migrations.js';
 import { cli, inFolder } from '../support/cli.js';
 import { sharedServer } from '../support/embedded-server.js';
 import { SimulatedTerminal } from '../support/terminal.js';
@@ -30,17 +29,6 @@ test.each(['shop', 'queue', 'outbox'])('the dump "%s" plays the same in both eng
   expect([embedded.code, embedded.err], embedded.out).toEqual([0, '']);
   const real = await cli([...args, '--postgres', (await sharedServer()).url], { cwd });
   expect({ ...real, out: real.out.replace(/^on PostgreSQL .*\n| --postgres \S+/gm, '') }).toEqual(embedded);
-});
-
-test.each([
-  ['Flyway', 'V1__a V1.2__a sub/V1_10__a V2__a V10__a R__a R__b', 'U2__a afterClean'],
-  ['Flyway with a baseline', 'B2__a V3__a', 'B1__a V1__a V2__a'],
-  ['golang-migrate', '2_a.up 10_a.up', '2_a.down'],
-  ['goose and dbmate', '00002_a 20260101_countdown', '3/down'],
-  ['Prisma', '0_init/migration 20260101_b/migration 20260102_a/migration', '0_init/down'],
-])('the order of %s', (_, applied, skipped) => {
-  const paths = (names: string) => names.split(' ').map((name) => `db/${name}.sql`);
-  expect(inMigrationOrder(paths(`${applied} ${skipped}`).reverse())).toEqual(paths(applied));
 });
 
 const migrations = {

@@ -168,6 +168,17 @@ test('the report, the snapshot and the JSON trace name the parked record', async
   expect(new Ajv().validate(traceSchema, document)).toBe(true);
 });
 
+test('without the key, the event is lost, and the report names the key', async () => {
+  const { code, out } = await commandOn(
+    'run',
+    billing('no-lost-event', [park, commit]).replace(', dead-letter: dlq', ''),
+  );
+  expect(code).toBe(1);
+  expect(out.replace(/\s+/g, ' ')).toContain(
+    'If that is the dead-letter topic of billing, write "dead-letter: dlq" in the group.',
+  );
+});
+
 describe('the variant park-unreadable', () => {
   const valid =
     '{ value: { event_id: e1, ticket_id: k, from_status: a, to_status: b, changed_at: "2026-10-03T08:00:00Z" } }';

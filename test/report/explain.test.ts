@@ -16,10 +16,10 @@ import { WORDS } from '../../src/report/wording/en/explain-words.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { nearest } from '../../src/scenario/yaml/nearest.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
-import { scenarioAround } from '../support/example.js';
+import { exampleFiles, scenarioAround } from '../support/example.js';
 
 function saidOf(example: string): readonly Diagnostic['code'][] {
-  const loaded = loadScenario(scenarioAround(example));
+  const loaded = loadScenario(scenarioAround(example), exampleFiles);
   return (loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics).map(({ code }) => code);
 }
 

@@ -627,7 +627,7 @@ test.each([
   ['missing', 'no such file next to the scenario; check the name'],
   ['unreadable', 'it is not readable; check that it is a file and that you have read permission'],
   ['too-large', 'it is larger than 2 MiB; remove what the scenario does not need'],
-  ['not-text', 'it is not UTF-8 text; save it as UTF-8'],
+  ['not-text', 'it is not UTF-8 or UTF-16 text; save it as UTF-8'],
 ] as const)('a schema file that is %s is told so', (problem, said) => {
   const text = right.replace('schema: history', 'schema: ./mine.sql');
   const loaded = loadScenario(text, () => ({ problem }));

@@ -84,7 +84,7 @@ test.each<[from: string, to: string, faults: string[]]>([
   ['[0]', '!!omap [0: 1]', ['tag at [0: 1]']],
   ['[0]', '!!pairs [a: 1]', ['tag at [a: 1]']],
   ['{event_id: e1}', '{<<: {event_id: e1}}', ['merge-key at <<']],
-  ['{event_id: e1}', '{"<<": {event_id: e1}}', []],
+  ['{event_id: e1}', '{"<<": {event_id: e1}}', ['topic-without-ids at t']],
   ['events:', '<<: {a: b}\nevents:', ['merge-key at <<']],
   ['teaches: something', 'teaches: &x something', []],
   ['value: {event_id: e1}', 'value: &x {a: *x}', ['wrong-type at *x']],

@@ -6,10 +6,10 @@ import { diagnosticExamples } from '../../src/report/explain/diagnostic-examples
 import { loadScenario } from '../../src/scenario/load.js';
 import { maxSendsInUnit } from '../../src/scenario/max-sends.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
-import { scenarioAround } from '../support/example.js';
+import { exampleFiles, scenarioAround } from '../support/example.js';
 
 function warningsOf(text: string): string[] {
-  const loaded = loadScenario(text);
+  const loaded = loadScenario(text, exampleFiles);
   if (loaded.kind === 'diagnostics') throw new Error(JSON.stringify(loaded.diagnostics));
   return renderDiagnostics('x.yaml', text, loaded.warnings, 'en')
     .split('\n')
@@ -31,6 +31,10 @@ const operations = [
 type Row = readonly [example: string, ...said: string[]];
 
 const rows: Row[] = [
+  [
+    diagnosticExamples['skipped-migration'].wrong,
+    '7:13 skipped-migration: ./db/V2_index.sql is skipped: the folder has Flyway migrations, whose names look like V2__name.sql; rename it, or list it in "schema"',
+  ],
   [
     diagnosticExamples['topic-without-ids'].wrong,
     '6:3 topic-without-ids: no record of tickets has an event id in value.event_id, and no-lost-event needs one; if the id is in value.eventId, write "event-id: value.eventId" in the topic',

@@ -1,3 +1,11 @@
+import { readAttached } from '../../src/app/attached-files.js';
+
+/** The files that examples name. */
+export const exampleFiles = readAttached({
+  'db/V1__tables.sql': 'CREATE TABLE t (a int)',
+  'db/V2_index.sql': 'CREATE INDEX ON t (a)',
+});
+
 /** The scenario that examples are parts of: what an example says goes in the place of what stands here. */
 const around: Readonly<Record<string, string>> = {
   id: 'id: example',

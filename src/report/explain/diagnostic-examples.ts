@@ -196,6 +196,11 @@ steps:
     right:
       'databases:\n  shop:\n    schema: CREATE TABLE outbox (seq serial, event_id text,\n      aggregate_id text, payload jsonb, published_at timestamptz)\nprocesses:\n  relay: {program: relay, database: shop, topic: tickets}',
   },
+  'skipped-migration': {
+    wrong:
+      'databases:\n  history:\n    # The folder has V1__tables.sql and V2_index.sql.\n    schema: ./db\nsteps:\n  - run: history',
+    right: 'databases:\n  history:\n    schema: [./db, ./db/V2_index.sql]\nsteps:\n  - run: history',
+  },
   'unused-label': {
     wrong: 'steps:\n  - run: history\n    label: here',
     right: 'steps:\n  - run: history\n    fault: {commit: {delay: here}}\n  - advance: 5s\n    label: here',

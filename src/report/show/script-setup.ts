@@ -103,11 +103,13 @@ function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[]
   }
   const source =
     schema.kind === 'built-in' ? script.builtIn(schema.name) : schema.from === null ? script.inlineSql : schema.from;
+  const files = schema.kind === 'custom' ? schema.files : [];
   const { sql, changedBy } = shownSchema(database, processes);
   return {
     text: joinParts([`${name}: ${source}`, ...changedBy.map((variant) => `variant ${variant}`)]),
     sql: sql.split('\n').filter((line) => line.trim() !== ''),
     details: [
+      ...files.flatMap((file) => (file.name === source ? [] : `${script.runsFile} ${file.name}`)),
       ...(bindings ?? []).map(({ role, table, eventColumn, pendingColumns, pendingValues, group }) =>
         joinParts([
           `${role} ${table} (${eventColumn})`,

@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js';
+import type { Run } from '../../engine/run.js';
 import type { LogRecord } from '../../model/record.js';
 import { parkedRecords } from '../../trace/parked-records.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -13,4 +14,15 @@ export function parkedTexts(world: WorldState, format: Formatter): string[] {
     .slice(0, limits.report.evidence)
     .map(({ group, event, record, copy }) => format.truncate(words.parked(group, event ?? place(record), place(copy))));
   return all.length > texts.length ? [...texts, wording.furtherItems(all.length - texts.length)] : texts;
+}
+
+/** Names the key `dead-letter` if an event that counts as lost, against expectation, has gone on to another topic. */
+export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatter): string[] {
+  const losses = invariants.flatMap(({ evidence, announced }) => (announced ? [] : evidence));
+  const advice = losses.flatMap(({ code, args: { event = '', group: name = '' } }) => {
+    const [group, topic] = [world.groups.get(name), world.recordsOf(event).at(-1)?.topic];
+    if (code !== 'lost-behind-offset' || topic === undefined || group?.deadLetter || topic === group?.topic) return [];
+    return words.maybeParked(event, topic, name);
+  });
+  return advice.slice(0, 1);
 }

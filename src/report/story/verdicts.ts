@@ -11,7 +11,7 @@ import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
 import { missingIdTexts } from './missing-ids.js';
 import { excuseLines } from './own-program.js';
-import { parkedTexts } from './parked.js';
+import { deadLetterAdvice, parkedTexts } from './parked.js';
 
 const shownCounts = limits.report;
 
@@ -41,7 +41,9 @@ export function invariantLines(run: Run, format: Formatter): string[] {
     ...excuseLines(run, format),
     ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
     ...holding.flatMap((invariant) => columnLines(invariant, format)),
-    ...missingIdTexts(run, format).flatMap((text) => format.item(visible(text)).map(paint.warning)),
+    ...[...missingIdTexts(run, format), ...deadLetterAdvice(run, format)].flatMap((text) =>
+      format.item(visible(text)).map(paint.warning),
+    ),
     ...parkedTexts(run.world, format).flatMap((text) => format.item(text).map(paint.warning)),
     ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
   ];

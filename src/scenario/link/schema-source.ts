@@ -5,7 +5,8 @@ import { tokensOf } from '../../postgres/sql/lexer.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { SchemaFile, SchemaSource } from '../setup.js';
 import type { Located, Reader } from '../yaml/reader.js';
-import { inMigrationOrder, withoutDownSections } from './migrations.js';
+import { withoutDownSections } from './down-sections.js';
+import { type MigrationPlan, planMigrations } from './migrations.js';
 import type { ReadFile } from './read-file.js';
 
 /** The value of `schema`: a text, or a list of paths. */
@@ -27,12 +28,17 @@ export function linkSchema(
       reader,
     );
   if (Object.hasOwn(builtInSchemas, value)) return { kind: 'built-in', name: value };
-  const isWord = /^[\w-]+$/.test(value);
-  if (!isWord && !isPath(value)) return { kind: 'custom', sql: value, from: null, files: [] };
+  const inline = { kind: 'custom', sql: value, from: null, files: [] } as const;
+  const isWord = /^[\p{L}\w-]+$/u.test(value);
+  const kind = isWord ? 'path' : kindOf(value);
+  if (kind === 'sql') return inline;
   const path = fromScenario({ value, span }, reader).value;
-  if (readFile.list?.(path)) return joinFiles([{ value: path, span }], readFile, reader);
-  if (isWord) return reader.unknownName('schema', { value, span }, Object.keys(builtInSchemas));
+  const folder = readFile.list?.(path);
+  if (folder && (kind === 'path' || 'names' in folder)) return joinFiles([{ value: path, span }], readFile, reader);
   const file = readFile(path);
+  if ('problem' in file && kind === 'either') return inline;
+  if ('problem' in file && isWord && ['missing', 'not-available'].includes(file.problem))
+    return reader.unknownName('schema', { value, span }, Object.keys(builtInSchemas));
   if ('problem' in file) return reader.report('schema-file', span, { file: path, problem: file.problem });
   const sql = withoutDownSections(file.text);
   return { kind: 'custom', sql, from: path, files: [{ name: path, start: 0, end: sql.length }] };
@@ -44,20 +50,33 @@ function fromScenario({ value, span }: Located<string>, reader: Reader): Located
   return { value: file ? pathBeside(file.name.value, value) : value, span };
 }
 
-function isPath(value: string): boolean {
-  // No SQL statement starts with `./` or `../`, so such a path may contain spaces.
-  if (/^\.{1,2}[/\\][^\n]*$/.test(value)) return true;
-  return !/\s|;/.test(value) && /\.sql$|^(?!--)[\p{L}\w.-]*\/[^*]*$/iu.test(value);
+/** The first words of the statements that need no parentheses. */
+const statementStart =
+  /^(?:--|\/\*|\\|(?:abort|alter|analy[sz]e|begin|call|checkpoint|cluster|comment|commit|copy|create|declare|delete|discard|do|drop|end|explain|grant|import|insert|listen|load|lock|merge|notify|prepare|reassign|refresh|reindex|reset|revoke|rollback|savepoint|security|select|set|show|start|table|truncate|update|vacuum|with)[\s'"$*])/i;
+
+/** `either` is a path only if that file or folder exists, as with `create tables`. */
+function kindOf(value: string): 'path' | 'sql' | 'either' {
+  // No SQL statement starts with `./` or `../`, so such a path may contain anything.
+  if (/^\.{1,2}[/\\][^\n]*$/.test(value)) return 'path';
+  if (/[\n;]|^\s/.test(value)) return 'sql';
+  if (/\.sql$/i.test(value)) return /\s--|^--\s|\/\*/.test(value) ? 'either' : 'path';
+  if (value.includes('(')) return statementStart.test(value) ? 'sql' : 'either';
+  return statementStart.test(value) ? 'either' : 'path';
 }
 
 function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader: Reader): SchemaSource | undefined {
   const files: SchemaFile[] = [];
   const from = paths.map(({ value }) => value).join(', ');
+  const listed = new Set(paths.map(({ value }) => plainPath(value)));
   let sql = '';
   for (const { value, span } of paths) {
-    const names = filesAt(value, readFile);
-    if ('problem' in names) return reader.report('schema-file', span, names);
-    for (const name of names) {
+    const plan = filesAt(value, readFile);
+    if ('problem' in plan) return reader.report('schema-file', span, plan);
+    for (const skipped of plan.skipped) {
+      if (!listed.has(plainPath(skipped.file))) reader.report('skipped-migration', span, skipped);
+    }
+    if (plan.applied.length === 0) return reader.report('schema-file', span, { file: value, problem: 'no-migrations' });
+    for (const name of plan.applied) {
       const file = readFile(name);
       if ('problem' in file) return reader.report('schema-file', span, { file: name, problem: file.problem });
       if (sql.length + file.text.length > limits.scenarioBytes) {
@@ -74,11 +93,16 @@ function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader
   return { kind: 'custom', sql, from, files };
 }
 
+function plainPath(path: string): string {
+  return path.replace(/(?<=^|\/)\.\//g, '');
+}
+
 /** The migrations in the folder `path` and its subfolders, or `path` itself if it is not a folder. */
-function filesAt(path: string, readFile: ReadFile): string[] | { file: string; problem: FileProblem } {
-  if (!readFile.list?.(path)) return [path];
+function filesAt(path: string, readFile: ReadFile): MigrationPlan | { file: string; problem: FileProblem } {
+  if (!readFile.list?.(path)) return { applied: [path], skipped: [] };
   const found: string[] = [];
-  const queue = [path.replace(/(?<=.)\/$/, '')];
+  const root = path.replace(/(?<=.)\/$/, '');
+  const queue = [root];
   const visited = new Set<string>();
   for (const entry of queue) {
     const folder = readFile.list(entry);
@@ -90,13 +114,18 @@ function filesAt(path: string, readFile: ReadFile): string[] | { file: string; p
       if (visited.has(realPath) || ['/', '\\'].some((separator) => start.startsWith(realPath + separator))) continue;
       visited.add(realPath);
     }
-    if (!folder && /\.sql$/i.test(entry)) found.push(entry);
+    if (!folder) found.push(entry.slice(root.length + 1));
     const names = (folder?.names ?? []).filter((name) => !name.startsWith('.') && name !== 'node_modules');
     if (queue.length + names.length > limits.migrationFolderEntries) return { file: path, problem: 'too-many-files' };
     queue.push(...names.sort().map((name) => `${entry}/${name}`));
   }
-  const migrations = inMigrationOrder(found);
-  return migrations.length > 0 ? migrations : { file: path, problem: 'no-migrations' };
+  if (found.includes('toc.dat')) return { file: path, problem: 'dump-archive' };
+  const inRoot = (name: string) => `${root}/${name}`;
+  const { applied, skipped } = planMigrations(found, (name) => {
+    const file = readFile(inRoot(name));
+    return 'text' in file ? withoutDownSections(file.text) : '';
+  });
+  return { applied: applied.map(inRoot), skipped: skipped.map(({ file, why }) => ({ file: inRoot(file), why })) };
 }
 
 /** The file and the line of an offset in the schema's SQL, such as `./shop.sql:12`; null without files. */

@@ -286,7 +286,10 @@ export const parts = {
     'too-large': 'it is larger than 2 MiB; remove what the scenario does not need',
     'no-migrations': 'the folder has no .sql files to apply; check the path',
     'too-many-files': 'the folder has more than 10,000 entries; name the folder of the migrations itself',
-    'not-text': 'it is not UTF-8 text; save it as UTF-8',
+    'not-text': 'it is not UTF-8 or UTF-16 text; save it as UTF-8',
+    'dump-archive':
+      'it is an archive of pg_dump, not SQL; convert it with "pg_restore --schema-only -f schema.sql ARCHIVE"',
+    compressed: 'it is compressed with gzip; unpack it',
     'include-not-available': 'files are not available here; copy the contents of this file into the scenario',
     'not-available': 'files are not available here; put the SQL in the scenario',
   } satisfies Record<FileProblem, string>,

@@ -92,6 +92,16 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
       : `no step is taken by "${name}"; leave it out`,
   'keyless-outbox': ({ process, database }) =>
     `${process} sends records without a key, because ${database}.outbox has no column aggregate_id or ticket_id; add one`,
+  'skipped-migration': ({ file, why }) =>
+    `${file} is skipped: ${
+      {
+        'not-flyway':
+          'the folder has Flyway migrations, whose names look like V2__name.sql; rename it, or list it in "schema"',
+        callback: 'callbacks of Flyway do not run; if the schema needs it, list it in "schema"',
+        'looks-down': 'it looks like a down migration; if it must run, rename it or list it in "schema"',
+        'not-sql': 'only .sql files run; use the output of "pg_dump --schema-only", or list its SQL in "schema"',
+      }[why]
+    }`,
   'unused-label': ({ label }) =>
     `no fault waits for the label "${label}"; leave it out, or name it in a "delay", "late-reply" or "noticed"`,
   'lost-words': ({ sign, lost }) =>

@@ -171,6 +171,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'The outbox has no column that the relay can use as the record key.',
     why: 'Without a key, events of one entity may go to different partitions, and key-order cannot check them. A generated column aggregate_id can repeat your own key column.',
   },
+  'skipped-migration': {
+    means: 'A file in the folder of migrations does not run, although it may be a migration.',
+    why: 'The scenario would run on another schema than yours, for example without a unique index. "inbox-sim show" lists the files that run. A file that "schema" names itself always runs.',
+  },
   'unused-label': {
     means: 'The step has a label that no fault refers to.',
     why: 'A label marks the step at which a delayed request or reply arrives. An unused label may mean that a fault refers to the wrong step.',

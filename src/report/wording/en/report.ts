@@ -172,6 +172,7 @@ export const en = {
     databases: 'databases',
     builtIn: (schema: string) => `built-in schema ${schema}`,
     inlineSql: 'SQL of the scenario',
+    runsFile: 'runs',
     replicaOf: (primary: string) => `replica of ${primary}`,
     row: 'row of',
     topics: 'topics',

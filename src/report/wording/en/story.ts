@@ -24,6 +24,8 @@ export const story = {
   rejects: (process: string, reason: string | null) => `${process} rejects the record${reason ? `: ${reason}` : ''}`,
   missingIds: (topic: string, place: string, example: string) =>
     `No record of ${topic} has an event id in ${place}. Say in the topic where it is, as in "event-id: ${example}".`,
+  maybeParked: (event: string, topic: string, group: string) =>
+    `${event} is also in ${topic}. If that is the dead-letter topic of ${group}, write "dead-letter: ${topic}" in the group.`,
   parked: (group: string, record: string, copy: string) => `Group ${group} has parked ${record} as ${copy}.`,
   returnsUnknown: (process: string, error: string | null) =>
     `${process} returns unknown${error === null ? '' : ` with ${error}`}`,

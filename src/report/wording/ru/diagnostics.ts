@@ -103,6 +103,17 @@ export const ru = {
         : `«${name}» не делает ни одного шага; уберите его`,
     'keyless-outbox': ({ process, database }) =>
       `${process} отправляет записи без ключа: в ${database}.outbox нет колонки aggregate_id или ticket_id; добавьте одну из них`,
+    'skipped-migration': ({ file, why }) =>
+      `файл ${file} пропущен: ${
+        {
+          'not-flyway':
+            'в папке миграции Flyway, а их имена выглядят как V2__name.sql; переименуйте его или перечислите в "schema"',
+          callback: 'колбэки Flyway не выполняются; если он нужен схеме, перечислите его в "schema"',
+          'looks-down': 'он похож на down-миграцию; если он нужен, переименуйте его или перечислите в "schema"',
+          'not-sql':
+            'выполняются только файлы .sql; возьмите вывод "pg_dump --schema-only" или добавьте его SQL в "schema"',
+        }[why]
+      }`,
     'unused-label': ({ label }) =>
       `на метку «${label}» не ссылается ни один сбой; уберите её или укажите в "delay", "late-reply" или "noticed"`,
     'lost-words': ({ sign, lost }) =>

@@ -147,6 +147,7 @@ export const ru = {
     databases: 'базы данных',
     builtIn: (schema) => `встроенная схема ${schema}`,
     inlineSql: 'SQL сценария',
+    runsFile: 'выполняется',
     replicaOf: (primary) => `реплика базы ${primary}`,
     row: 'строка',
     topics: 'топики',

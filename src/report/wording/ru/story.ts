@@ -26,6 +26,8 @@ export const story = {
   rejects: (process, reason) => `${process} отклоняет запись${reason ? `: ${reason}` : ''}`,
   missingIds: (topic, place, example) =>
     `Ни у одной записи ${topic} нет id события в ${place}. Укажите у топика, где он лежит, например "event-id: ${example}".`,
+  maybeParked: (event, topic, group) =>
+    `${event} есть и в ${topic}. Если это DLQ группы ${group}, напишите у неё "dead-letter: ${topic}".`,
   parked: (group, record, copy) => `Группа ${group} отложила ${record} в DLQ: ${copy}.`,
   returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
