@@ -1,7 +1,7 @@
 import { platform } from '#platform';
 import { startPglite } from './app/engine.js';
 import { NothingPlayed, UsageError } from './app/errors.js';
-import { checkLimits, toEngineLimits } from './app/limits.js';
+import { checkLimits, limitRanges, toEngineLimits } from './app/limits.js';
 import { loadFile } from './app/load.js';
 import { playLoaded, renderNotes } from './app/play.js';
 import { readScenario } from './app/scenario-files.js';
@@ -9,7 +9,8 @@ import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';
 import { SharedServer } from './postgres/pglite/shared-server.js';
 import { evidenceNotes } from './report/findings/evidence-notes.js';
-import { visibleLines } from './report/text/visible.js';
+import { visible, visibleLines } from './report/text/visible.js';
+import { nearest } from './scenario/yaml/nearest.js';
 import { caseOf, caseOfVariant } from './suite/cases.js';
 import type { DocumentVerdict, TraceDocument } from './trace/document.js';
 
@@ -91,10 +92,14 @@ const sharedServer = new SharedServer(startPglite);
  *
  * @param scenario the path of a YAML file, relative to the current folder; the id of a lesson; or a file URL, such as
  *   `new URL('./my.yaml', import.meta.url)`.
+ * @param options the variant and the limits, or only the name of a variant. An unknown option causes a warning.
  * @throws {ScenarioError} if the scenario is missing or invalid, lacks the variant, or has SQL that PostgreSQL rejects.
  * @throws {RangeError} if a limit is out of range.
  */
-export async function runScenario(scenario: string | URL, options: ScenarioOptions = {}): Promise<ScenarioResult> {
+export async function runScenario(
+  scenario: string | URL,
+  options: ScenarioOptions | string = {},
+): Promise<ScenarioResult> {
   return (await playChecked(scenario, options)).result;
 }
 
@@ -102,7 +107,10 @@ export async function runScenario(scenario: string | URL, options: ScenarioOptio
  * Like {@link runScenario}, but also rejects if the run is inconclusive or does not end as the scenario expects. The
  * message gives the reasons, with PostgreSQL's errors first. Its wording may change between releases.
  */
-export async function assertScenario(scenario: string | URL, options: ScenarioOptions = {}): Promise<ScenarioResult> {
+export async function assertScenario(
+  scenario: string | URL,
+  options: ScenarioOptions | string = {},
+): Promise<ScenarioResult> {
   const { result, explainFailure } = await playChecked(scenario, options);
   if (result.verdict !== 'as-announced') throw new Error(explainFailure());
   return result;
@@ -113,7 +121,9 @@ interface Played {
   explainFailure(): string;
 }
 
-async function playChecked(scenario: string | URL, options: ScenarioOptions): Promise<Played> {
+async function playChecked(scenario: string | URL, given: ScenarioOptions | string): Promise<Played> {
+  const options = typeof given === 'string' ? { variant: given } : given;
+  warnOfUnknown(options);
   checkLimits(options);
   const target = typeof scenario === 'string' ? scenario : platform.files.urlToPath(scenario);
   try {
@@ -121,6 +131,18 @@ async function playChecked(scenario: string | URL, options: ScenarioOptions): Pr
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof NothingPlayed)) throw error;
     throw new ScenarioError(visibleLines(error.message));
+  }
+}
+
+const optionNames = ['variant', ...Object.keys(limitRanges)];
+
+/** Earlier releases ignored an unknown option, so it must not fail a test. */
+function warnOfUnknown(options: ScenarioOptions): void {
+  for (const name of Object.keys(options).filter((each) => !optionNames.includes(each))) {
+    const near = nearest(name, optionNames);
+    const advice =
+      near.length > 0 ? `did you mean ${near.join(' or ')}?` : `the options are ${optionNames.join(', ')}.`;
+    platform.warn(`The unknown option "${visible(name)}" is ignored; ${advice}`);
   }
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { runScenario, ScenarioError, type ScenarioOptions, type ScenarioResult } from 'inbox-sim';
+import { assertScenario, runScenario, ScenarioError, type ScenarioOptions, type ScenarioResult } from 'inbox-sim';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { PgliteServer } from '../src/postgres/pglite/pglite-server.js';
 import { renderSnapshot } from '../src/report/stored/snapshot.js';
@@ -220,6 +220,29 @@ describe('a scenario that cannot be played', () => {
   test('leaves the next one as it would have been', async () => {
     const [broken, next] = await Promise.allSettled([played(isolated), played(twice)]);
     expect([broken.status, next.status === 'fulfilled' && next.value.verdict]).toEqual(['rejected', 'as-announced']);
+  });
+});
+
+describe('the second argument', () => {
+  test('names the variant if it is a string', async () => {
+    const result = await assertScenario('duplicate-900', 'no-inbox');
+    expect(result).toEqual(await runScenario('duplicate-900', { variant: 'no-inbox' }));
+    expect(result.variant).toBe('no-inbox');
+    await expect(runScenario('duplicate-900', 'no-inbx')).rejects.toThrow('did you mean no-inbox');
+  });
+
+  test.each([
+    ['varient', 'did you mean variant?'],
+    ['statement-timeout', 'did you mean statementTimeout?'],
+    ['postgres', 'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows.'],
+  ])('with the unknown option %s gives a warning', async (name, advice) => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    try {
+      expect((await assertScenario('duplicate-900', { [name]: 'no-inbox' })).variant).toBeNull();
+      expect(warn.mock.calls).toEqual([[`The unknown option "${name}" is ignored; ${advice}`, 'InboxSimWarning']]);
+    } finally {
+      warn.mockRestore();
+    }
   });
 });
 

@@ -1,6 +1,6 @@
 import { present } from '../base/assert.js';
 import { programOf, programs } from '../programs/registry.js';
-import { visible } from '../report/text/visible.js';
+import { shellWord, visible } from '../report/text/visible.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { ownVariants, type VariantInfo } from '../scenario/variants.js';
 import { nearest } from '../scenario/yaml/nearest.js';
@@ -28,10 +28,11 @@ export function findScenarioVariant(scenario: Scenario, name: string): VariantIn
 export function findVariantPair(
   scenario: Scenario,
   [left, right]: readonly [string, string],
+  target: string,
 ): [VariantInfo, VariantInfo] {
   const own = { variants: ownVariants(scenario) };
   const used = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
-  if (used.length + own.variants.length === 0) throw new UsageError(words().nothingToCompare(scenario.id));
+  if (used.length + own.variants.length === 0) throw new UsageError(words().nothingToCompare(shellWord(target)));
   for (const name of [left, right]) {
     const elsewhere = programs.find((program) => !used.includes(program) && findVariant(program, name));
     if (elsewhere && used.length > 0 && ![own, ...used].some((program) => findVariant(program, name))) {

@@ -3,19 +3,13 @@ import type { LimitOptions } from '../app/limits.js';
 import { formatDuration } from '../base/time.js';
 import { shellWord } from '../report/text/visible.js';
 import { localServer } from './engine.js';
+import { launcher } from './launcher.js';
 import type { ProgramFlags } from './own-program/program-options.js';
 
 interface RepeatedFlags extends LimitOptions, ProgramFlags {
   readonly postgres?: string | undefined;
   readonly lang?: string | undefined;
 }
-
-const launchers = new Map([
-  ['npm', 'npx'],
-  ['pnpm', 'pnpm exec'],
-  ['yarn', 'yarn'],
-  ['bun', 'bunx'],
-]);
 
 /**
  * A command for the user to type next. It starts inbox-sim as the user did, with the same programs, server, limits
@@ -25,9 +19,8 @@ export function advisedCommand(args: string, flags: RepeatedFlags, env = process
   const { postgres, statementTimeout, scenarioTimeout, memoryLimit, maxRows, lang } = flags;
   // A package script runs in its package's folder, wherever the user started it.
   const folder = env.INIT_CWD ? relative(env.INIT_CWD, process.cwd()) : '';
-  return [
-    ...(folder === '' ? [] : [`cd ${pathWord(folder)} &&`]),
-    programWords(env),
+  const command = [
+    launcher(env),
     args,
     ...(flags.program ?? []).flatMap((program) => flagWords({ program })),
     ...(postgres === undefined ? [] : ['--postgres', serverWord(postgres, env)]),
@@ -40,6 +33,8 @@ export function advisedCommand(args: string, flags: RepeatedFlags, env = process
       lang,
     }),
   ].join(' ');
+  // The subshell leaves the user where the next command expects them.
+  return folder === '' ? command : `(cd ${pathWord(folder)} && ${command})`;
 }
 
 /** `--name value` for each flag that has a value. */
@@ -54,22 +49,17 @@ export function pathWord(path: string): string {
   return shellWord(path.startsWith('-') ? `./${path}` : path);
 }
 
-/** A project's dependency is not on the PATH of the user's shell. */
-function programWords(env: NodeJS.ProcessEnv): string {
-  const launcher = launchers.get(env.npm_config_user_agent?.split('/')[0] ?? '');
-  if (launcher) return `${launcher} inbox-sim`;
-  const [, script = ''] = process.argv;
-  return script.endsWith('node_modules/.bin/inbox-sim') ? pathWord(relative('.', script)) : 'inbox-sim';
-}
-
-/** Credentials must not reach a log. Names the variable that holds the URL, or else leaves them out. */
+/** A password must not reach a log. Names the variable that holds the URL, or else leaves the password out. */
 function serverWord(url: string, env: NodeJS.ProcessEnv): string {
   if (url === localServer) return url;
+  // The variables of a package manager are not set in the user's shell.
   const variable = Object.keys(env)
     .sort()
-    .find((name) => env[name] === url && /^[a-z]\w*$/i.test(name));
+    .find((name) => env[name] === url && /^(?!npm_)[a-z]\w*$/i.test(name));
   if (variable) return `"$${variable}"`;
   const [base = '', query = ''] = url.trim().split(/\?(.*)/s);
-  const kept = [...new URLSearchParams(query)].filter(([name]) => !/user|password/i.test(name));
-  return shellWord(base.replace(/\/\/.*@/s, '//') + (kept.length > 0 ? `?${new URLSearchParams(kept)}` : ''));
+  const kept = query
+    .split('&')
+    .filter((pair) => pair !== '' && !/password/i.test([...new URLSearchParams(pair).keys()].join()));
+  return shellWord(base.replace(/(\/\/[^:]*):.*@/s, '$1@') + (kept.length > 0 ? `?${kept.join('&')}` : ''));
 }

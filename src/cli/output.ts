@@ -2,14 +2,16 @@ import {
   closeSync,
   existsSync,
   fchmodSync,
+  lstatSync,
   openSync,
+  readlinkSync,
   realpathSync,
   renameSync,
   rmSync,
   statSync,
   writeSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { UsageError } from '../app/errors.js';
 import { fileErrorText, words } from '../app/words.js';
 import { escapeCiCommands, visible } from '../report/text/visible.js';
@@ -54,19 +56,17 @@ export function standardOutput(stream: NodeJS.WriteStream, sanitise = escapeCiCo
 let tempFileCount = 0;
 
 /**
- * Writes a file atomically, through a temporary file and a rename. A device or a pipe is written directly.
- * @throws UsageError at once if the path is not writable or is one of `inputs`.
+ * Writes a file atomically, through a temporary file and a rename. A device or a pipe is written directly. It replaces
+ * any file: for a path that the user names, use `namedOutput`.
+ * @throws UsageError at once if the path is not writable.
  */
-export function fileOutput(path: string, inputs: readonly string[] = []): Output<string | Uint8Array> {
-  const destination = resolveRegularFile(path);
-  const isInput = (input: string) => existsSync(input) && realpathSync(input) === destination;
-  if (destination !== null && existsSync(destination) && inputs.some(isInput)) {
-    throw new UsageError(words().outIsScenario(visible(path)));
-  }
+export function fileOutput(path: string): Output<string | Uint8Array> {
+  const { file: destination, stream } = withWriteError(path, () => destinationOf(path));
+  if (stream) return streamOutput(process[stream]);
   const isDirect = destination === null;
   const target =
     destination === null ? path : join(dirname(destination), `.inbox-sim-${process.pid}-${++tempFileCount}.part`);
-  const open = () => openSync(target, isDirect ? 'w' : 'wx');
+  const open = () => openSync(target, isDirect ? 'a' : 'wx');
   let descriptor: number | null = withWriteError(path, open);
   const close = () => {
     if (descriptor !== null) closeSync(descriptor);
@@ -100,18 +100,56 @@ function writeAll(descriptor: number, bytes: Buffer): void {
   for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written);
 }
 
-/** Follows symlinks. Returns null for a special file, such as a device. */
-function resolveRegularFile(path: string): string | null {
-  const stats = withWriteError(path, () => statSync(path, { throwIfNoEntry: false }));
-  if (stats?.isDirectory()) throw new UsageError(words().outIsFolder(visible(path)));
-  if (!stats) return path;
-  return stats.isFile() ? realpathSync(path) : null;
+/** Keeps the text in one piece, after whatever else the command prints there. */
+function streamOutput(stream: NodeJS.WriteStream): Output<string | Uint8Array> {
+  const { write, finish, abandon } = standardOutput(stream, (text) => text);
+  const chunks: Buffer[] = [];
+  return {
+    write: (chunk) => void chunks.push(Buffer.from(chunk)),
+    finish: () => {
+      write(Buffer.concat(chunks).toString());
+      return finish();
+    },
+    abandon,
+  };
+}
+
+interface Destination {
+  /** The absolute path, and each path that its symlinks lead to. */
+  readonly names: readonly string[];
+  /** The regular file to replace or create. Null for a device, a pipe or an open descriptor. */
+  readonly file: string | null;
+  readonly stream?: 'stdout' | 'stderr';
+}
+
+/** Follows symlinks, also dangling ones. `/dev/stdout` may lead to a log file, which must not be replaced. */
+export function destinationOf(path: string): Destination {
+  // This throws for a cycle of symlinks.
+  const stats = statSync(path, { throwIfNoEntry: false });
+  const names = [resolve(path)];
+  for (let name = path; ; ) {
+    const [, descriptor] = /^\/(?:dev|proc\/self)\/(stdout|stderr|fd\/\d+)$/.exec(resolve(name)) ?? [];
+    if (descriptor === 'stdout' || descriptor === 'fd/1') return { names, file: null, stream: 'stdout' };
+    if (descriptor === 'stderr' || descriptor === 'fd/2') return { names, file: null, stream: 'stderr' };
+    if (descriptor !== undefined) return { names, file: null };
+    const folder = existsSync(dirname(name)) ? realpathSync.native(dirname(name)) : dirname(name);
+    const file = resolve(folder, basename(name));
+    names.push(file);
+    if (!lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink()) {
+      return { names, file: !stats || stats.isFile() ? file : null };
+    }
+    const target = readlinkSync(file);
+    // `join` would drop a `..` that follows a symlink.
+    name = isAbsolute(target) ? target : folder + sep + target;
+    names.push(resolve(name));
+  }
 }
 
 export function withWriteError<T>(path: string, action: () => T): T {
   try {
     return action();
   } catch (error) {
+    if (error instanceof UsageError) throw error;
     throw new UsageError(words().cannotWrite(visible(path), fileErrorText(error)));
   }
 }

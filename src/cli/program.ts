@@ -22,10 +22,12 @@ import { RUN_FORMATS, type RunFlags } from './commands/run/run-flags.js';
 import type { ShowFlags } from './commands/show.js';
 import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
 import type { ValidateFlags } from './commands/validate.js';
+import type { ForceFlag } from './files/named-output.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
+import { launcher, withLauncher } from './launcher.js';
 import { programOption, programTimeoutOption } from './own-program/program-options.js';
-import { addEngineOptions, languageOption, postgresOption } from './shared-options.js';
+import { addEngineOptions, forceOption, languageOption, postgresOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { languageOf } from './terminal/terminal.js';
 import { version } from './version.js';
@@ -37,8 +39,8 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
     .description(help.program.about)
     .version(version(), '-V, --version', help.program.version)
     .showSuggestionAfterError()
-    .addHelpText('after', `\n${help.program.startHere}\n  inbox-sim list\n  inbox-sim run duplicate-900`)
-    .addHelpText('after', `\n${help.program.otherLanguage}`)
+    .addHelpText('after', () => `\n${help.program.startHere}\n  ${launcher()} list\n  ${launcher()} run duplicate-900`)
+    .addHelpText('after', () => `\n${withLauncher(help.program.otherLanguage)}`)
     .addHelpText('after', exitCodesHelp('run'));
   // Only commands created after this call inherit these settings.
   program.exitOverride().configureOutput({ writeErr: writeStderr });
@@ -84,8 +86,8 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
     setExitCode(await (await import('./commands/check/check.js')).check(command, lessons, flags)),
   );
-  defineSite(program).action(async (folder: string) =>
-    setExitCode(await (await import('./commands/pages/site.js')).site(folder)),
+  defineSite(program).action(async (folder: string, flags: ForceFlag) =>
+    setExitCode(await (await import('./commands/pages/site.js')).site(folder, flags)),
   );
   addAuthoringCommands(program, setExitCode);
   addTest(program, setExitCode);
@@ -112,6 +114,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .addOption(languageOption())
       .option('--no-pager', help.shared.noPager)
       .option('--out <file>', help.shared.out)
+      .addOption(forceOption())
       .addOption(new Option('--replay <token>', help.run.replay).conflicts('variant'))
       .addOption(new Option('--step', help.run.step).conflicts(['predict', 'replay', 'out', 'format', 'answers']))
       .addOption(new Option('--predict', help.run.predict).conflicts(['format', 'out']))
@@ -142,7 +145,8 @@ function addCompare(program: Command, setExitCode: (code: number) => void): void
       .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
       .addOption(languageOption())
       .option('--no-pager', help.shared.noPager)
-      .option('--out <file>', help.shared.out),
+      .option('--out <file>', help.shared.out)
+      .addOption(forceOption()),
   )
     .addHelpText('after', exitCodesHelp('compare'))
     .action(
@@ -204,7 +208,8 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
       .option('--workers <n>', help.test.workers, parseWorkers, 1)
       .option('--list', help.test.list)
       .option('--watch', help.test.watch)
-      .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter),
+      .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+      .addOption(forceOption()),
   )
     .addOption(languageOption())
     .addHelpText('after', exitCodesHelp('run'))
@@ -262,6 +267,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .addOption(languageOption())
     .option('--no-pager', help.shared.noPager)
     .option('--out <file>', help.shared.out)
+    .addOption(forceOption())
     .addOption(postgresOption())
     .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
     .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)

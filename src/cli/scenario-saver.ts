@@ -23,7 +23,7 @@ export class ScenarioSaver {
     try {
       const output = fileOutput(name);
       output.write(scenario.text);
-      await output.finish();
+      await output.finish().finally(output.abandon);
       this.#savedPaths.add(path);
       return wordings[this.lang].exploration.saved(visible(name));
     } catch (error) {

@@ -15,4 +15,6 @@ export function addEngineOptions(command: Command): Command {
 
 export const postgresOption = () => new Option('--postgres <local|url>', words().help.shared.postgres);
 
+export const forceOption = () => new Option('--force', words().help.shared.force);
+
 export const languageOption = () => new Option('--lang <language>', words().help.shared.lang).choices(LANGUAGES);

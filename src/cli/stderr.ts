@@ -1,9 +1,10 @@
 import { escapeCiCommands, visibleLines } from '../report/text/visible.js';
+import { withLauncher } from './launcher.js';
 
 /**
  * Use this for every message to stderr. Messages may quote user input, so it escapes control characters and CI workflow
  * commands.
  */
 export function writeStderr(text: string): void {
-  process.stderr.write(escapeCiCommands(visibleLines(text)));
+  process.stderr.write(escapeCiCommands(visibleLines(withLauncher(text))));
 }

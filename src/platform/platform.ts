@@ -24,6 +24,8 @@ export interface Platform {
   deflate(text: string): string;
   /** Reverses {@link deflate}. Throws if the input is damaged or expands to more than `maxBytes`. */
   inflate(deflated: string, maxBytes: number): string;
+  /** Shows a warning to the developer who calls the library. */
+  warn(message: string): void;
   concatBytes(chunks: readonly Uint8Array[]): Uint8Array;
 }
 

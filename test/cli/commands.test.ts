@@ -404,11 +404,12 @@ describe('a package whose data directory is damaged', () => {
         spawn(process.execPath, [join(folder, 'bin/inbox-sim.js'), 'run', 'duplicate-900'], {
           stdio: ['ignore', 'pipe', 'pipe'],
           env: {},
+          cwd: folder,
         }),
       );
       expect({ code, out, err }).toEqual({
         code: 0,
-        out: transcript('duplicate-900.en.txt'),
+        out: transcript('duplicate-900.en.txt').replaceAll('   inbox-sim ', '   node bin/inbox-sim.js '),
         err: 'warning: no prebuilt data directory matches this PGlite version, so initdb must run, which takes a few seconds; reinstall inbox-sim, or in a clone run "npm run build".\n',
       });
     });

@@ -82,7 +82,7 @@ describe('compare', () => {
     ],
     [
       ['sticky-replica', 'inbox', 'no-inbox'],
-      'sticky-replica runs no program, so there are no variants to compare; use "inbox-sim run sticky-replica"',
+      'sticky-replica runs no program, so there are no variants to compare; run it instead: inbox-sim run sticky-replica',
     ],
     [
       ['reserved-twice', 'processed-events', 'zzzzzzzzz'],

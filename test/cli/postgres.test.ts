@@ -52,7 +52,7 @@ test('a run on a server prints the same, except that it names the server, also i
   const { code, out, err } = await cli(['run', 'duplicate-900', '--postgres', embedded.url]);
   expect([code, err]).toEqual([0, '']);
   expect(out).toMatch(/\non PostgreSQL \d+\.\d+ \(--postgres\)\n/);
-  const advised = `$& --postgres ${embedded.url.replace(/\/\/.*@/, '//')}`;
+  const advised = `$& --postgres ${embedded.url.replace(/:\w+@/, '@')}`;
   expect(out.replace(/on PostgreSQL .*\n/, '')).toBe(
     transcript('duplicate-900.en.txt').replace(/^ +inbox-sim .*/gm, advised),
   );

@@ -1,4 +1,4 @@
-import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -28,7 +28,7 @@ test('a second run replaces its own files and keeps the others', () =>
     const paths = ['assets/a.js', 'index.html'];
     writeFileSync(join(folder, 'CNAME'), 'mine');
     for (const text of ['old\n', 'new\n'])
-      await writeSite(new Map(paths.map((path) => [path, () => text])), folder, () => {});
+      await writeSite(new Map(paths.map((path) => [path, () => text])), folder, {}, () => {});
     const firstLines = [...paths, 'CNAME'].map((path) => readFileSync(join(folder, path), 'utf8').split('\n')[0]);
     expect(firstLines).toEqual(['new', 'new', 'mine']);
   }));
@@ -44,10 +44,10 @@ const treeOf = (folder: string) =>
 test('a new release removes the outdated files, but none that the user has added or replaced', () =>
   inFolder(async (parent) => {
     const folder = join(parent, 'site');
-    await writeSite(siteOf('assets/lab-1/pglite/a.gz', 'gone.html', 'replaced.html'), folder, () => {});
+    await writeSite(siteOf('assets/lab-1/pglite/a.gz', 'gone.html', 'replaced.html'), folder, {}, () => {});
     for (const path of ['assets/lab-1/mine', 'replaced.html', '../outside']) writeFileSync(join(folder, path), 'mine');
     appendFileSync(join(folder, 'assets/inbox-sim-files.txt'), 'assets/lab-1/../../../outside\n');
-    await writeSite(siteOf('assets/lab-2/a.gz'), folder, () => {});
+    await writeSite(siteOf('assets/lab-2/a.gz'), folder, {}, () => {});
     expect(treeOf(folder)).toEqual([
       'assets',
       'assets/inbox-sim-files.txt',
@@ -61,13 +61,25 @@ test('a new release removes the outdated files, but none that the user has added
     expect(readFileSync(join(folder, 'assets/lab-2/a.gz'))).toEqual(bytes);
   }));
 
+test('a foreign or read-only file is overwritten only with --force', () =>
+  inFolder(async (folder) => {
+    const write = (force: boolean) => writeSite(siteOf('index.html'), folder, { force }, () => {});
+    writeFileSync(join(folder, 'index.html'), 'mine');
+    await expect(write(false)).rejects.toThrow('add --force');
+    await write(true);
+    chmodSync(join(folder, 'index.html'), 0o444);
+    await expect(write(false)).rejects.toThrow('index.html is read-only');
+    await write(true);
+    expect(readFileSync(join(folder, 'index.html'), 'utf8')).toMatch(/^page/);
+  }));
+
 test('a binary file is overwritten only if a run wrote it, even an interrupted one', () =>
   inFolder(async (folder) => {
     const site = siteOf('assets/lab-1/a.gz', 'index.html');
-    await expect(writeSite(site, folder, () => expect.fail('interrupted'))).rejects.toThrow('interrupted');
-    await writeSite(site, folder, () => {});
+    await expect(writeSite(site, folder, {}, () => expect.fail('interrupted'))).rejects.toThrow('interrupted');
+    await writeSite(site, folder, {}, () => {});
     writeFileSync(join(folder, 'assets/lab-1/b.gz'), 'mine');
-    await expect(writeSite(siteOf('assets/lab-1/b.gz'), folder, () => {})).rejects.toThrow('b.gz exists');
+    await expect(writeSite(siteOf('assets/lab-1/b.gz'), folder, {}, () => {})).rejects.toThrow('b.gz exists');
   }));
 
 test('the laboratory has the licences of its packages, and a manifest of all its files', async () => {

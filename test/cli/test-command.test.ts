@@ -254,7 +254,7 @@ describe('what goes wrong', () => {
       const { code, out } = await run('a.yaml', 'b.yaml', 'missing.yaml', 'c.yaml', 'd.yaml');
       expect(code).toBe(2);
       expect(lines(out)).toEqual([
-        '✓ a · snapshot written',
+        '✗ a · invalid',
         '✗ b.yaml · invalid',
         '✗ missing.yaml · invalid',
         '✓ c · snapshot written',
@@ -265,7 +265,7 @@ describe('what goes wrong', () => {
       );
       expect(out).toContain('  missing.yaml\n    missing.yaml cannot be read: there is no such file or folder\n');
       expect(out.replace(/\s+/g, ' ')).toContain('d.yaml:1 1 | id: a the id "a" is already used by a.yaml;');
-      expect(out).toMatch(/\n\n5 cases: 2 passed, 3 invalid\nsnapshots: 2 written\n$/);
+      expect(out).toMatch(/\n\n5 cases: 1 passed, 4 invalid\nsnapshots: 1 written\n$/);
     });
   });
 

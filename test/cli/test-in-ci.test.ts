@@ -1,8 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { advisedCommand } from '../../src/cli/advised-command.js';
 import { bundledText } from '../support/bundled.js';
 import { cli, inFolder } from '../support/cli.js';
 
@@ -107,14 +106,6 @@ test.each([
   });
 });
 
-test('advice names the server without its credentials', () => {
-  const postgres = 'postgres://ann:p@ss@db/shop?password=x&sslmode=require';
-  expect([{}, { DATABASE_URL: postgres }].map((env) => advisedCommand('test', { postgres }, env))).toEqual([
-    "inbox-sim test --postgres 'postgres://db/shop?sslmode=require'",
-    'inbox-sim test --postgres "$DATABASE_URL"',
-  ]);
-});
-
 test('--no-snapshots reads and writes none, and still checks expectations', async () => {
   const stored = { 'old/__snapshots__/a.txt': 'a · old', 'old/__snapshots__/x.txt': 'x · x' };
   await project({ 'old/a.yaml': tiny, 'new/a.yaml': tiny, 'bad/a.yaml': failing, ...stored }, async (cwd) => {
@@ -123,19 +114,6 @@ test('--no-snapshots reads and writes none, and still checks expectations', asyn
     expect([(await run('bad')).code, readdirSync(join(cwd, 'new'))]).toEqual([1, ['a.yaml']]);
   });
 });
-
-test.each(['__snapshots__/a.txt', '__snapshots__/new.txt', 'b.yaml', 'b.sql', 'link'])(
-  'a reporter does not write to %s',
-  async (file) => {
-    const files = { 'a.yaml': tiny, 'b.yaml': tiny, 'b.sql': 'SELECT 1', '__snapshots__/a.txt': 'old' };
-    await project(files, async (cwd) => {
-      symlinkSync('__snapshots__/a.txt', join(cwd, 'link'));
-      const { code, err } = await cli(['test', 'a.yaml', '--reporter', `json:${file}`], { cwd });
-      expect([code, err]).toEqual([2, expect.stringContaining('choose another file for the report')]);
-      expect(Object.keys(files).map((name) => readFileSync(join(cwd, name), 'utf8'))).toEqual(Object.values(files));
-    });
-  },
-);
 
 test.each([
   ['scenaros', 'there is no folder "scenaros"; did you mean scenarios?'],

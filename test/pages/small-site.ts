@@ -15,7 +15,7 @@ export async function writeSmallSite(folder: string, release = 1, lang: Language
     { lang, assets: { folder: `assets/lab-${release}/`, files }, storesAllLessons: true },
     async (lesson) => ({ traces: [await traceOf([lesson])], source: { lesson }, variants: [], asWritten: true }),
   );
-  await writeSite(site, folder, () => {});
+  await writeSite(site, folder, {}, () => {});
   return folder;
 }
 

@@ -1,12 +1,15 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { setLanguage } from '../../src/app/words.js';
 
 export const bin = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));
+
+/** With it, a new process suggests commands that start with `inbox-sim`. */
+export const pathWithInboxSim = `${fileURLToPath(new URL('path', import.meta.url))}${delimiter}${process.env.PATH}`;
 
 export interface Ended {
   readonly code: number | null;
@@ -16,7 +19,7 @@ export interface Ended {
 }
 
 /** An environment in which output depends on nothing of this machine. */
-const plain = { PATH: process.env.PATH, HOME: process.env.HOME };
+const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME };
 
 export interface CliOptions {
   readonly cwd?: string | URL;

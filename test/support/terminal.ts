@@ -1,6 +1,6 @@
 import { PassThrough, Writable } from 'node:stream';
 import { onTestFinished } from 'vitest';
-import { runHere } from './cli.js';
+import { pathWithInboxSim, runHere } from './cli.js';
 
 export interface TerminalOptions {
   readonly cwd: string;
@@ -12,7 +12,7 @@ export interface TerminalOptions {
 
 /** The environment of a command on a terminal. */
 export function terminalEnvironment({ cwd, state = cwd, env }: TerminalOptions): NodeJS.ProcessEnv {
-  const { PATH, HOME } = process.env;
+  const [PATH, HOME] = [pathWithInboxSim, process.env.HOME];
   return { PATH, HOME, TERM: 'xterm', LANG: 'en_US.UTF-8', XDG_STATE_HOME: state, ...env };
 }
 

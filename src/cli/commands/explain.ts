@@ -4,6 +4,7 @@ import { findMeanings, suggestedNames } from '../../report/explain/meanings.js';
 import { explainWordings } from '../../report/explain/terms.js';
 import { visible } from '../../report/text/visible.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
+import { withLauncher } from '../launcher.js';
 import { standardOutput } from '../output.js';
 import { displayOf, languageOf } from '../terminal/terminal.js';
 
@@ -27,7 +28,7 @@ export async function explain(words: readonly string[], flags: ExplainFlags): Pr
       const suggestions = nearest(name.replace(/\s+/g, '-'), suggestedNames(lang));
       throw new UsageError(explainWordings[lang].unknown(visible(name), suggestions));
     }
-    output.write(renderTerms(terms, lang, columns));
+    output.write(withLauncher(renderTerms(terms, lang, columns)));
   }
   await output.finish();
   return 0;

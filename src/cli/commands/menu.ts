@@ -6,6 +6,7 @@ import type { CatalogueEntry } from '../../report/course/lesson-list.js';
 import { course } from '../../report/course/lesson-order.js';
 import { exitCodes } from '../exit-codes.js';
 import { ignoreCtrlCDuring } from '../interrupt.js';
+import { launcher } from '../launcher.js';
 import { inMemoryProgress, openProgressFile, type ProgressStore } from '../progress.js';
 import { PromptCancelled } from '../terminal/prompt-cancelled.js';
 import { type Choice, createPrompter, type Prompter } from '../terminal/prompter.js';
@@ -140,7 +141,7 @@ class Menu {
       this.lang,
       ...(this.plain && args[0] !== 'open' ? [args[0] === 'explore' ? '--no-pager' : '--plain'] : []),
     ];
-    process.stdout.write(`\n$ inbox-sim ${all.join(' ')}\n\n`);
+    process.stdout.write(`\n$ ${launcher()} ${all.join(' ')}\n\n`);
     // Leave the input to the child process.
     process.stdin.pause();
     const code = await ignoreCtrlCDuring(

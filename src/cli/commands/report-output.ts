@@ -1,5 +1,6 @@
 import { explainError } from '../../app/error-texts.js';
-import { fileOutput, type Output, standardOutput } from '../output.js';
+import { namedOutput } from '../files/named-output.js';
+import { type Output, standardOutput } from '../output.js';
 import { PromptCancelled } from '../terminal/prompt-cancelled.js';
 import type { ScenarioCommand, ScenarioFlags } from './scenario-command.js';
 
@@ -12,7 +13,8 @@ export async function withReportOutput(
   inputs: readonly string[],
   write: (output: Output) => Promise<number>,
 ): Promise<number> {
-  const output = flags.out === undefined ? standardOutput(process.stdout) : fileOutput(flags.out, inputs);
+  const output =
+    flags.out === undefined ? standardOutput(process.stdout) : namedOutput('--out', flags.out, { ...flags, inputs });
   try {
     return await write(output);
   } catch (error) {

@@ -2,9 +2,10 @@ import type { EngineOptions, PostgresEngine } from '../../app/engine.js';
 import { readScenario, type ScenarioFile } from '../../app/scenario-files.js';
 import type { Language } from '../../model/text.js';
 import { startEngine } from '../engine.js';
+import type { ForceFlag } from '../files/named-output.js';
 import { languageOf } from '../terminal/terminal.js';
 
-export interface ScenarioFlags extends EngineOptions {
+export interface ScenarioFlags extends EngineOptions, ForceFlag {
   readonly lang?: string;
   readonly out?: string;
 }

@@ -11,6 +11,7 @@ import { visible } from '../../report/text/visible.js';
 import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
+import { withLauncher } from '../launcher.js';
 import { standardOutput } from '../output.js';
 import { expandTargets, readTarget } from '../scenario-paths.js';
 import { diagnosticLayoutOf, languageOf } from '../terminal/terminal.js';
@@ -29,7 +30,7 @@ export async function validate(paths: readonly string[], flags: ValidateFlags): 
   output.write(
     flags.format === 'json'
       ? renderValidationJson(files, lang)
-      : renderValidation(files, lang, diagnosticLayoutOf(process.stdout, process.env)),
+      : withLauncher(renderValidation(files, lang, diagnosticLayoutOf(process.stdout, process.env))),
   );
   await output.finish();
   const passes = files.every(isValid) && !(flags.strict && warningCount(files) > 0);

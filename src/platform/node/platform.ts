@@ -19,6 +19,7 @@ export const platform: Platform = {
   startThread,
   parentThread,
   canShareWasm: true,
+  warn: (message) => process.emitWarning(message, 'InboxSimWarning'),
   pgliteVersion,
   pgliteBundle: (name) =>
     zlib().gunzipSync(readFileSync(new URL(`${name}.tar.gz`, pathToFileURL(require.resolve('@electric-sql/pglite'))))),

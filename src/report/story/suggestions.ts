@@ -27,7 +27,8 @@ export function suggestionsFor(
     command: `${rerun} --branch ${branchNumber(scenario, run.branch)}`,
     why: branchTitle(run.branch, format),
   });
-  const stepping = { command: `${rerun} --step`, why: suggestions.step };
+  // `--step` takes no replay token, so it would play other steps.
+  const stepping = format.options.isReplay ? [] : [{ command: `${rerun} --step`, why: suggestions.step }];
   const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
   const replaced = scenario.processes.find(({ ownProgram }) => ownProgram);
   if (replaced) {
@@ -37,15 +38,15 @@ export function suggestionsFor(
     const { defaultVariant } = programOf(replaced);
     const why = format.wording.programReport.compare(defaultVariant);
     if (failed && !shown.includes(failed)) return [branch(failed)];
-    return [...(failed ? [{ command: `compare ${target} ${defaultVariant}`, why }] : []), stepping];
+    return [...(failed ? [{ command: `compare ${target} ${defaultVariant}`, why }] : []), ...stepping];
   }
-  if (failed) return [shown.includes(failed) ? stepping : branch(failed)];
+  if (failed) return shown.includes(failed) ? stepping : [branch(failed)];
   const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
   const all = [
     ...(later ? [branch(later)] : suggestComparison(scenario, target, options.variant, format)),
     ...(options.target === scenario.id ? suggestLessons(scenario.id, format) : []),
   ];
-  return all.length > 0 ? all : [stepping];
+  return all.length > 0 ? all : stepping;
 }
 
 /**

@@ -53,7 +53,19 @@ export function* graphemesOf(text: string): Generator<string> {
 
 /** Wraps `text` to `columns`. Breaks at spaces if possible, then after commas (for JSON), then anywhere. */
 export function wrap(text: string, columns: number): string[] {
-  return wrapWords(text.split(/ +|\n/), columns);
+  return wrapWords(withFlagsJoined(text.split(/ +|\n/), columns), columns);
+}
+
+/** Keeps a flag on one line with the word after it, which may be its value. */
+function withFlagsJoined(words: readonly string[], columns: number): string[] {
+  const joined: string[] = [];
+  for (const word of words) {
+    const last = joined.at(-1) ?? '';
+    const isValue = /^[("«]?--[a-z][a-z-]*$/.test(last) && !word.startsWith('--');
+    if (isValue && widthOf(`${last} ${word}`) <= columns) joined[joined.length - 1] = `${last} ${word}`;
+    else joined.push(word);
+  }
+  return joined;
 }
 
 /** Like {@link wrap}, but keeps spaces and line breaks. An EXPLAIN plan needs its indentation. */

@@ -4,12 +4,12 @@ import { words } from '../../../app/words.js';
 import { SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
 import { exitCodesHelp } from '../../help.js';
 import { programTimeoutOption } from '../../own-program/program-options.js';
-import { addEngineOptions, languageOption } from '../../shared-options.js';
+import { addEngineOptions, forceOption, languageOption } from '../../shared-options.js';
 import { parseReporter, parseWorkers, type TestFlags } from '../test/test-flags.js';
 
 export interface CheckFlags
   extends LimitOptions,
-    Pick<TestFlags, 'bail' | 'workers' | 'reporter' | 'lang' | 'postgres' | 'programTimeout'> {
+    Pick<TestFlags, 'bail' | 'workers' | 'reporter' | 'force' | 'lang' | 'postgres' | 'programTimeout'> {
   readonly everyFault?: boolean;
 }
 
@@ -27,6 +27,7 @@ export function defineCheck(program: Command): Command {
       .option('--bail', grade.help.bail)
       .option('--workers <n>', help.test.workers, parseWorkers, 1)
       .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+      .addOption(forceOption())
       .addOption(programTimeoutOption()),
   )
     .addOption(languageOption())

@@ -49,7 +49,7 @@ export async function checkLessons(
   const files = loaded.map(({ file }) => file);
   const trialFiles = files.flatMap(({ target, name }) => (trials.includes(target) ? name : []));
   const targets = flags.reporter ?? [{ reporter: 'default', file: null }];
-  const outputs = openSuiteOutputs(targets, loaded.flatMap(inputPathsOf), lang, (_, display) =>
+  const outputs = openSuiteOutputs(targets, { ...flags, inputs: loaded.flatMap(inputPathsOf) }, lang, (_, display) =>
     gradeReporter(lang, display, trialFiles),
   );
   const signal = interruptSignal();

@@ -7,5 +7,6 @@ export interface CompareFlags extends LimitOptions, ProgramFlags {
   /** False with `--no-pager`. */
   readonly pager: boolean;
   readonly out?: string;
+  readonly force?: boolean;
   readonly postgres?: string;
 }

@@ -34,7 +34,7 @@ function sidesOf(
   const sideOf = (info: VariantInfo) => ({ info, loaded, variant: info.name });
   if (other !== undefined) {
     if (flags.program) throw new UsageError(words().programFlag.oneVariant);
-    const [left, right] = findVariantPair(loaded.scenario, [name, other]);
+    const [left, right] = findVariantPair(loaded.scenario, [name, other], loaded.file.target);
     return [sideOf(left), sideOf(right)];
   }
   const commands = flags.program?.join('; ') ?? '';

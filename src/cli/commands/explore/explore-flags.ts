@@ -24,6 +24,7 @@ export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, Pro
   /** False with `--no-pager`. */
   readonly pager: boolean;
   readonly out?: string;
+  readonly force?: boolean;
 }
 
 /** When to stop an unfinished search. */

@@ -25,8 +25,10 @@ import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
 import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import { advisedCommand, pathWord } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
+import { namedOutput } from '../../files/named-output.js';
+import { withSavedMark } from '../../files/saved-mark.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
-import { fileOutput, type Output } from '../../output.js';
+import type { Output } from '../../output.js';
 import { applyProgramFlags, checkVariantNotReplaced } from '../../own-program/program-flag.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
@@ -63,7 +65,7 @@ async function exploreAndReport(
   output: Output,
 ): Promise<number> {
   const { flags, lang } = command;
-  const saveOutput = flags.save === undefined ? null : fileOutput(flags.save, inputs);
+  const saveOutput = flags.save === undefined ? null : namedOutput('--save', flags.save, { ...flags, inputs });
   const signal = interruptSignal();
   try {
     const engine = await unlessAborted(command.engine, signal);
@@ -138,12 +140,14 @@ async function exploreVariant(
 
 /** A counterexample may have more or fewer processes than the user named, so named programs are listed anew. */
 function runCommand(args: string, { scenario }: Counterexample, flags: ExploreFlags): string {
-  const { postgres, programTimeout, program = [] } = flags;
+  const { program = [] } = flags;
+  // `explore` has replaced that timeout with its budget.
+  const repeated = { ...flags, scenarioTimeout: undefined };
   const programs = [...ownProgramsOf(scenario)];
-  if (programs.length === 0) return advisedCommand(`run ${args}`, { postgres });
+  if (programs.length === 0) return advisedCommand(`run ${args}`, { ...repeated, program: [] });
   const isUnnamed = program.length === 1 && programs.every(([, { command }]) => command === program[0]);
   const named = programs.map(([name, { command }]) => `${name}=${command}`);
-  return advisedCommand(`run ${args}`, { postgres, programTimeout, program: isUnnamed ? program : named });
+  return advisedCommand(`run ${args}`, { ...repeated, program: isUnnamed ? program : named });
 }
 
 async function saveCounterexample(
@@ -155,7 +159,7 @@ async function saveCounterexample(
     writeStderr(`inbox-sim: ${words().nothingToSave}\n`);
     return;
   }
-  output.write(counterexample.text);
+  output.write(withSavedMark(counterexample.text));
   await output.finish();
   const { saved, stateless } = wordings[lang].exploration;
   const name = flags.save ?? '';

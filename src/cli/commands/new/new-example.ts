@@ -1,10 +1,11 @@
-import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { fileErrorText, words } from '../../../app/words.js';
+import { words } from '../../../app/words.js';
 import { shellWord, visible } from '../../../report/text/visible.js';
 import { advisedCommand } from '../../advised-command.js';
 import { examples, goModuleFiles } from './examples.js';
+import { createFiles, isTaken } from './new-files.js';
 import type { ExampleName } from './templates/template.js';
 
 interface ExampleFlags {
@@ -21,23 +22,12 @@ export function newExample(name: ExampleName, id: string, flags: ExampleFlags): 
   const beside = name === 'go' && !isInGoModule ? goModuleFiles : [];
   const moduleCopies = beside.map((file) => ({ file, path: join(flags.dir, file) }));
   const copies = [...moduleCopies, ...examples[name].files.map((file) => ({ file, path: join(folder, file) }))];
-  const created: string[] = [];
-  try {
-    if (isTaken(folder)) throw new UsageError(words().fileExists(visible(folder)));
-    const taken = moduleCopies.find(({ path }) => isTaken(path));
-    if (taken) throw new UsageError(words().examples.moduleFileExists(visible(taken.path)));
-    mkdirSync(folder);
-    created.push(folder);
-    for (const { file, path } of copies) {
-      mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, readFileSync(new URL(`${name}/${file}`, examplesFolder)), { flag: 'wx' });
-      created.push(path);
-    }
-  } catch (error) {
-    if (error instanceof UsageError) throw error;
-    for (const path of created) rmSync(path, { recursive: true, force: true });
-    throw new UsageError(words().cannotWrite(visible(folder), fileErrorText(error)));
-  }
+  if (isTaken(folder)) throw new UsageError(words().fileExists(visible(folder)));
+  const taken = moduleCopies.find(({ path }) => isTaken(path));
+  if (taken) throw new UsageError(words().examples.moduleFileExists(visible(taken.path)));
+  createFiles(
+    copies.map(({ file, path }) => ({ path, content: readFileSync(new URL(`${name}/${file}`, examplesFolder)) })),
+  );
   return [...copies.map(({ path }) => visible(path)), '', ...nextSteps(name, id, flags, isInGoModule)].join('\n');
 }
 
@@ -56,11 +46,6 @@ function nextSteps(name: ExampleName, id: string, { dir, lang }: ExampleFlags, i
     texts.handler(visible(join(folder, handler))),
     needsRebuild ? texts.buildAgain : texts.checkAgain,
   ];
-}
-
-/** A dangling symbolic link takes a name too. */
-function isTaken(path: string): boolean {
-  return lstatSync(path, { throwIfNoEntry: false }) !== undefined;
 }
 
 function hasGoModule(folder: string): boolean {

@@ -1,14 +1,16 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
 import { visible } from '../../../report/text/visible.js';
 import { exitCodes } from '../../exit-codes.js';
+import { isReadOnly } from '../../files/protection.js';
 import { fileOutput, standardOutput } from '../../output.js';
 import { locateSchema, schemaFile } from '../../schema-location.js';
 import { writeStderr } from '../../stderr.js';
 import { isInCi, languageOf } from '../../terminal/terminal.js';
 import { newExample } from './new-example.js';
+import { createFiles, isTaken } from './new-files.js';
 import { operationsTemplate } from './templates/operations.js';
 import { programTemplate } from './templates/program.js';
 import {
@@ -48,8 +50,13 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
   refuseExisting(path);
   const { reference, copyTo } = locateSchema(flags.dir);
   const text = templates[choice.template](choice.id, lang);
-  if (copyTo !== null) await write(copyTo, readFileSync(schemaFile, 'utf8'));
-  await write(path, `# yaml-language-server: $schema=${reference}\n${text}`);
+  const remove = createFiles([{ path, content: `# yaml-language-server: $schema=${reference}\n${text}` }]);
+  try {
+    if (copyTo !== null && !isReadOnly(copyTo)) await write(copyTo, readFileSync(schemaFile, 'utf8'));
+  } catch (error) {
+    remove();
+    throw error;
+  }
   return print(visible(path));
 }
 
@@ -105,7 +112,7 @@ function checkFolder(folder: string): void {
 }
 
 function findPathConflict(path: string): string | null {
-  return existsSync(path) ? words().fileExists(visible(path)) : null;
+  return isTaken(path) ? words().fileExists(visible(path)) : null;
 }
 
 function refuseExisting(path: string): void {

@@ -30,5 +30,10 @@ export function defineOpen(program: Command): Command {
 /** Adds the command `site`, still without its action. */
 export function defineSite(program: Command): Command {
   const { help } = words().pages;
-  return program.command('site').description(help.site).argument('<folder>', help.folder).addOption(languageOption());
+  return program
+    .command('site')
+    .description(help.site)
+    .argument('<folder>', help.folder)
+    .option('--force', help.force)
+    .addOption(languageOption());
 }

@@ -4,6 +4,8 @@ import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
 import type { Content, Site } from '../../../report/html/site.js';
 import { visible } from '../../../report/text/visible.js';
+import type { ForceFlag } from '../../files/named-output.js';
+import { isReadOnly } from '../../files/protection.js';
 import { fileOutput, withWriteError } from '../../output.js';
 
 /** Ends every text that the site generates. Do not reword it: later releases recognise the files of earlier ones by it. */
@@ -14,14 +16,22 @@ const listPath = 'assets/inbox-sim-files.txt';
 
 /**
  * Writes the site, and then removes the files of earlier runs that it no longer has.
- * @throws UsageError before it writes anything, if it would overwrite a file that it did not write.
+ * @throws UsageError before it writes anything, if it would overwrite a read-only file, or one that it did not write.
  */
-export async function writeSite(site: Site, folder: string, onWritten: (path: string) => void): Promise<void> {
+export async function writeSite(
+  site: Site,
+  folder: string,
+  { force }: ForceFlag,
+  onWritten: (path: string) => void,
+): Promise<void> {
   if (folder === '') throw new UsageError(words().pages.noFolder);
   const paths = [...site.keys()];
   const earlier = readList(folder);
-  const foreign = [...paths, listPath].find((path) => ownerOf(folder, path, earlier) === 'user');
-  if (foreign !== undefined) throw new UsageError(words().pages.foreignFile(visible(join(folder, foreign))));
+  for (const path of force ? [] : [...paths, listPath]) {
+    const file = join(folder, path);
+    if (ownerOf(folder, path, earlier) === 'user') throw new UsageError(words().pages.foreignFile(visible(file)));
+    if (isReadOnly(file)) throw new UsageError(words().needsForce(visible(file), words().protections['read-only']));
+  }
   const outdated = earlier.filter((path) => !site.has(path));
   // The list comes first, so that the next run can finish an interrupted one.
   await write(folder, listPath, `${[...paths, ...outdated].join('\n')}\n`);

@@ -6,20 +6,21 @@ import { indexAddress } from '../../../report/html/site.js';
 import { visible } from '../../../report/text/visible.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
+import type { ForceFlag } from '../../files/named-output.js';
 import { standardOutput } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { labAssets } from './lab-assets.js';
 import { writeSite } from './site-folder.js';
 
 /** Plays the whole course and writes its pages. Returns the exit code. */
-export async function site(folder: string): Promise<number> {
+export async function site(folder: string, flags: ForceFlag): Promise<number> {
   const files = bundledCourseSite(startEngine({}), {
     lang: currentLanguage(),
     assets: labAssets(),
     storesAllLessons: true,
   });
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
-  await writeSite(files, folder, (path) => {
+  await writeSite(files, folder, flags, (path) => {
     const count = pages.indexOf(path) + 1;
     if (count > 0) writeStderr(`${String(count).padStart(3)}/${pages.length} ${path}\n`);
   });

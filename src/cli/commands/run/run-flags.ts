@@ -19,6 +19,7 @@ export interface RunFlags extends LimitOptions, ProgramFlags {
   readonly pager: boolean;
   readonly lang?: string;
   readonly out?: string;
+  readonly force?: boolean;
   readonly postgres?: string;
   readonly replay?: string;
   readonly predict?: boolean;

@@ -19,8 +19,9 @@ import { BranchesRefused, overallVerdict } from '../../../suite/play.js';
 import { playBranch } from '../../../suite/play-branch.js';
 import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
+import { namedOutput } from '../../files/named-output.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
-import { fileOutput, type Output } from '../../output.js';
+import type { Output } from '../../output.js';
 import { applyProgramFlags, checkVariantNotReplaced } from '../../own-program/program-flag.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
@@ -165,7 +166,8 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
 async function runQuiz({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
   const { scenario, lang } = loaded;
   const { answers, plain = false } = flags;
-  const file = answers === undefined ? null : fileOutput(answers, inputPathsOf(loaded));
+  const file =
+    answers === undefined ? null : namedOutput('--answers', answers, { ...flags, inputs: inputPathsOf(loaded) });
   try {
     const { runs, refusal } = await playAllowedBranches(loaded, server, { variant: flags.variant });
     if (refusal && !hasBranch(scenario, runs, textOptions.branch)) throw refusal;

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
 import { fileErrorText, words } from '../../../app/words.js';
@@ -7,16 +7,17 @@ import { visible } from '../../../report/text/visible.js';
 import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
 import { variantsOf } from '../../../suite/cases.js';
 import type { SnapshotFile } from '../../../suite/snapshot.js';
+import type { ForceFlag } from '../../files/named-output.js';
+import { isReadOnly, snapshotFolder } from '../../files/protection.js';
 import { fileOutput } from '../../output.js';
 import { isYaml } from '../../scenario-paths.js';
 import type { SuiteFile } from './suite-files.js';
 
-const folderName = '__snapshots__';
 const extension = '.txt';
 
 /** The snapshot of the case `name`, in `__snapshots__` next to its scenario. */
-export function snapshotFileOf({ path, file }: Pick<SuiteFile, 'path' | 'file'>, name: string): SnapshotFile {
-  const folder = join(dirname(path), folderName);
+export function snapshotFileOf({ path, file, findTwin }: SuiteFile, name: string, { force }: ForceFlag): SnapshotFile {
+  const folder = join(dirname(path), snapshotFolder);
   const target = join(folder, name + extension);
   return {
     name: displayNameOf(file, name + extension),
@@ -30,7 +31,10 @@ export function snapshotFileOf({ path, file }: Pick<SuiteFile, 'path' | 'file'>,
       }
     },
     write: async (text) => {
+      const twin = findTwin();
+      if (twin !== null) return words().snapshotHasTwin(twin);
       try {
+        if (!force && isReadOnly(target)) return words().snapshotIsReadOnly;
         mkdirSync(folder, { recursive: true });
         const output = fileOutput(target);
         try {
@@ -49,7 +53,7 @@ export function snapshotFileOf({ path, file }: Pick<SuiteFile, 'path' | 'file'>,
 
 function displayNameOf(file: string, name: string): string {
   const folder = file.includes('/') ? file.slice(0, file.lastIndexOf('/') + 1) : '';
-  return `${folder}${folderName}/${name}`;
+  return `${folder}${snapshotFolder}/${name}`;
 }
 
 /** A snapshot that belongs to no scenario. */
@@ -65,7 +69,9 @@ export interface ObsoleteSnapshot {
 export function findObsoleteSnapshots(files: readonly SuiteFile[]): ObsoleteSnapshot[] {
   const folders = new Map(files.map(({ path, file }) => [dirname(path), file]));
   return [...folders].flatMap(([folder, file]) => {
-    const snapshots = listFolder(join(folder, folderName)).filter((name) => isSnapshot(join(folder, folderName, name)));
+    const snapshots = listFolder(join(folder, snapshotFolder)).filter((name) =>
+      isSnapshot(join(folder, snapshotFolder, name)),
+    );
     if (snapshots.length === 0) return [];
     const inUse = new Set(
       listFolder(folder)
@@ -74,7 +80,7 @@ export function findObsoleteSnapshots(files: readonly SuiteFile[]): ObsoleteSnap
     );
     return snapshots
       .filter((name) => !inUse.has(name))
-      .map((name) => ({ name: displayNameOf(file, name), path: join(folder, folderName, name) }));
+      .map((name) => ({ name: displayNameOf(file, name), path: join(folder, snapshotFolder, name) }));
   });
 }
 
@@ -97,11 +103,6 @@ function listFolder(folder: string): string[] {
   }
 }
 
-/** Whether a snapshot is, or could be, stored at this absolute path. */
-export function isSnapshotPath(path: string): boolean {
-  return (basename(dirname(path)) === folderName && path.endsWith(extension)) || isSnapshot(path);
-}
-
 function isSnapshot(path: string): boolean {
   const [, id] = /([^/\\.]+)(?:\.[^/\\.]+)?\.txt$/.exec(path) ?? [];
   try {
@@ -122,7 +123,7 @@ function possibleSnapshotNames(path: string): string[] {
       (suffix) => scenario.id + suffix + extension,
     );
   }
-  const folder = listFolder(join(dirname(path), folderName));
+  const folder = listFolder(join(dirname(path), snapshotFolder));
   const [, id] = /^id:[ "']*([a-z0-9-]+)/m.exec(text) ?? [];
   return id === undefined ? folder : folder.filter((name) => name.startsWith(`${id}.`));
 }

@@ -18,6 +18,7 @@ import type { ProgramFlags } from '../../own-program/program-options.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { readTarget } from '../../scenario-paths.js';
 import { writeStderr } from '../../stderr.js';
+import { ScenarioIds } from './scenario-ids.js';
 
 export interface SuiteFile {
   /** The path for messages: separated by `/`, and relative if the file is inside the current folder. */
@@ -26,6 +27,8 @@ export interface SuiteFile {
   /** The lesson id or the path that `run` takes. */
   readonly target: string;
   readonly lineIndex: LineIndex;
+  /** Another file with the same id, as a path for messages. */
+  findTwin(): string | null;
 }
 
 /** A case to play, or an invalid file with its ready-made result. */
@@ -53,8 +56,8 @@ export interface CaseSelection extends ProgramFlags {
 /** Loads the cases of the scenarios, in order. @throws UsageError if no case matches the variant and the filter. */
 export function loadSuite(targets: readonly string[], selection: CaseSelection, lang: Language): Suite {
   const { variant, filter } = selection;
-  const fileById = new Map<string, string>();
-  const files = targets.map((each) => loadSuiteFile(each, variant, fileById, lang));
+  const ids = new ScenarioIds();
+  const files = targets.map((each) => loadSuiteFile(each, variant, ids, lang));
   const all = files.flatMap(({ entries }) => entries);
   if (variant !== undefined && all.length === 0) throw new UsageError(words().noCaseOfVariant(visible(variant)));
   const chosen = all.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
@@ -78,12 +81,7 @@ function ownProgramEntries(all: readonly SuiteEntry[], flags: ProgramFlags): rea
   return entries;
 }
 
-function loadSuiteFile(
-  target: string,
-  variant: string | undefined,
-  fileById: Map<string, string>,
-  lang: Language,
-): Suite {
+function loadSuiteFile(target: string, variant: string | undefined, ids: ScenarioIds, lang: Language): Suite {
   let scenarioFile: ReturnType<typeof readTarget>;
   try {
     scenarioFile = readTarget(target);
@@ -116,16 +114,19 @@ function loadSuiteFile(
     return { inputs, entries: invalidFile(file, path, ...findings).entries.map((entry) => ({ ...entry, inputs })) };
   }
   const { scenario } = loaded;
-  const other = fileById.get(scenario.id);
+  const other = ids.add(scenario.id, path);
   if (other !== undefined) {
     const line = lineIndex.text.split('\n').findIndex((each) => /^["']?id\b/.test(each)) + 1 || 1;
-    const text = wordings[lang].suite.sameId(scenario.id, other);
+    const text = wordings[lang].suite.sameId(scenario.id, displayPathOf(other));
     return invalidFile(file, path, { code: 'same-id', line, text, frame: frameOf(lineIndex, line) });
   }
-  fileById.set(scenario.id, file);
   const variantCase = variant === undefined ? null : caseOfVariant(scenario, variant);
   const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
-  const source = { file, path, target, lineIndex };
+  const findTwin = () => {
+    const twin = ids.twinOf(scenario.id, path);
+    return twin === undefined ? null : displayPathOf(twin);
+  };
+  const source = { file, path, target, lineIndex, findTwin };
   const inputs = [...new Set([...inputPathsOf({ file: scenarioFile, scenario }), ...named])];
   return {
     inputs,

@@ -7,9 +7,9 @@ import type { SuiteReporter } from '../../../report/reporters/reporter.js';
 import { tapReporter } from '../../../report/reporters/tap.js';
 import { escapeCiCommands } from '../../../report/text/visible.js';
 import { wordings } from '../../../report/wording/wordings.js';
+import { namedOutput, type OutputRules } from '../../files/named-output.js';
 import { type Output, standardOutput } from '../../output.js';
 import { displayOf } from '../../terminal/terminal.js';
-import { openReportFile } from './report-files.js';
 import { toRepositoryPath } from './repository-path.js';
 import type { ReporterTarget } from './test-flags.js';
 
@@ -20,10 +20,10 @@ export interface SuiteOutputs extends SuiteReporter {
   abandon(): void;
 }
 
-/** @throws UsageError if a reporter's file is not writable or is one of `inputs`. */
+/** @throws UsageError if a reporter's file cannot be written, or must not be replaced. */
 export function openSuiteOutputs(
   targets: readonly ReporterTarget[],
-  inputs: readonly string[],
+  rules: OutputRules,
   lang: Language,
   createDefault = defaultReporter,
 ): SuiteOutputs {
@@ -31,7 +31,7 @@ export function openSuiteOutputs(
   const standard = standardOutput(process.stdout, (text) => text);
   const opened: Output[] = [standard];
   const pairs = targets.map((target): [SuiteReporter, Output] => {
-    const output = target.file === null ? standard : openReportFile(target.file, inputs);
+    const output = target.file === null ? standard : namedOutput('--reporter', target.file, rules);
     opened.push(output);
     const reporter = createReporter(target, lang, createDefault);
     return [target.reporter === 'github' ? reporter : withEscapedCommands(reporter), output];

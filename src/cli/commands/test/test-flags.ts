@@ -20,6 +20,7 @@ export interface TestFlags extends LimitOptions, ProgramFlags {
   readonly list?: boolean;
   readonly watch?: boolean;
   readonly reporter?: readonly ReporterTarget[];
+  readonly force?: boolean;
   readonly lang?: string;
   readonly postgres?: string;
 }

@@ -47,9 +47,9 @@ export async function runSuite(
   }
 }
 
-/** Opens the outputs of `--reporter`. @throws UsageError if a file is not writable or is one of `inputs`. */
-export function openOutputs(inputs: readonly string[], { reporter }: TestFlags, lang: Language): SuiteOutputs {
-  return openSuiteOutputs(reporter ?? [{ reporter: 'default', file: null }], inputs, lang);
+/** Opens the outputs of `--reporter`. @throws UsageError if a file cannot be written, or must not be replaced. */
+export function openOutputs(inputs: readonly string[], { reporter, force }: TestFlags, lang: Language): SuiteOutputs {
+  return openSuiteOutputs(reporter ?? [{ reporter: 'default', file: null }], { inputs, force }, lang);
 }
 
 export const exitCodeByStatus: Readonly<Record<CaseStatus, number>> = {
@@ -111,7 +111,7 @@ async function runEntry(
 ): Promise<CaseResult> {
   if (entry.kind === 'invalid') return entry.result;
   const { name, file, source, suiteCase } = entry;
-  const snapshotFile = snapshotFileOf(source, name);
+  const snapshotFile = snapshotFileOf(source, name, flags);
   const frame = (line: number) => frameOf(source.lineIndex, line);
   const options = { render: renderSnapshotAsync, snapshotFile, policy: policyOf(flags), repeat: flags.repeat };
   try {

@@ -16,6 +16,8 @@ export const platform: Platform = {
   parentThread: async () => connectToSimulator(),
   // Each worker has its own origin.
   canShareWasm: false,
+  // The laboratory does not call the library.
+  warn: () => {},
   pgliteVersion: () => manifest.pgliteVersion,
   pgliteBundle: (name) => asset(`pglite/${name}.tar.gz`),
   sha256: (text) => bytesToHex(sha256(new TextEncoder().encode(text))),

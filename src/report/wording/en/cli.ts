@@ -40,11 +40,21 @@ export const en = {
   cannotWriteStdout: (reason: string) => `cannot write to standard output: ${reason}`,
   outIsScenario: (name: string) =>
     `${name} is part of the scenario and would be overwritten; choose another output file`,
-  reportIsFolder: (name: string) => `${name} is a folder; --reporter needs the name of a file`,
-  reportIsSnapshot: (name: string) => `${name} is reserved for a snapshot; choose another file for the report`,
-  reportIsSource: (name: string) =>
-    `${name} may be part of a scenario and would be overwritten; choose another file for the report`,
-  outIsFolder: (name: string) => `${name} is a folder; --out needs the name of a file`,
+  outIsFolder: (name: string, flag: string) => `${name} is a folder; ${flag} needs the name of a file`,
+  /** `reason` is one of `protections`. */
+  needsForce: (name: string, reason: string) =>
+    `${name} ${reason}; choose another file, or add --force to overwrite it`,
+  protections: {
+    'read-only': 'is read-only',
+    snapshot: 'is reserved for a snapshot',
+    scenario: 'is a scenario that was written or edited by hand',
+    sql: 'is an SQL file',
+    project: 'looks like a source file of your project',
+  },
+  /** These two follow "the snapshot cannot be written:". */
+  snapshotIsReadOnly: 'it is read-only; add --force to overwrite it',
+  snapshotHasTwin: (other: string) =>
+    `${other} has the same id, which names the snapshot; change the id in one of the files`,
 
   /** `suggestions` lists similar ids; `path` shows how to refer to a file with that name. */
   noScenario: (name: string, suggestions: string, path: string | null) =>
@@ -70,7 +80,7 @@ export const en = {
   variantsOfDifferentPrograms: (one: string, other: string) =>
     `"${one}" and "${other}" are variants of different programs; choose two variants of the same program`,
   nothingToCompare: (scenario: string) =>
-    `${scenario} runs no program, so there are no variants to compare; use "inbox-sim run ${scenario}"`,
+    `${scenario} runs no program, so there are no variants to compare; run it instead: inbox-sim run ${scenario}`,
   noBranch: (name: string, suggestions: string, known: string) =>
     `there is no branch "${name}"; ${suggestions === '' ? (known === '' ? 'this scenario has none.' : `this scenario has ${known}.`) : `did you mean ${suggestions}?`}`,
   replicaNotExplored: (scenario: string, replica: string) =>

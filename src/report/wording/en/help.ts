@@ -22,6 +22,7 @@ export const help = {
     noPager: 'do not pause when the screen is full',
     out: 'write the output to a file',
     lang: 'output language',
+    force: 'let an output overwrite a scenario, snapshot, source file or read-only file',
     postgres:
       'use a real PostgreSQL: local starts a throw-away server, postgres://user@host/database connects to yours',
     statementTimeout: 'time limit for one SQL statement (default: 5s)',

@@ -7,6 +7,7 @@ export const pages = {
     port: 'the port on 127.0.0.1 (default: 24900, or else a free one)',
     noOpen: 'print the address, but do not start a browser',
     site: 'write the whole course as pages for a static host',
+    force: 'overwrite files that are read-only or were not written by this command',
     folder: 'the folder for the pages; other files in it are kept',
   },
   serving: 'The page is at this address until you press Ctrl-C.',
@@ -19,7 +20,7 @@ export const pages = {
   notRegularFile: 'it is not a regular file',
   noFolder: 'the name of the folder is empty; for the current folder, use "."',
   foreignFile: (name: string) =>
-    `${name} exists and was not written by "inbox-sim site"; move it or choose another folder`,
+    `${name} exists and was not written by "inbox-sim site"; move it, choose another folder, or add --force to overwrite it`,
   written: (lessons: number, index: string) =>
     `Wrote ${lessons} lessons. Open ${index}, or upload the folder to a static host.`,
   largePage: (size: number, limit: number) =>

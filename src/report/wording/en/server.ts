@@ -10,7 +10,7 @@ export const server = {
     refused: 'connection refused; is the server running?',
     timeout: 'the connection timed out',
     unreachable: 'the server is unreachable',
-    password: 'authentication failed; check the user and password in the URL',
+    password: 'authentication failed; check the user and password in the URL, or set PGPASSWORD',
     'not-allowed': 'this user may not connect from this host; check pg_hba.conf',
     'no-database': 'there is no such database',
     'tls-required': 'the server requires TLS; add ?sslmode=require to the URL',

@@ -25,10 +25,17 @@ export const ru = {
   cannotWrite: (name, reason) => `не удалось записать ${name}: ${reason}`,
   cannotWriteStdout: (reason) => `не удалось записать результат в stdout: ${reason}`,
   outIsScenario: (name) => `${name} входит в сценарий и был бы перезаписан; укажите другой файл для отчёта`,
-  reportIsFolder: (name) => `${name} — папка; для --reporter нужно имя файла`,
-  reportIsSnapshot: (name) => `путь ${name} зарезервирован для снимка; укажите другой файл для отчёта`,
-  reportIsSource: (name) => `${name} может входить в сценарий и был бы перезаписан; укажите другой файл для отчёта`,
-  outIsFolder: (name) => `${name} — папка; для --out нужно имя файла`,
+  outIsFolder: (name, flag) => `${name} — папка; для ${flag} нужно имя файла`,
+  needsForce: (name, reason) => `${name} ${reason}; укажите другой файл или добавьте --force, чтобы перезаписать`,
+  protections: {
+    'read-only': 'доступен только для чтения',
+    snapshot: 'зарезервирован для снимка',
+    scenario: '— сценарий, написанный или изменённый вручную',
+    sql: '— SQL-файл',
+    project: 'похож на исходный файл вашего проекта',
+  },
+  snapshotIsReadOnly: 'файл доступен только для чтения; чтобы перезаписать, добавьте --force',
+  snapshotHasTwin: (other) => `у ${other} тот же id, а снимок называется по id; поменяйте id в одном из файлов`,
 
   noScenario: (name, suggestions, path) =>
     `сценария "${name}" нет; ${suggestions === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${suggestions}?`}${
@@ -52,7 +59,7 @@ export const ru = {
   variantsOfDifferentPrograms: (one, other) =>
     `"${one}" и "${other}" — варианты разных программ; выберите два варианта одной программы`,
   nothingToCompare: (scenario) =>
-    `в ${scenario} нет программ, поэтому сравнивать нечего; используйте "inbox-sim run ${scenario}"`,
+    `в ${scenario} нет программ, поэтому сравнивать нечего; просто запустите его: inbox-sim run ${scenario}`,
   noBranch: (name, suggestions, known) =>
     `ветки "${name}" нет; ${suggestions === '' ? (known === '' ? 'в этом сценарии веток нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${suggestions}?`}`,
   replicaNotExplored: (scenario, replica) =>

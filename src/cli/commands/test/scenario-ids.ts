@@ -1,0 +1,57 @@
+import { readdirSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { readScenario } from '../../../app/scenario-files.js';
+import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
+import { scenarioIdIn } from '../../files/scenario-id.js';
+import { isYaml } from '../../scenario-paths.js';
+
+/** Knows which files use an id. A snapshot is named by the id, so a copy of a scenario would take its original's. */
+export class ScenarioIds {
+  readonly #inSuite = new Map<string, string[]>();
+  readonly #byFolder = new Map<string, ReadonlyMap<string, readonly string[]>>();
+
+  /** Adds a file of the suite. Returns the first file that has the same id, if there is one. */
+  add(id: string, path: string): string | undefined {
+    const first = this.#inSuite.get(id)?.[0];
+    addTo(this.#inSuite, id, path);
+    return first;
+  }
+
+  /** Another file with this id: in the suite, or beside `path`, where it may not have been selected. */
+  twinOf(id: string, path: string): string | undefined {
+    const folder = dirname(path);
+    const beside = this.#byFolder.get(folder) ?? idsIn(folder);
+    this.#byFolder.set(folder, beside);
+    const all = [...(this.#inSuite.get(id) ?? []), ...(beside.get(id) ?? [])];
+    return all.find((other) => realPathOf(other) !== realPathOf(path));
+  }
+}
+
+function idsIn(folder: string): Map<string, string[]> {
+  const ids = new Map<string, string[]>();
+  // Like a suite, this skips hidden files, such as an editor's backups.
+  const names = orNull(() => readdirSync(folder))?.filter((name) => isYaml(name) && !name.startsWith('.')) ?? [];
+  for (const path of names.sort().map((name) => join(folder, name))) {
+    const id = orNull(() => scenarioIdIn(normalizeSource(readScenario(path).text)));
+    if (id !== null) addTo(ids, id, path);
+  }
+  return ids;
+}
+
+function addTo(paths: Map<string, string[]>, id: string, path: string): void {
+  const known = paths.get(id) ?? [];
+  known.push(path);
+  paths.set(id, known);
+}
+
+function realPathOf(path: string): string {
+  return orNull(() => realpathSync.native(path)) ?? path;
+}
+
+function orNull<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch {
+    return null;
+  }
+}

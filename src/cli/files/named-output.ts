@@ -1,0 +1,45 @@
+import { type BigIntStats, existsSync, mkdirSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { UsageError } from '../../app/errors.js';
+import { words } from '../../app/words.js';
+import { visible } from '../../report/text/visible.js';
+import { destinationOf, fileOutput, type Output, withWriteError } from '../output.js';
+import { protectionOf } from './protection.js';
+
+export interface ForceFlag {
+  readonly force?: boolean | undefined;
+}
+
+export interface OutputRules extends ForceFlag {
+  /** The files that the command reads. Not even `force` replaces them. */
+  readonly inputs: readonly string[];
+}
+
+/**
+ * Opens the file that the user has given to `flag`. For `--reporter`, it creates missing folders.
+ * @throws UsageError at once if the file cannot be written, or must not be replaced.
+ */
+export function namedOutput(
+  flag: '--out' | '--save' | '--answers' | '--reporter',
+  path: string,
+  { inputs, force }: OutputRules,
+): Output {
+  const name = visible(path);
+  withWriteError(path, () => {
+    const stats = statSync(path, { throwIfNoEntry: false, bigint: true });
+    if (stats?.isDirectory() || /(?:^|[/\\])$/.test(path)) throw new UsageError(words().outIsFolder(name || '.', flag));
+    const { names, file } = destinationOf(path);
+    if (file === null) return;
+    if (stats && inputs.some((input) => isSameFile(input, stats))) throw new UsageError(words().outIsScenario(name));
+    const protection = force ? null : protectionOf(names, file);
+    if (protection) throw new UsageError(words().needsForce(name, words().protections[protection]));
+    if (flag === '--reporter') mkdirSync(dirname(path), { recursive: true });
+  });
+  return fileOutput(path);
+}
+
+/** Paths would not do: a file system may ignore case. */
+function isSameFile(path: string, { dev, ino }: BigIntStats): boolean {
+  const stats = existsSync(path) ? statSync(path, { bigint: true }) : null;
+  return stats?.dev === dev && stats.ino === ino;
+}

@@ -1,0 +1,89 @@
+// The one rule for an output that the user names: it replaces an earlier output, but not the user's own work.
+
+import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { limits } from '../../base/limits.js';
+import { storedWords } from '../../report/stored-words/en.js';
+import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { isUneditedSave } from './saved-mark.js';
+import { scenarioIdIn } from './scenario-id.js';
+
+export const snapshotFolder = '__snapshots__';
+
+/** Why a file needs `--force`. */
+export type Protection = 'read-only' | 'snapshot' | 'scenario' | 'sql' | 'project';
+
+/** How reports, traces, pages and diagrams begin. */
+const outputStart =
+  /^(?:[a-z0-9-]+(?: · |\n.*──|\n\n1 {2})|[✓✗○] |<\?xml .*\s*<testsuites|TAP version |::(?:error|warning)|[[{\s]*"format": "inbox-sim\/)/;
+
+/** Source code and the files that build a project. No output has such a name by nature. */
+const projectFile = new RegExp(
+  [
+    /\.(?:ya?ml|[cm]?[jt]sx?|go|py|java|kts?|scala|cs|csproj|rs|rb|php|exs?|sh|ps1|toml|gradle|lock|prisma)$/,
+    /^(?:package|package-lock|composer|[jt]sconfig(?:\..+)?)\.json$/,
+    /^(?:go\.(?:mod|sum|work)|pom\.xml|requirements\.txt|Makefile|Dockerfile|Gemfile|\.env(?:\..+)?|\.gitignore)$/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'i',
+);
+
+/** `names` are the absolute paths of one file: as the user wrote it, and behind each symlink. */
+export function protectionOf(names: readonly string[], file: string): Protection | null {
+  // A new file there would pass for a snapshot.
+  if (names.some((name) => basename(dirname(name)) === snapshotFolder && /\.(?:txt|snap)$/i.test(name)))
+    return 'snapshot';
+  const stats = statSync(file, { throwIfNoEntry: false });
+  if (!stats) return null;
+  if (isReadOnly(file)) return 'read-only';
+  if (stats.size === 0) return null;
+  const text = startOf(file, stats.size);
+  if (isSnapshot(basename(file), text)) return 'snapshot';
+  if (outputStart.test(text) || isUneditedSave(text)) return null;
+  if (isScenario(text)) return 'scenario';
+  if (names.some((name) => /\.(?:p?sql|pgsql|ddl)$/i.test(name))) return 'sql';
+  return names.some((name) => projectFile.test(basename(name))) ? 'project' : null;
+}
+
+/** The system would allow the replacement: a rename needs only the folder's permission, and root needs none. */
+export function isReadOnly(file: string): boolean {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  if (!stats) return false;
+  try {
+    accessSync(file, constants.W_OK);
+    return (stats.mode & 0o222) === 0;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EACCES';
+  }
+}
+
+/** As much as a scenario can have. Empty if the file cannot be read. */
+function startOf(file: string, size: number): string {
+  const bytes = Buffer.alloc(Math.min(size, limits.scenarioBytes));
+  try {
+    const descriptor = openSync(file, 'r');
+    try {
+      readSync(descriptor, bytes);
+    } finally {
+      closeSync(descriptor);
+    }
+  } catch {
+    return '';
+  }
+  return normalizeSource(bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8'));
+}
+
+/** Finds one whose folder has another name. A report of `run` begins in the same way, but ends differently. */
+function isSnapshot(name: string, text: string): boolean {
+  return (
+    name.endsWith('.txt') &&
+    text.split(/\s/, 1)[0] === name.split('.')[0] &&
+    text.endsWith(`\n${storedWords.run['as-announced']}\n`)
+  );
+}
+
+/** A scenario may have any name. */
+function isScenario(text: string): boolean {
+  return /\b(?:steps|branches|include)["']?\s*:/.test(text) && !text.startsWith('<') && scenarioIdIn(text) !== null;
+}

@@ -1,0 +1,10 @@
+import { childOf, textOf } from '../../scenario/expand/nodes.js';
+import { parseYaml } from '../../scenario/yaml/syntax.js';
+
+/** The `id` of a normalized YAML text, also if the scenario has mistakes. */
+export function scenarioIdIn(text: string): string | null {
+  const [, plain] = /^id: +["']?([a-z0-9-]+)["']?(?: +#.*| *)$/m.exec(text) ?? [];
+  if (plain !== undefined) return plain;
+  const root = parseYaml(text).document?.contents;
+  return (root && textOf(childOf(root, 'id'))) || null;
+}

@@ -1,0 +1,46 @@
+// How the user's shell starts inbox-sim. Keep the imports light: the help needs this file.
+
+import { existsSync, realpathSync } from 'node:fs';
+import { basename, delimiter, join, relative, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { shellWord } from '../report/text/visible.js';
+
+const name = 'inbox-sim';
+const ownScript = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));
+
+/** For a project's dependency, and for a package that was only fetched. */
+const packageRunners = new Map([
+  ['npm', ['npx', 'npx']],
+  ['pnpm', ['pnpm exec', 'pnpm dlx']],
+  ['yarn', ['yarn', 'yarn dlx']],
+  ['bun', ['bunx', 'bunx']],
+]);
+
+/** The first words of a command that starts this installation. `script` is the path that it was started by. */
+export function launcher(env = process.env, script = process.argv[1] ?? ''): string {
+  // A package manager extends PATH only for its own commands, so it comes first.
+  const runners = packageRunners.get(env.npm_config_user_agent?.split('/')[0] ?? '');
+  if (runners) return `${runners[/[/\\]dlx[-/\\]/.test(script) ? 1 : 0]} ${name}`;
+  if (!isOwnScript(script) || isOnPath(env)) return name;
+  const fromHere = relative('.', script);
+  const path = fromHere.length < script.length ? fromHere : script;
+  const word = shellWord(path.includes(sep) && !path.startsWith('-') ? path : `.${sep}${path}`);
+  return basename(script) === name ? word : `node ${word}`;
+}
+
+/** Makes the commands in a message start as the user started inbox-sim. Leaves the quoted lines of a scenario alone. */
+export function withLauncher(text: string): string {
+  const command = /(?<=: )inbox-sim(?= (?:run|explain|new|check|--help) )|(?<=")inbox-sim(?= (?:list|explain)")/g;
+  return text.replace(/^(?! *\d* \|).*/gm, (line) => line.replace(command, () => launcher()));
+}
+
+function isOwnScript(path: string): boolean {
+  return existsSync(path) && realpathSync(path) === realpathSync(ownScript);
+}
+
+/** A link must lead to this installation. A wrapper, as pnpm and version managers write it, is trusted. */
+function isOnPath(env: NodeJS.ProcessEnv): boolean {
+  const folders = (env.PATH ?? '').split(delimiter);
+  const found = folders.map((folder) => join(folder, name)).find((path) => path !== name && existsSync(path));
+  return found !== undefined && (isOwnScript(found) || basename(realpathSync(found)) !== basename(ownScript));
+}
