@@ -1,3 +1,4 @@
+import type { DatabaseServer } from '../postgres/ports.js';
 import type { SuiteCase } from './cases.js';
 
 /**
@@ -8,8 +9,13 @@ const serverWide =
   /pg_(?!catalog|(?:try_)?advisory)|txid|\bxid|xmin|xmax|deferrable|current_(?:database|catalog)|information_schema/i;
 
 /** Whether the result may depend on what the other databases of the same server do meanwhile. */
-export function seesWholeServer({ scenario, variant }: SuiteCase): boolean {
+export function seesWholeServer({ scenario, variant }: Pick<SuiteCase, 'scenario' | 'variant'>): boolean {
   return serverWide.test(
     JSON.stringify([scenario, variant], (_, value) => (value instanceof Map ? [...value] : value)),
   );
+}
+
+/** Call it before such a case: a finished case keeps its transactions open until its worker's next reset. */
+export async function endAllSessions(workers: readonly DatabaseServer[]): Promise<void> {
+  await Promise.allSettled(workers.map((worker) => worker.reset()));
 }

@@ -21,6 +21,7 @@ import { worstStatus } from '../../../report/reporters/reporter.js';
 import { whyImpossible } from '../../../scenario/grammar/fault.js';
 import { replacedProgram } from '../../../scenario/own-programs.js';
 import { runInOrder } from '../../../suite/in-order.js';
+import { endAllSessions, seesWholeServer } from '../../../suite/server-wide.js';
 import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
 import { interruptSignal, unlessAborted } from '../../interrupt.js';
 import { childProgram } from '../../own-program/child-program.js';
@@ -59,11 +60,14 @@ export async function checkLessons(
   const ended = new AbortController();
   try {
     const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
+    const isShared = flags.postgres !== undefined && started.length > 1;
+    const needsAll = ({ scenario }: LoadedScenario) => isShared && seesWholeServer({ scenario, variant: null });
     outputs.begin(files.length);
     await runInOrder(
       loaded,
       started,
       async (lesson, { server }) => {
+        if (needsAll(lesson)) await endAllSessions(started.map((engine) => engine.server));
         const start = performance.now();
         const result = await checkLesson(request, lesson, server, (played, planned) => {
           // Once the report has ended, a lesson in progress must start no further process.
@@ -80,6 +84,7 @@ export async function checkLessons(
         return !ended.signal.aborted;
       },
       signal,
+      needsAll,
     );
     ended.abort();
     status.clear();

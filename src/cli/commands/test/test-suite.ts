@@ -14,7 +14,7 @@ import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { BranchesRefused } from '../../../suite/play.js';
 import { playCase } from '../../../suite/play-case.js';
-import { seesWholeServer } from '../../../suite/server-wide.js';
+import { endAllSessions, seesWholeServer } from '../../../suite/server-wide.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
 import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -77,8 +77,7 @@ export async function runEntries(
     entries,
     servers,
     async (entry, server) => {
-      // A finished case keeps its transactions open until its worker's next reset.
-      if (needsAll(entry)) await Promise.allSettled(servers.map((each) => each.reset()));
+      if (needsAll(entry)) await endAllSessions(servers);
       const start = performance.now();
       const result = await runEntry(entry, flags, lang, server);
       return { ...result, durationMs: Math.round(performance.now() - start) };
