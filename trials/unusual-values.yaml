@@ -33,7 +33,7 @@ events:
       changed_at: "2026-10-03T11:15:30.250+03:00"
   cyrillic:
     topic: tickets.status.v1
-    key: тикет-42
+    key: eu/тикет-42
     value:
       event_id: Event-Ticket-906
       ticket_id: тикет-42

@@ -17,6 +17,9 @@ const byEvidence = {
   'record-unresolved': 'never-stored',
 } as const satisfies Partial<Record<EvidenceCode, string>>;
 
+/** The invariant of the trials that allow no restart. */
+const storedInTrial = 'valid-events-stored';
+
 export type MistakeKind = DeliveryMistake | (typeof byEvidence)[keyof typeof byEvidence];
 
 export interface Mistake {
@@ -58,6 +61,6 @@ function shownByInvariants(invariants: readonly CheckedInvariant[], deliveries: 
     return step === undefined || process === undefined ? [] : { kind, process, step };
   });
   const stuck = deliveries.findLast(({ outcome, isInvalid }) => outcome === 'unknown' && !isInvalid);
-  const isStuck = stuck && evidence.some(({ args }) => args.row?.includes(`=${stuck.record.event}`));
+  const isStuck = stuck && invariants.some(({ name, verdict }) => name === storedInTrial && verdict === 'violated');
   return isStuck ? [...named, { kind: 'never-stored', process: stuck.process, step: stuck.step }] : named;
 }

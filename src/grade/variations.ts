@@ -33,7 +33,13 @@ interface Site extends OperationOccurrence {
 
 /** Out of memory, which can hit any statement. */
 const serverError: Fault = { kind: 'error', code: '53200' };
-const serializationFailure: Fault = { kind: 'error', code: '40001' };
+
+/** Errors that a program may mistake for a duplicate or retry wrongly: a serialization failure and a lock timeout. */
+const specialErrors: Readonly<Partial<Record<Operation, readonly string[]>>> = {
+  tryInbox: ['40001', '55P03'],
+  saveHistory: ['40001'],
+  commit: ['40001'],
+};
 
 export function runsProcess({ steps }: BranchSpec, name: string): boolean {
   return steps.some((step) => step.action === 'run' && step.actor === name);
@@ -113,7 +119,7 @@ export function singleFaultVariations(
 }
 
 /**
- * One variation for each fault at each statement of the last step, and one with an error that programs tend to retry. A
+ * One variation for each fault at each statement of the last step, and for each special error. A
  * delivery that commits nothing gets only the faults that its program can notice and survive.
  */
 export function lastStepVariations(
@@ -126,7 +132,7 @@ export function lastStepVariations(
   const faultsAt = (operation: Operation): readonly Fault[] =>
     isDuplicate
       ? faultsOf(operation).filter(({ kind }) => kind === 'lost-request' || kind === 'error')
-      : [...faultsOf(operation), ...(operation === 'begin' || operation === 'rollback' ? [] : [serializationFailure])];
+      : [...faultsOf(operation), ...(specialErrors[operation] ?? []).map((code): Fault => ({ kind: 'error', code }))];
   return singleFaultVariations(branch, run, (operation) =>
     isSqlOperation(operation) ? faultsAt(operation) : [],
   ).filter(({ added }) => added?.step === last);

@@ -56,14 +56,14 @@ it('reports a program that cannot start once', async () => {
           syntax error
         $ inbox-sim run duplicate-900 --program 'echo syntax error >&2; exit 2'
 
-    Passed 0 of 18 lessons and 0 of 6 trials (1 schedule played).
-    The program did not answer its first record, so 23 did not run.
+    Passed 0 of 18 lessons and 0 of 7 trials (1 schedule played).
+    The program did not answer its first record, so 24 did not run.
     ",
       "signal": null,
     }
   `);
   expect((await cli([...args, '--reporter', 'junit'])).out).toContain(
-    'tests="24" failures="1" errors="0" skipped="23"',
+    'tests="25" failures="1" errors="0" skipped="24"',
   );
 });
 

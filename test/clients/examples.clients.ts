@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ExampleName } from '../../src/cli/commands/new/templates/template.js';
-import { gradedLessons } from '../../src/grade/lessons.js';
+import { gradedLessons, trials } from '../../src/grade/lessons.js';
 import { mistakes } from '../../src/report/wording/en/mistakes.js';
 import { codeBlocks, readText } from '../docs/pages.js';
 import { sharedServer } from '../support/embedded-server.js';
@@ -32,7 +32,7 @@ async function expectToPass(language: ExampleName, lessons: readonly string[], .
   const { cwd, start } = await projectOf(language);
   const { code, out, err } = await inboxSim(cwd, 'check', start, ...lessons, ...flags);
   expect({ code, err }, out).toEqual({ code: 0, err: '' });
-  expect(out).toContain(`Passed ${lessons.length} of ${lessons.length} `);
+  expect(out.match(/^✓ /gm), out).toHaveLength(lessons.length);
   expect(mistakesIn(out), out).toEqual([]);
 }
 
@@ -68,7 +68,7 @@ part('poison', (language) => {
 });
 
 part('check', (language) => {
-  test.concurrent(`${language} passes the course`, () => expectToPass(language, gradedLessons));
+  test.concurrent(`${language} passes the course`, () => expectToPass(language, [...gradedLessons, ...trials]));
 });
 
 part('mistakes', (language) => {
@@ -97,7 +97,7 @@ if (languages.includes('go'))
 
 part('postgres', (language) => {
   test.concurrent(`${language} passes the course on a server`, async () => {
-    await expectToPass(language, gradedLessons, '--postgres', (await sharedServer()).url);
+    await expectToPass(language, [...gradedLessons, ...trials], '--postgres', (await sharedServer()).url);
   });
 });
 

@@ -112,6 +112,8 @@ describe('the trials', () => {
     ['exitsAtBegin', 'each-fault', 'program', 'exits-on-error'],
     ['rejectsOnError', 'each-fault', 'violation', 'rejects-valid'],
     ['conflictIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
+    ['lockTimeoutIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
+    ['leaksOnDuplicate', 'long-run', 'violation', 'never-stored'],
     ['retriesRunOut', 'retries-run-out', 'violation', 'swallowed-error'],
     ['highestOffset', 'again-without-restart', 'violation', 'memory-decides'],
     ['neverReconnects', 'again-without-restart', 'violation', 'no-reconnect'],

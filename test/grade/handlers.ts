@@ -163,6 +163,16 @@ export const wrong = {
   skipsUnreadable: answering(/JSON/, 'already-applied'),
   exitsOnUnreadable: answering(/JSON/, exit),
   rejectsOnError: answering(/^53200$/, 'rejected'),
+  lockTimeoutIsDuplicate: answering(/^55P03$/, 'already-applied'),
+  leaksOnDuplicate: perProcess(() => {
+    let free = 10;
+    return async (record, context) => {
+      if (free === 0) throw new Error('the pool is empty');
+      const outcome = await inboxHandler(record, context);
+      if (outcome === 'already-applied') free--;
+      return outcome;
+    };
+  }),
   conflictIsDuplicate: answering(/^40001$/, 'already-applied'),
   exitsAtBegin: async (record, context) => {
     if (!(await context.query('BEGIN').catch(() => null))) return exit;

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
 import { customEvidence } from '../../src/invariants/custom-invariant.js';
 import { dataEvidence } from '../../src/invariants/data/registry.js';
+import { matchEvidence } from '../../src/invariants/matches-built-in.js';
 import { invariantTexts } from '../../src/invariants/registry.js';
 import { INVARIANTS } from '../../src/model/names.js';
 import { programs } from '../../src/programs/registry.js';
@@ -96,8 +97,11 @@ describe('what users may have stored of longer runs and other limits', () => {
 });
 
 test('every evidence code belongs to one invariant, and has a stored sentence', () => {
-  const codes = [...INVARIANTS.map((name) => invariantTexts(name).evidence), dataEvidence, customEvidence].flatMap(
-    Object.keys,
-  );
+  const codes = [
+    ...INVARIANTS.map((name) => invariantTexts(name).evidence),
+    dataEvidence,
+    matchEvidence,
+    customEvidence,
+  ].flatMap(Object.keys);
   expect(codes.sort()).toEqual(Object.keys(traceEn.evidence).sort());
 });

@@ -46,6 +46,7 @@ function asksAboutServer(tokens: readonly Token[], tables: readonly TableInfo[])
   const names = tokens.filter(isName).map(({ value }) => value);
   if (tables.some(({ name }) => names.includes(name))) return false;
   if (names.some((name) => name.includes('_advisory_') && name !== 'pg_advisory_unlock_all')) return false;
+  if (names.includes('pg_xact_status')) return false;
   if (names.some((name) => name.startsWith('pg_') || name === 'information_schema')) return true;
   const calls = tokens.filter((token, index) => isName(token) && isOperator(tokens[index + 1], '('));
   return !names.includes('from') && calls.every(({ value }) => housekeepingCalls.test(value));

@@ -276,7 +276,8 @@ export class ProgramHost implements SessionHost {
     const { command } = this.program;
     const log = [...(this.#running?.log() ?? [])];
     const missingTable = this.#triage.hasHandled ? undefined : this.#missingTable;
-    const event = { kind: 'program-failed', process: this.spec.name, command, problem, log } as const;
+    const usedConnections = this.connections.drivers.filter(({ usedBy }) => usedBy === 'handler').length;
+    const event = { kind: 'program-failed', process: this.spec.name, command, problem, log, usedConnections } as const;
     throw new ProgramStopped(missingTable ? { ...event, missingTable } : event);
   }
 }

@@ -5,6 +5,9 @@ import type { DeliveredRecord, HostRequest } from '../../model/own-program.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
 import { isWord } from '../../postgres/sql/split.js';
 
+/** A handler takes a lock on the event's hash, or asks whether its failed COMMIT went through. */
+const handlerFunctions = ['pg_advisory_xact_lock', 'pg_xact_status', 'txid_status'];
+
 /** The record's topic and key, and every text in its value. */
 export function recordValues({ topic, key, value }: DeliveredRecord): ReadonlySet<string> {
   const values = new Set([topic, key ?? '', value ?? '']);
@@ -29,7 +32,7 @@ export function concernsRecord(
   const tokens = tokensOf(statement).filter(({ kind }) => kind !== 'comment');
   // The deletion of old markers is a typical background job.
   if (operation !== 'sql' && !isWord(tokens[0], 'delete')) return true;
-  if (isWord(tokens[0], 'lock') || tokens.some((token) => isWord(token, 'pg_advisory_xact_lock'))) return true;
+  if (isWord(tokens[0], 'lock') || tokens.some((token) => isWord(token, ...handlerFunctions))) return true;
   const constants = tokens.flatMap(({ kind, value }) => (kind === 'string' || kind === 'dollar-string' ? value : []));
   return [...parameters, ...constants].some((text) => text !== null && hasValue(text, values));
 }

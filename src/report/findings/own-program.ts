@@ -32,10 +32,13 @@ export function isOptionalOperation(event: TraceEvent): boolean {
 
 /** Says why an own program cannot continue, and what to do about it. The caller escapes the text. */
 export function programFailureText(
-  failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable'>,
+  failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'usedConnections'>,
   { programReport: texts }: Words,
 ): string {
-  const { problem, log, missingTable } = failed;
+  const { problem, log, missingTable, usedConnections = 0 } = failed;
+  // One record at a time needs one connection.
+  if (problem.kind === 'silent' && usedConnections > 1)
+    return texts.poolExhausted(formatDuration(problem.milliseconds), usedConnections);
   const givesUp = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
   const isKafka = log.some((line) => wantsBroker.test(line));
   const cause = isKafka ? texts.wantsBroker : missingTable && texts.missingTable(missingTable);

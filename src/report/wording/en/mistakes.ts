@@ -92,7 +92,7 @@ export const mistakes: Readonly<Record<MistakeKind, MistakeText>> = {
     advice: 'Send every statement through the transaction (tx, client, session), not through the pool.',
   },
   'row-before-marker': {
-    name: 'Two transactions',
+    name: 'The row committed before the marker',
     what: 'The history row is committed without the marker, so after a failure between them the event looks new.',
     advice: 'Write both between one BEGIN and one COMMIT, on the same connection.',
   },
@@ -159,6 +159,6 @@ export const mistakes: Readonly<Record<MistakeKind, MistakeText>> = {
     name: 'A valid event is never stored',
     what: 'The program answers unknown for it, although nothing fails any more.',
     advice:
-      'Mend the error that its answer names. Accept any text in a field, pass the values as parameters, and replace a broken connection.',
+      'Mend the error that its answer names. Accept any text in a field, pass the values as parameters, return each connection to the pool, and replace a broken one.',
   },
 };
