@@ -50,6 +50,10 @@ it('reports a program that cannot start once', async () => {
 
     What to change
 
+      The program must start with the given command, and run until its input ends.
+      Mend the error in its last lines. If a record fails, answer "unknown: TEXT"
+      and keep reading.
+
       Seen in duplicate-900:
         The program exited with code 2 and left a record unanswered.
         Its last lines:

@@ -71,13 +71,14 @@ export function toLessonResult(
   };
 }
 
-/** A violation without a known mistake gets advice too. The other failures have it in their reason. */
+/** A violation or an exit without a known mistake gets advice too. The other failures have it in their reason. */
 function adviceOf(mistakes: readonly MistakeKind[], failure: Failure | null, lang: Language): string[] {
   const invariant = failure && mainViolation(failure);
   if (mistakes.length === 0 && invariant) {
     const builtIn = INVARIANTS.find((name) => name === invariant.name);
     return [gradeWords[lang].keep(visible(invariant.name), builtIn && invariantTexts(builtIn).explanation[lang])];
   }
+  if (mistakes.length === 0 && failure && symptomOf(failure) === 'exited') return [gradeWords[lang].keepRunning];
   return mistakes.map((kind) => {
     const { name, what, advice } = mistakeText({ kind }, lang);
     return `${name}. ${what}\n${advice}`;

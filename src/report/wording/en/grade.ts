@@ -31,6 +31,8 @@ export const grade = {
     `The row of ${event} in ${table}, from the built-in variant (-) and from your program (+):`,
   keep: (invariant: string, explanation: string | undefined) =>
     `The invariant ${invariant} must hold. ${explanation ?? 'The scenario defines it.'}\nRun the command below, and change what your program does in the step that violates it.`,
+  keepRunning:
+    'The program must start with the given command, and run until its input ends.\nMend the error in its last lines. If a record fails, answer "unknown: TEXT" and keep reading.',
   notJudged:
     'Nothing has judged your program: it resolved no record, or no invariant had anything to check. The scenario needs "invariants" and roles for its tables, because its expectations describe only the built-in programs.',
   shownIn: (name: string, others: number) => `Seen in ${name}${others > 0 ? ` and ${others} more` : ''}:`,
