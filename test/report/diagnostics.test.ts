@@ -10,12 +10,12 @@ import { parts as english } from '../../src/report/wording/en/diagnostic-parts.j
 import { parts as russian } from '../../src/report/wording/ru/diagnostic-parts.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
-import { scenarioAround } from '../support/example.js';
+import { exampleFiles, scenarioAround } from '../support/example.js';
 
 /** What is said of the wrong example of a code, without the frame. */
 function saidOf(code: Diagnostic['code'], language: 'en' | 'ru'): string {
   const text = normalizeSource(scenarioAround(diagnosticExamples[code].wrong));
-  const loaded = loadScenario(text);
+  const loaded = loadScenario(text, exampleFiles);
   const all = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
   return renderDiagnostics(
     'x.yaml',
@@ -29,7 +29,7 @@ test('the code to read more about is that of the first error, not of a warning b
   const text = scenarioAround(
     'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT random()\n  - ruun: history\n  - W1: SELECT $1',
   );
-  const loaded = loadScenario(text);
+  const loaded = loadScenario(text, exampleFiles);
   const diagnostics = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];
   expect(diagnostics.map(({ code }) => code)).toEqual(['wall-clock', 'unknown-key', 'missing-parameter']);
   expect(renderDiagnostics('x.yaml', text, diagnostics, 'en')).toMatch(/inbox-sim explain unknown-key\n$/);
@@ -71,7 +71,7 @@ test('many errors, long texts and long lists of names stay readable', () => {
   const text = scenarioAround(
     `events: {${events}}\nsteps:\n  - publisher: {produce: ${'long '.repeat(1000)}}\n${steps}`,
   );
-  const loaded = loadScenario(text);
+  const loaded = loadScenario(text, exampleFiles);
   if (loaded.kind === 'scenario') throw new Error('it has errors');
   const lines = renderDiagnostics('x.yaml', text, loaded.diagnostics, 'en').split('\n');
   expect(lines.filter((line) => line.startsWith('x.yaml')).length).toBe(200);
@@ -89,7 +89,7 @@ test.each([40, 80])('in %i columns the frame is cut around the caret, and senten
   const key = `unknown-${'x'.repeat(200)}`;
   for (const line of [`${key}: 1`, `events: {${' '.repeat(100)}${key}: 1}`]) {
     const text = `id: x\n${line}\n`;
-    const loaded = loadScenario(text);
+    const loaded = loadScenario(text, exampleFiles);
     if (loaded.kind === 'scenario') throw new Error('it has errors');
     const shown = renderDiagnostics('x.yaml', text, loaded.diagnostics, 'en', { columns, wraps: true }).split('\n');
     for (const each of shown.slice(0, -2)) expect(each.length, each).toBeLessThanOrEqual(columns);
@@ -99,7 +99,7 @@ test.each([40, 80])('in %i columns the frame is cut around the caret, and senten
 
 test('a caret stands under what it points at, also in a line that is cut on both sides', () => {
   const text = `id: x\nsteps: [{say: ${'a '.repeat(60)}}, {nobody: go}, {say: ${'b '.repeat(60)}}]\n`;
-  const loaded = loadScenario(text);
+  const loaded = loadScenario(text, exampleFiles);
   if (loaded.kind === 'scenario') throw new Error('it has errors');
   const at = text.indexOf('nobody');
   const span = { start: at, end: at + 'nobody'.length };
@@ -112,7 +112,7 @@ test('a caret stands under what it points at, also in a line that is cut on both
 
 test('a whole file in the place of a mapping is not repeated', () => {
   const text = `CREATE TABLE t (${'a int, '.repeat(30)})`;
-  const loaded = loadScenario(text);
+  const loaded = loadScenario(text, exampleFiles);
   if (loaded.kind === 'scenario') throw new Error('it has errors');
   const [sentence = '', source = '', caret = ''] = renderDiagnostics('x.sql', text, loaded.diagnostics, 'en').split(
     '\n',

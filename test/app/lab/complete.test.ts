@@ -37,6 +37,7 @@ describe('completion', () => {
     ['steps:\n  - A: { do: ^ }\ndefine: { send: COMMIT }', ['send']],
     ['end:\n  tables:\n    ^', ['shop.orders']],
     ['groups:\n  g:\n    ^\n    topic: t', ['reset', 'committed', 'dead-letter']],
+    ['groups:\n  g:\n    dead-letter: ^', ['tickets.v1']],
     ['actors:\n  B: { consumer: { enable.auto.commit: ^ } }', ['true', 'false']],
     ['steps:\n  - crash: A # ^', []],
     ['steps:\n  - A: SELECT ^', []],

@@ -129,7 +129,7 @@ const valueRules: readonly WordRule[] = [
   [/\/(run|process|recreate-slot)$/, declared('processes')],
   [/\/(crash|restart|freeze|thaw|without)$/, participants],
   [/\/(kill-session|blocked|resumed)$/, participants, sessions],
-  [/\/(topic|pause-replication|resume-replication|fail-over)$/, declared('topics')],
+  [/\/(topic|dead-letter|pause-replication|resume-replication|fail-over)$/, declared('topics')],
   [/\/(group|rebalance)$/, declared('groups')],
   [/\/(database|replica-of|replay|replica|sessions\/\*)$/, declared('databases')],
   [/(?<!\/fault)\/(produce|enqueue|records|log\/\*\/\*)$|^(?!\/databases).*\/event$/, declared('events')],
