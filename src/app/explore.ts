@@ -21,8 +21,8 @@ export interface ExploreTarget {
 }
 
 /**
- * @throws UsageError if the branch or a variant is unknown, or if the scenario has a replica: replication needs time to
- * pass, and the clock does not advance in an exploration.
+ * @throws UsageError if the branch or a variant is unknown, or if the scenario has a replica, whose state the search
+ * cannot restore.
  */
 export function baseToExplore({ scenario, file }: LoadedScenario, target: ExploreTarget): BaseScenario {
   checkVariant(scenario, target.variant);

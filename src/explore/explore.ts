@@ -9,23 +9,13 @@ import type { InvariantName } from '../model/names.js';
 import type { DatabaseServer, EngineRefusal } from '../postgres/ports.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
-import { type Counterexample, shrink } from './counterexample/counterexample.js';
-import { ScheduleRecorder } from './counterexample/schedule-recorder.js';
-import { shortestPaths } from './counterexample/shortest-paths.js';
+import type { Counterexample } from './counterexample/counterexample.js';
+import { findCounterexample } from './counterexample/find-counterexample.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
-import type { Move } from './free-run/move.js';
-import {
-  branchOf,
-  finishAndJudge,
-  notGuaranteedBy,
-  prepareSetup,
-  type RunSetup,
-  runsWrongVariant,
-  startRun,
-} from './free-run/setup.js';
+import { branchOf, notGuaranteedBy, prepareSetup, type RunSetup, runsWrongVariant } from './free-run/setup.js';
 import { CachingServer } from './reply-cache/caching-server.js';
 import type { Bound } from './search/bound.js';
-import { Explorer, violatedIn } from './search/explorer.js';
+import { Explorer } from './search/explorer.js';
 import {
   type CallSiteCell,
   type Cell,
@@ -34,7 +24,8 @@ import {
   endsOf,
   postOrder,
   type State,
-  violatedWithoutFaults,
+  type Unavoidable,
+  unavoidableOf,
 } from './search/state-graph.js';
 import type { Divergence } from './stateless/divergence.js';
 
@@ -90,6 +81,10 @@ export interface Exploration {
   readonly actors: readonly ExploredActor[];
   /** The scenario's steps that a free run cannot take. */
   readonly omittedSteps: readonly Step[];
+  /** What became of the `advance` steps: they were moves, nothing reads the clock, or there are none. */
+  readonly time: 'explored' | 'unread' | null;
+  /** What Kafka's retention and expired offsets violate. No other result counts it. */
+  readonly unavoidable: Unavoidable;
   /** The expected result: `breaks` if a variant is wrong on purpose. Null if there are no processes. */
   readonly expected: 'breaks' | 'holds' | null;
   /** Invariants that the running variants do not guarantee, even if they are correct. */
@@ -111,6 +106,8 @@ export interface StatelessFacts {
   readonly divergence: Divergence | null;
   /** Statements whose values differ between runs of the same moves. */
   readonly varyingStatements: readonly string[];
+  /** Whether no own program had two different records in one partition, which many mistakes need. */
+  readonly onlyOneEvent: boolean;
 }
 
 /** Explores every schedule within the bound, until the caller or the limit on states stops the search. */
@@ -132,7 +129,7 @@ export async function explore(
   const foundViolation = ends.some(({ violated }) => violated.length > 0);
   if (foundViolation) onShorten?.();
   const counterexample = foundViolation
-    ? await findCounterexample(setup, root, states, ends, cachingServer, server, signal)
+    ? await findCounterexample(setup, root, states, cachingServer, server, signal)
     : null;
   return {
     ...summarizeGraph(setup, bound, root, states, ends, counterexample),
@@ -178,59 +175,9 @@ export function summarizeGraph(
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
     actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,
+    time: setup.script.advances.length === 0 ? null : setup.time.matters ? 'explored' : 'unread',
+    unavoidable: unavoidableOf(root, states),
     expected: setup.scenario.processes.length === 0 ? null : runsWrongVariant(setup) ? 'breaks' : 'holds',
     notGuaranteed: notGuaranteedBy(setup),
   };
-}
-
-/**
- * Finds the shortest violating schedule, shrinks it and confirms it on the uncached `server`. With a wrong variant the
- * schedule may stop before the actors finish their scripts; otherwise it must reach an end state.
- */
-async function findCounterexample(
-  setup: RunSetup,
-  root: State,
-  states: State[],
-  ends: readonly End[],
-  cachingServer: CachingServer,
-  server: DatabaseServer,
-  signal: AbortSignal | undefined,
-): Promise<Counterexample | null> {
-  const violatedAtEnds = new Set(ends.flatMap((end) => end.violated));
-  for (const moves of candidatePaths(setup, root, states, signal)) {
-    const run = await startRun(setup, cachingServer);
-    const recorder = new ScheduleRecorder(run);
-    for (const move of moves) await recorder.take(move);
-    const steps = recorder.steps();
-    const verdicts = await finishAndJudge(run);
-    // Stopping early can itself violate an invariant, so accept only violations that a complete schedule has too.
-    const invariant = violatedIn(verdicts).find((name) => violatedAtEnds.has(name));
-    if (invariant === undefined) continue;
-    const reason = verdicts.find(({ name }) => name === invariant)?.evidence[0]?.code;
-    cachingServer.release();
-    const found = await shrink(setup, steps, { invariant, reason }, server, signal);
-    if (found) return found;
-  }
-  return null;
-}
-
-/** Shortest first. After an abort only one more follows: a path to an end state, whose violation is certain. */
-function* candidatePaths(
-  setup: RunSetup,
-  root: State,
-  states: State[],
-  signal?: AbortSignal,
-): Generator<readonly Move[]> {
-  const violated = violatedWithoutFaults(states);
-  const isTarget = (state: State) =>
-    (violated.get(state)?.size ?? 0) > 0 && (runsWrongVariant(setup) || state.edges?.length === 0);
-  let tries = 0;
-  for (const moves of shortestPaths(root, isTarget)) {
-    if (++tries > limits.explore.counterexampleCandidates) return;
-    yield moves;
-    if (!signal?.aborted) continue;
-    const [toEnd] = shortestPaths(root, (state) => (state.violated?.length ?? 0) > 0);
-    if (toEnd) yield toEnd;
-    return;
-  }
 }

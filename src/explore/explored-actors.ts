@@ -10,6 +10,8 @@ export interface ExploredActor {
   readonly name: string;
   /** Null if it got no faults. */
   readonly role: ActorRole | null;
+  /** It got no faults, although it is a group member or the scenario gives it some. */
+  readonly missesFaults: boolean;
   /** The first step of each kind that fits only the author's own schedule, and so may explain a violation. */
   readonly hints: readonly { readonly kind: 'fixedOffset' | 'ignoredConflict'; readonly line: number }[];
 }
@@ -25,7 +27,10 @@ export function exploredActors({ base, script, plans }: RunSetup): ExploredActor
     ] as const;
     const consumes = steps.some(({ action }) => action === 'fetch');
     const hints = found.flatMap(([kind, step]) => (step && consumes ? { kind, line: step.line } : []));
-    return steps.every((step) => (operationOf(step) ?? 'produce') === 'produce') ? [] : { name, role, hints };
+    const missesFaults = role === null && steps.some(({ action, faults }) => action === 'join' || faults.length > 0);
+    return steps.every((step) => (operationOf(step) ?? 'produce') === 'produce')
+      ? []
+      : { name, role, missesFaults, hints };
   });
 }
 

@@ -224,8 +224,10 @@ export class WorldState {
    * The state that all participants share, as plain data for comparing schedules. It omits how the state was reached,
    * and the tables, which are compared as part of PostgreSQL's state.
    */
-  fingerprint(): unknown {
-    const logs = [...this.partitions.values()].flat().map(({ start, records }) => [start, records.map(plainRecord)]);
+  fingerprint(withTimestamps = true): unknown {
+    const logs = [...this.partitions.values()]
+      .flat()
+      .map(({ start, records }) => [start, records.map((each) => plainRecord(each, withTimestamps))]);
     const effects = this.ledger.map(({ effect, event }) => JSON.stringify([effect, event])).sort();
     const maps = [this.#committed, this.memberships, this.commitCounts];
     return [logs, effects, maps.map((map) => Object.fromEntries(map)), this.clock, this.deadLetters.fingerprint()];
@@ -284,6 +286,6 @@ function partitionName(topic: string, partition: number): string {
   return `${topic}-${partition}`;
 }
 
-function plainRecord({ record: { key, value, timestamp }, event }: StoredRecord): unknown {
-  return [key, value, timestamp, event];
+function plainRecord({ record: { key, value, timestamp }, event }: StoredRecord, withTimestamp: boolean): unknown {
+  return [key, value, withTimestamp && timestamp, event];
 }

@@ -34,6 +34,12 @@ processes: {history: {program: history, group: g, database: history}}
 steps:
 ${published(count)}`;
 
+/** The same, for a group with a dead-letter topic. */
+const parking: World = (count) =>
+  tickets(count)
+    .replace('topics: {', 'topics: {dlq: {partitions: 1}, ')
+    .replace('reset: earliest', 'reset: earliest, dead-letter: dlq');
+
 /** Rows that a relay has to publish. */
 const relays: World = (count) => `id: relays
 title: relays
@@ -117,6 +123,7 @@ const holds = (count: bigint): End => ({ violated: [], count });
 /** Every correct variant. */
 const correct: readonly Correct[] = [
   { variant: 'inbox', world: tickets, ends: [[holds(605n)], [holds(98_024n)]] },
+  { variant: 'park-unreadable', world: parking, ends: [[holds(605n)], [holds(98_024n)]] },
   { variant: 'after-ack', world: relays, ends: [[holds(43n)], [holds(13_798n)]] },
   { variant: 'xmin', world: relays, ends: [[holds(43n)], [holds(13_798n)]] },
   { variant: 'claim', world: relays, ends: [[holds(71n)], [holds(1_587_746n)]] },

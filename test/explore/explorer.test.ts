@@ -4,12 +4,13 @@ import { CachingServer } from '../../src/explore/reply-cache/caching-server.js';
 import type { StateTracker } from '../../src/explore/reply-cache/server-state.js';
 import type { Bound } from '../../src/explore/search/bound.js';
 import { Explorer } from '../../src/explore/search/explorer.js';
-import { endsOf } from '../../src/explore/search/state-graph.js';
+import { endsOf, postOrder, unavoidableOf } from '../../src/explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
 import { consumer, outbox, steps } from '../support/actor-services.js';
 import { scenarioOf, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';
+import * as timed from '../support/timed-scenarios.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -30,6 +31,7 @@ function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
     takeQueries: () => null,
     cachedReply: () => null,
     loadReplies: async () => {},
+    stopClock: () => {},
     rowsIdOf: () => ++states,
   };
   return new Proxy(plain, {
@@ -47,7 +49,8 @@ async function explored(source: string, bound: Bound, on: DatabaseServer & State
   const explorer = await Explorer.open(prepareSetup(world), on, bound);
   while (await explorer.explore());
   const { size: states, refused, endless } = explorer.space;
-  return { ends: endsOf(explorer.root), played: explorer.played.schedules, states, refused, endless };
+  const unavoidable = unavoidableOf(explorer.root, postOrder(explorer.root));
+  return { ends: endsOf(explorer.root), unavoidable, played: explorer.played.schedules, states, refused, endless };
 }
 
 /** So many ways there are to bring the steps of several into one order, each keeping its own. */
@@ -217,5 +220,33 @@ describe('an exploration', () => {
     const quick = await explored(world, bound, new CachingServer(server));
     expect([quick.ends, quick.endless]).toEqual([naive.ends, 0]);
     expect(quick.states).toBeLessThan(naive.states);
+  });
+
+  const crash: Bound = { faults: ['crash-after'], maxFaults: 1, crashes: 1 };
+
+  it('puts the advances between any two steps, in their order', async () => {
+    const { ends } = await explored(timed.clocks, noFaults, new CachingServer(server));
+    // The first advance comes before BEGIN, and the second at one of three places after it.
+    expect(ends).toEqual([
+      { violated: [], count: multinomial(4, 2) - 3n },
+      { violated: ['apart'], count: 3n },
+    ]);
+  });
+
+  // Hundreds of schedules are played on cached replies, and the others on PostgreSQL itself.
+  it.each([
+    ['the clocks of SQL', timed.clocks, noFaults, false],
+    ['a lease', timed.lease(false, ['1m']), noFaults, false],
+    ['a lease after a crash', timed.leasingRelay('30s'), crash, true],
+    ['a cleanup', timed.inbox(['advance: 3h', timed.clean]), noFaults, true],
+    ['an idle timeout', timed.inbox(['advance: 6s', 'advance: 6s'], timed.ignoredIdleTimeout), noFaults, false],
+    ['a lock timeout', timed.lockWait(timed.takeOneOrGoOn, ['2s']), noFaults, true],
+    ['a session timeout', timed.zombie(false, '1m'), noFaults, true],
+    ['auto-commit', timed.autoCommit(['3s', '3s']), crash, true],
+    ['retention', `${timed.retention('inbox', '1d', 'latest')}  - advance: 7d`, crash, true],
+  ] as const)('comes to the same as playing every schedule with time: %s', async (_, world, bound, isCached) => {
+    const naive = await explored(world, bound, naively(isCached ? new CachingServer(server) : server));
+    const quick = await explored(world, bound, new CachingServer(server));
+    expect([quick.ends, quick.unavoidable, quick.refused.size]).toEqual([naive.ends, naive.unavoidable, 0]);
   });
 });

@@ -98,7 +98,8 @@ test('changing values do not stop the search, and each operation meets the fault
     await context.query(`SELECT ${++time}, $1::int FROM inbox WHERE event_id = 'e0'`, String(time));
     return inboxHandler(record, context);
   });
-  expect([found.complete, found.played, verdictOf(found)]).toEqual([true, 8, 'as-expected']);
+  // One without faults, seven with one, and five in which the failed record comes again without a restart.
+  expect([found.complete, found.played, verdictOf(found)]).toEqual([true, 13, 'as-expected']);
   expect(found.callSites.map(({ operation, verdict }) => [operation, verdict])).toEqual(
     ['fetch', 'sql', 'begin', 'tryInbox', 'saveHistory', 'commit', 'commit-offset'].map((name) => [name, 'held']),
   );
@@ -122,7 +123,8 @@ const correctHandlers: Record<string, FakeHandler> = {
   },
   'one statement without BEGIN': async (_, { query }) => {
     const marker = "INSERT INTO inbox VALUES ('e0') ON CONFLICT DO NOTHING RETURNING event_id";
-    const { rows } = await query(`WITH new AS (${marker}) INSERT INTO history_events SELECT * FROM new RETURNING 1`);
+    const row = "SELECT event_id, 'k', 'a', 'b', '2026-10-03T08:00:00Z' FROM new";
+    const { rows } = await query(`WITH new AS (${marker}) INSERT INTO history_events ${row} RETURNING 1`);
     return rows.length > 0 ? 'applied' : 'already-applied';
   },
 };
@@ -163,7 +165,7 @@ test('says where two runs parted', async () => {
 test('says what the budget left out', async () => {
   const { text } = await explored(inboxHandler, { shouldStop: ({ played }) => played >= 3 });
   expect(text).toMatch(/begin +ok\?\n +tryInbox +\?\n/);
-  expect(text).toContain('left out: 0 without faults and 4 with faults');
+  expect(text).toContain('left out: 0 without faults and 5 with faults');
 });
 
 test('samples random schedules', async () => {
@@ -190,4 +192,61 @@ test('stops at once if the program cannot run, and shows its log', async () => {
     'not-as-expected',
   ]);
   for (const report of [found.text, found.markdown]) expect(report).toContain('no such module');
+});
+
+/** Skips every offset up to the highest one that it has stored since its start. */
+function highestOffset(): FakeHandler {
+  const highest = new WeakMap<object, number>();
+  return async (record, context) => {
+    if (record.offset <= (highest.get(context) ?? -1)) return 'already-applied';
+    const outcome = await inboxHandler(record, context);
+    highest.set(context, record.offset);
+    return outcome;
+  };
+}
+
+const worldOf = (text: string) => ({ source: text, scenario: scenarioOf(text) });
+
+test('a failed record comes again without a restart', async () => {
+  const twoEvents = worldOf(historyWorld([0, 0]));
+  const options = { bound: boundOf('error'), shouldStop: ({ foundViolation = false }) => foundViolation };
+  const { counterexample, text } = await explored(highestOffset(), options, twoEvents);
+  expect(counterexample?.violated).toEqual(['no-lost-event', 'honest-outcome']);
+  expect(text).toMatch(/p seeks to offset 0.*\n\d +p reads e0 at offset 0/);
+});
+
+test('one event is too few for that mistake, and the result says so', async () => {
+  const { text, ...exploration } = await explored(highestOffset(), { bound: boundOf('error') });
+  expect(verdictOf(exploration)).toBe('as-expected');
+  expect(text.split('\n')[1]).toMatch(
+    /^Nothing is violated in the schedules that were tried. Your program never got two/,
+  );
+});
+
+test.each([
+  ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
+  ['reports', false, undefined],
+])('time ends the transaction of a program that %s the error', async (_, hides, violated) => {
+  const handler: FakeHandler = async (record, { query }) => {
+    await query('BEGIN');
+    await query("SET LOCAL idle_in_transaction_session_timeout = '10s'");
+    if (await tryInbox(query, record)) await saveHistory(query, record);
+    await query('COMMIT').catch((error) => hides || Promise.reject(error));
+    return 'applied';
+  };
+  const { counterexample, complete } = await explored(
+    handler,
+    { bound: boundOf() },
+    worldOf(`${source}  - advance: 1m`),
+  );
+  expect([complete, counterexample?.violated]).toEqual([true, violated]);
+});
+
+test('a row that differs from that of the built-in variant is a violation', async () => {
+  const { counterexample, text } = await explored(
+    (record, context) => inboxHandler({ ...record, value: record.value?.replace('"b"', '"c"') ?? null }, context),
+    { bound: boundOf() },
+  );
+  expect(counterexample?.violated).toEqual(['matches-built-in']);
+  expect(text).toContain('They differ in to_status');
 });

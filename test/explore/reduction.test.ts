@@ -18,18 +18,21 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-const cases: [variant: string, processes: number, partitions: number[], faults: readonly FaultKind[]][] = [
-  ['check-then-insert', 2, [0], []],
-  ['offset-first', 2, [0], ['lost-reply']],
-  ['split-inbox-first', 1, [0], FAULT_KINDS],
-  ['highest-offset', 1, [0, 1], ['error']],
-];
+const cases: [variant: string, processes: number, partitions: number[], faults: readonly FaultKind[], time?: string][] =
+  [
+    ['check-then-insert', 2, [0], []],
+    ['offset-first', 2, [0], ['lost-reply']],
+    ['split-inbox-first', 1, [0], FAULT_KINDS],
+    ['highest-offset', 1, [0, 1], ['error']],
+    ['offset-first', 1, [0], ['crash-after'], '8d'],
+    ['inbox', 1, [0, 1], [], '8d'],
+  ];
 
 // The cached search covers every order; explorer.test.ts compares it with playing each one.
 test.each(cases)(
   'the reduction loses no end state: %s, %i processes, %j, %j',
-  async (variant, processes, partitions, faults) => {
-    const source = historyWorld(partitions);
+  async (variant, processes, partitions, faults, time) => {
+    const source = historyWorld(partitions) + (time ? `  - advance: ${time}\n` : '');
     const setup = prepareSetup({ source, scenario: scenarioOf(source), branch: null, variant, processes });
     const bound = { faults, maxFaults: 1, crashes: 1 };
     const cached = new CachingServer(server);

@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { type Move, moveText } from '../../src/explore/free-run/move.js';
-import { finishAndJudge, prepareSetup, startRun } from '../../src/explore/free-run/setup.js';
+import { prepareSetup, startRun } from '../../src/explore/free-run/setup.js';
 import { CachingServer } from '../../src/explore/reply-cache/caching-server.js';
-import { Explorer, violatedIn } from '../../src/explore/search/explorer.js';
+import { Explorer } from '../../src/explore/search/explorer.js';
 import type { GlobalState } from '../../src/explore/search/global-state.js';
+import { finishAndJudge } from '../../src/explore/search/judge.js';
 import type { SearchState } from '../../src/explore/search/state-space.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
@@ -38,6 +39,8 @@ describe('what an exploration knows of a move is what comes of it', () => {
     ['relay-marks-first', 'claim', 2],
     ['stale-dashboard', null, 1],
     ['retry-is-not-the-cure', 'charge-once', 1],
+    ['relay-meets-a-gap', null, 1],
+    ['inbox-forgets-first', null, 1],
   ] as const)('%s with %s', async (id, variant, processes) => {
     const source = bundledText(id);
     const scenario = scenarioOf(source);
@@ -63,7 +66,7 @@ describe('what an exploration knows of a move is what comes of it', () => {
         expect(now, moves.map(moveText).join('; ')).toEqual(numbersOf(state.globalState));
       }
       if (state.edges?.length !== 0 || !state.violated) continue;
-      expect(violatedIn(await finishAndJudge(run)), moves.map(moveText).join('; ')).toEqual(state.violated);
+      expect((await finishAndJudge(run)).violated, moves.map(moveText).join('; ')).toEqual(state.violated);
     }
   });
 });

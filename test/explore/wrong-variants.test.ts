@@ -67,8 +67,8 @@ const wrong: readonly Case[] = [
   {
     variant: 'no-inbox',
     scenario: 'duplicate-900',
-    steps: ['publisher: produce event-ticket-900'],
-    violated: ['marker-with-row'],
+    steps: ['publisher: produce event-ticket-900', 'publisher: produce event-ticket-900'],
+    violated: ['one-row-per-event', 'marker-with-row'],
   },
   {
     variant: 'check-then-insert',
@@ -79,8 +79,8 @@ const wrong: readonly Case[] = [
   {
     variant: 'offset-first',
     scenario: 'offset-before-commit',
-    steps: ['publisher: produce event-ticket-900'],
-    violated: ['contiguous-checkpoint'],
+    steps: ['publisher: produce event-ticket-900', 'run history, fault {commit-offset: crash-after}'],
+    violated: ['no-lost-event', 'contiguous-checkpoint'],
   },
   {
     variant: 'highest-offset',
@@ -120,8 +120,12 @@ const wrong: readonly Case[] = [
   {
     variant: 'no-rollback',
     scenario: 'duplicate-900',
-    steps: ['publisher: produce event-ticket-900', 'publisher: produce event-ticket-900'],
-    violated: ['repository-contract'],
+    steps: [
+      'publisher: produce event-ticket-900',
+      'publisher: produce event-ticket-900',
+      'run history, fault {begin: lost-request}',
+    ],
+    violated: ['repository-contract', 'drained'],
   },
   {
     variant: 'wrapped-error',
@@ -151,7 +155,8 @@ const wrong: readonly Case[] = [
   {
     variant: 'id-cursor',
     scenario: 'relay-meets-a-gap',
-    schedules: 100,
+    bound: { faults: [], maxFaults: 0, crashes: 0 },
+    schedules: 200,
     steps: [
       'W1: BEGIN',
       `W1: ${insert('900', '42', 'resolved')}`,
@@ -164,6 +169,8 @@ const wrong: readonly Case[] = [
   {
     variant: 'timestamp-cursor',
     scenario: 'relay-meets-a-gap',
+    bound: { faults: [], maxFaults: 0, crashes: 0 },
+    schedules: 200,
     steps: [`W1: ${insert('900', '42', 'resolved')}`, 'run relay', `W2: ${insert('700', '7', 'closed')}`],
     violated: ['no-lost-event'],
   },

@@ -3,7 +3,7 @@ import { type Exploration, explore, type Progress } from '../../explore/explore.
 import type { FaultKind } from '../../model/fault.js';
 import type { Language } from '../../model/text.js';
 import { programOf } from '../../programs/registry.js';
-import { violatedInvariants } from '../../report/explore/summary.js';
+import { leavesOutPart, violatedInvariants } from '../../report/explore/summary.js';
 import { type ExplorationView, explorationView } from '../../report/explore/view.js';
 import { expectedViolationsFor } from '../../scenario/expectation.js';
 import { ownVariants, type VariantInfo } from '../../scenario/variants.js';
@@ -29,7 +29,7 @@ export interface SearchProgress extends Progress {
 }
 
 export interface SearchResult {
-  /** `open`: nothing is violated, but the search is not complete or has missed a deliberate bug. */
+  /** `open`: nothing is violated, but the search is not complete, leaves a part out or has missed a deliberate bug. */
   readonly verdict: 'holds' | 'breaks' | 'open';
   /** What cut the search or the shortening of its example short. */
   readonly endedBy: 'stop' | 'budget' | null;
@@ -44,7 +44,7 @@ export interface SearchResult {
 /** Between two reports of progress. A request to stop arrives after each. */
 const progressMilliseconds = 80;
 
-/** Its first row has no marker, which masks every fault. */
+/** Breaks without any fault, which masks every fault. */
 const breaksAtOnce = 'no-inbox';
 
 /**
@@ -94,7 +94,7 @@ export async function search(
 function verdictOfSearch(exploration: Exploration): SearchResult['verdict'] {
   if (violatedInvariants(exploration).length > 0) return 'breaks';
   const { complete, ends, expected } = exploration;
-  return complete && ends.length > 0 && expected !== 'breaks' ? 'holds' : 'open';
+  return complete && ends.length > 0 && !leavesOutPart(exploration) && expected !== 'breaks' ? 'holds' : 'open';
 }
 
 /** Prefers a variant that the branch expects to break, unless it leaves nothing to search for. */

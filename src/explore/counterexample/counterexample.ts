@@ -1,7 +1,7 @@
-import { assert, present } from '../../base/assert.js';
+import { assert } from '../../base/assert.js';
 import { operationsOf, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
 import { StepRefused } from '../../engine/player.js';
-import { type Run, runBranch } from '../../engine/run.js';
+import type { Run } from '../../engine/run.js';
 import type { EvidenceCode } from '../../invariants/registry.js';
 import type { Outcome } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
@@ -11,17 +11,17 @@ import { loadScenario } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
+import type { TimeUse } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
 import { type Description, describeRun } from './description.js';
+import { isAdvance, lacksTime, type Played, playGenerated } from './played.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
-export interface Counterexample {
+export interface Counterexample extends Played {
   readonly schedule: Schedule;
   readonly violated: readonly string[];
   readonly faults: number;
   readonly text: string;
-  readonly scenario: Scenario;
-  readonly run: Run;
 }
 
 /** The violation that shrinking must preserve. */
@@ -73,17 +73,19 @@ export async function shrink(
     // Removing a name that the YAML does not define gives the same text again.
     if (tried.has(text)) return false;
     tried.add(text);
-    if (!reproduces(violation, await play(text, serverFor))) return false;
-    return !hasWrongVariant || isCausedByVariant(base, smaller, violation, serverFor);
+    const played = await play(text, serverFor, setup.time);
+    if (!reproduces(violation, played)) return false;
+    if (hasWrongVariant) return isCausedByVariant(base, smaller, violation, serverFor);
+    return !lacksTime(setup, schedule.steps, smaller.steps, played.run);
   };
-  const first = await play(scheduleToYaml(base, schedule, {}), serverFor);
+  const first = await play(scheduleToYaml(base, schedule, {}), serverFor, setup.time);
   if (first === 'refused') return null;
   assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
   if (!(await isCounterexample(schedule))) return null;
   for (let next: Schedule | null = schedule; next; ) {
     schedule = next;
     next = null;
-    for (const smaller of shrinkCandidates(schedule, setup.scenario, hasWrongVariant)) {
+    for (const smaller of shrinkCandidates(schedule, setup, hasWrongVariant)) {
       if (signal?.aborted) break;
       if (!(await isCounterexample(smaller))) continue;
       next = smaller;
@@ -97,15 +99,13 @@ export async function shrink(
 
 /**
  * Yields the schedule with one thing removed: a range of steps, a partition choice, a fault, an `until` or a
- * definition. The author's steps and definitions are removed only if `mayDropScript` is true.
+ * definition. The actors' steps and the definitions are removed only if `mayDropScript` is true.
  */
-function* shrinkCandidates(
-  { steps, without }: Schedule,
-  scenario: Scenario,
-  mayDropScript: boolean,
-): Generator<Schedule> {
+function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDropScript: boolean): Generator<Schedule> {
+  const { scenario } = setup;
   const belongsToActor = (step: ScheduledStep) =>
-    'step' in step || ('restart' in step && scenario.actors.some(({ name }) => name === step.restart));
+    ('step' in step && !isAdvance(setup, step)) ||
+    ('restart' in step && scenario.actors.some(({ name }) => name === step.restart));
   for (let count = steps.length - 1; count > 0; count--) {
     for (let from = 0; from + count <= steps.length; from++) {
       const removed = steps.slice(from, from + count);
@@ -131,18 +131,13 @@ function* shrinkCandidates(
   }
 }
 
-interface Played {
-  readonly scenario: Scenario;
-  readonly run: Run;
-}
-
 /** Returns null if the text does not load, as when it uses a removed definition, and `refused` for a refused step. */
-async function play(text: string, serverFor: ServerFor): Promise<Played | 'refused' | null> {
+async function play(text: string, serverFor: ServerFor, time?: TimeUse): Promise<Played | 'refused' | null> {
   const loaded = loadScenario(text);
   if (loaded.kind !== 'scenario') return null;
   const { scenario } = loaded;
   try {
-    return { scenario, run: await runBranch(scenario, present(scenario.branches[0], 'branch'), serverFor(scenario)) };
+    return await playGenerated(scenario, serverFor(scenario), time);
   } catch (error) {
     if (error instanceof StepRefused) return 'refused';
     throw error;
@@ -157,8 +152,8 @@ async function playAgain(text: string, server: DatabaseServer): Promise<Played> 
 }
 
 /** A run with a skipped step or an unfired fault does not count: it did not follow the schedule. */
-function reproduces({ invariant, reason }: Violation, played: Played | 'refused' | null): boolean {
-  if (!played || played === 'refused') return false;
+function reproduces({ invariant, reason }: Violation, played: Played | 'refused' | null): played is Played {
+  if (!played || played === 'refused' || played.unavoidable.includes(invariant)) return false;
   const { run } = played;
   if (run.trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired')) return false;
   const found = run.invariants.find(({ name }) => name === invariant);

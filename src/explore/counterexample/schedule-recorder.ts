@@ -47,9 +47,12 @@ export class ScheduleRecorder {
     const { run } = this;
     const { actor, action } = move;
     const operation = allOperations.find((name) => name === action);
-    if (action === 'step') this.#add({ step: present(run.nextStep(actor), 'next step') });
+    if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
     else if (action === 'restart') this.#add({ restart: actor });
-    else if (action === 'arrival') {
+    else if (action === 'redeliver') {
+      const { partition, offset } = present(run.statusOf(actor).failedRecord, 'failed record');
+      this.#add({ yaml: `${actor}: { seek: { partition: ${partition}, offset: ${offset} } }` });
+    } else if (action === 'arrival') {
       const fault = this.#inFlight.get(actor);
       this.#inFlight.delete(actor);
       if (fault) this.#arrived.push(fault);

@@ -1,4 +1,4 @@
-import type { Move } from '../free-run/move.js';
+import { clockName, type Move } from '../free-run/move.js';
 import { type Edge, postOrder, type State } from '../search/state-graph.js';
 
 /** A path from the root, as a linked list. */
@@ -13,7 +13,7 @@ const switchCost = 1000;
 
 /**
  * Yields the cheapest path to each target state, cheapest first (Dijkstra). Paths are ranked by faults, then by
- * switches between participants, then by moves.
+ * switches between participants, then by moves. Time passes right after a fault if it can, as in an outage.
  */
 export function* shortestPaths(root: State, isTarget: (state: State) => boolean): Generator<readonly Move[]> {
   const pathsByCost = new Map<number, Path[]>([[0, [{ state: root, previous: null }]]]);
@@ -35,7 +35,12 @@ export function* shortestPaths(root: State, isTarget: (state: State) => boolean)
       for (const edge of state.edges ?? []) {
         const { move, to } = edge;
         if (!to) continue;
-        const next = cost + 1 + (move.actor === lastMover ? 0 : switchCost) + (move.fault === null ? 0 : faultCost);
+        const isOutage = move.actor === clockName && Boolean(previous?.edge.move.fault);
+        const next =
+          cost +
+          (isOutage ? 0 : 1) +
+          (move.actor === lastMover ? 0 : switchCost) +
+          (move.fault === null ? 0 : faultCost);
         const others = pathsByCost.get(next);
         const extended = { state: to, previous: { path, edge } };
         if (others) others.push(extended);

@@ -37,6 +37,11 @@ interface SentStep {
 /** A serialization failure and a deadlock, after which PostgreSQL asks the client to retry. */
 const retriedErrors = ['40001', '40P01'];
 
+/** Without a wait, 55P03 is the answer to NOWAIT. */
+function isTimeout({ error, arrived }: OperationDone): boolean {
+  return ['25P03', '25P04', '57014'].includes(error?.code ?? '') || (error?.code === '55P03' && arrived);
+}
+
 /** Takes an actor through its plan in a free run. Add any new field to `fingerprint`. */
 export class ActorLoop {
   /** A relay found no rows, and does not poll again until another participant wakes it. */
@@ -141,7 +146,8 @@ export class ActorLoop {
       this.#round.isCommitted = sent.operations.at(-1)?.server === 'done';
     }
     const lostConflict = sent.operations.some(({ error }) => retriedErrors.includes(error?.code ?? ''));
-    if (hasFailed || (lostConflict && this.plan.loops)) this.#recover();
+    const timedOut = !scripted.expectsError && sent.operations.some(isTimeout);
+    if (hasFailed || timedOut || (lostConflict && this.plan.loops)) this.#recover();
     else {
       const { as } = scripted.step;
       if (as !== null && operation && sent.operations.every(({ client }) => client !== 'ok')) {

@@ -81,7 +81,7 @@ function canRecover(
   { isOutbox, hasProcesses }: ActorSurroundings,
 ): boolean {
   const has = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
-  // A group waits for the session timeout of a crashed member, and the clock does not advance.
+  // A group waits for the session timeout of a crashed member, and the script has no time for that.
   if (has(({ action }) => action === 'join')) return false;
   // The author has chosen which pass meets the duplicate, so neither pass fits another crash.
   if (script.some(endsLife) && script.some(({ step }, at) => ignoresConflict(step, script[at + 1]?.step))) return false;

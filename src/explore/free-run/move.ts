@@ -1,8 +1,24 @@
 import type { Fault, FaultKind } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
 
-/** A process's next operation, an actor's next step, a restart after a crash, or the arrival of a delayed message. */
-export type MoveAction = Operation | 'step' | 'restart' | 'arrival';
+/**
+ * A process's next operation, an actor's next step, a restart after a crash, the arrival of a delayed message, the
+ * clock's next `advance` step, or an optional action.
+ */
+export type MoveAction = Operation | 'step' | 'restart' | 'arrival' | 'advance' | OptionalAction;
+
+/**
+ * Offered only at rest, when nothing but the clock can move. `redeliver` brings a process its failed record again, and
+ * `end` ends the schedule although moves remain.
+ */
+export type OptionalAction = 'redeliver' | 'end';
+
+/** The participant that takes `advance` and `end`. No scenario can use this name. */
+export const clockName = '(clock)';
+
+export function isOptional({ action }: Move): boolean {
+  return action === 'redeliver' || action === 'end';
+}
 
 /** An actor's step that faults can hit. */
 export interface StepSite {

@@ -1,13 +1,16 @@
+import type { Instant } from '../../base/time.js';
 import type { Process } from '../../engine/participants/process.js';
 import { isSqlOperation } from '../../model/names.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { MoveAction, StepSite } from './move.js';
+import type { MoveAction, OptionalAction, StepSite } from './move.js';
 
 /** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
 export interface SharedState {
   /** Plain data, used only to tell states apart. */
   readonly fingerprint: unknown;
+  /** Null if a move that involves only PostgreSQL has the same result at any time. */
+  readonly clock: Instant | null;
   /** The end offset of each partition. */
   readonly endOffsets: Readonly<Record<string, number>>;
   /** The senders of requests in flight, in sending order. */
@@ -37,6 +40,8 @@ export interface LocalState {
   readonly fingerprint: unknown;
   /** Null if the participant cannot move. */
   readonly next: MoveAction | null;
+  /** A further move for when nothing but the clock can move. */
+  readonly atRest?: OptionalAction;
   /** Present if `next` is a step that faults can hit. */
   readonly sends?: StepSite;
   /** Which call of `next` this is in the unit of work, from 1. It adds no states: `fingerprint` implies it. */
@@ -47,9 +52,11 @@ export interface LocalState {
   readonly fetchesAnyPartition: boolean;
   /**
    * How other participants' moves can change this state: by unblocking a waiting participant, by waking an idle one, or
-   * in any way if its consumer group assigns its partitions.
+   * in any way if its consumer group assigns its partitions and another member moves.
    */
   readonly changedBy: 'nothing' | 'unblocking' | 'wake-up' | 'anything';
+  /** Whether the clock can change this state in any way, as a timeout does. */
+  readonly hasTimer: boolean;
 }
 
 /** Null if the process is waiting, frozen or idle. */

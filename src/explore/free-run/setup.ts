@@ -3,25 +3,24 @@ import { ExpectationChecker } from '../../engine/expectations/expectation-checke
 import { variantOf } from '../../engine/participants/variant.js';
 import { Recorder } from '../../engine/recorder.js';
 import { World } from '../../engine/world/world.js';
-import type { NamedVerdict } from '../../invariants/registry.js';
 import type { InvariantName } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { branchInVariant } from '../../scenario/variants.js';
-import { type ActorPlan, plansOf } from './actor-plan.js';
-import { FreeRun } from './free-run.js';
-import { type Script, scriptOf } from './script.js';
+import { plansOf } from './actor-plan.js';
+import { FreeRun, type RunPlan } from './free-run.js';
+import { KafkaLosses } from './kafka-losses.js';
+import { scriptOf } from './script.js';
+import { timeUseOf } from './time-use.js';
 
 /** Everything needed to start a free run, any number of times. */
-export interface RunSetup {
+export interface RunSetup extends RunPlan {
   readonly base: BaseScenario;
   /** Generated from `base` by {@link prepareSetup}; `branch` is its only branch. */
   readonly scenario: Scenario;
   readonly branch: BranchSpec;
-  readonly script: Script;
-  readonly plans: ReadonlyMap<string, ActorPlan>;
 }
 
 /** The selected branch of the original scenario. */
@@ -51,8 +50,18 @@ export function prepareSetup(base: BaseScenario): RunSetup {
     requests.map((request) => ({ run, request })),
   );
   const steps = [...scripted.map(({ index }) => ({ step: index })), ...requestSteps];
-  const { id, title, teaches } = base.scenario;
-  const loaded = loadScenario(generateScenarioYaml(base, { id, title, teaches, steps, without: {}, end: {} }));
+  const { id } = base.scenario;
+  const title = { en: id, ru: id };
+  const text = generateScenarioYaml(base, {
+    id,
+    title,
+    teaches: null,
+    steps,
+    without: {},
+    end: {},
+    withoutComments: true,
+  });
+  const loaded = loadScenario(text);
   assert(loaded.kind === 'scenario', `the scenario generated for a free run of ${id} is invalid`);
   const { scenario } = loaded;
   const branch = present(scenario.branches[0], 'branch');
@@ -61,33 +70,21 @@ export function prepareSetup(base: BaseScenario): RunSetup {
   const reindexed = new Map(
     [...reloaded.steps].map(([actor, all]) => [
       actor,
-      all.map(({ index, step }) => ({ index: present(scripted[index], 'step').index, step })),
+      all.map(({ index, step }) => ({ ...present(scripted[index], 'step'), step })),
     ]),
   );
-  const script = { ...reloaded, steps: reindexed, omitted: original.omitted };
-  return { base, scenario, branch, script, plans: plansOf(scenario, branch, script) };
+  const script = { ...original, requests: reloaded.requests, steps: reindexed };
+  const time = timeUseOf(scenario, branch, script.advances, text);
+  return { base, scenario, branch, script, plans: plansOf(scenario, branch, script), time, redelivered: [] };
 }
 
 /** Starts a free run, with every participant paused before its first move. */
-export async function startRun(
-  { scenario, branch, script, plans }: RunSetup,
-  server: DatabaseServer,
-): Promise<FreeRun> {
-  const recorder = new Recorder(branch);
-  const options = { scenario, branch, variant: undefined, server, recorder };
-  const run = new FreeRun(
-    await World.create(options),
-    new ExpectationChecker(recorder, undefined, undefined, null),
-    script,
-    plans,
-  );
+export async function startRun(setup: RunSetup, server: DatabaseServer): Promise<FreeRun> {
+  const { scenario, branch } = setup;
+  const losses = new KafkaLosses(setup.time.offsetsExpire);
+  const recorder = new Recorder(branch, (event, world) => losses.observe(event, world));
+  const world = await World.create({ scenario, branch, variant: undefined, server, recorder });
+  const run = new FreeRun(world, new ExpectationChecker(recorder, undefined, undefined, null), losses, setup);
   await run.begin();
   return run;
-}
-
-/** Drains the run and returns the verdicts of its invariants. */
-export async function finishAndJudge(run: FreeRun): Promise<readonly NamedVerdict[]> {
-  await run.drain();
-  await run.world.queryInvariants();
-  return run.world.recorder.monitor.verdicts();
 }

@@ -36,6 +36,11 @@ const definesCode = /\bcreate\s+(?:or\s+replace\s+)?(?:function|procedure)\b/i;
 /** Generated UUIDs and transaction ids come from counters in the server. */
 const usesCounter = /uuid|xid|snapshot/i;
 
+/** These calls have no answer of their own; they only end waits. */
+function isInterruption({ kind }: Query): boolean {
+  return kind === 'close' || kind === 'cancel';
+}
+
 /**
  * The real server behind the cache. It can return to any earlier state by restoring a baseline and replaying the
  * queries since. Cache hits do not reach it, so it lags behind the run and catches up on the next miss.
@@ -128,7 +133,7 @@ export class BackingServer {
       this.#sessions.delete(key);
     }
     for (const query of route ? route.queries : since) {
-      inFlight.push(...(query.kind === 'close' ? [this.#close(query)] : this.#execute(query)));
+      inFlight.push(...(isInterruption(query) ? [this.#interrupt(query)] : this.#execute(query)));
     }
     await Promise.all(inFlight);
     this.markAt(state);
@@ -147,9 +152,9 @@ export class BackingServer {
   }
 
   async run(query: Query): Promise<QueryResult> {
-    if (query.kind === 'close') {
+    if (isInterruption(query)) {
       return {
-        reply: { ...emptyReply(''), resumed: this.#withSessionKeys(await this.#close(query)) },
+        reply: { ...emptyReply(''), resumed: this.#withSessionKeys(await this.#interrupt(query)) },
         uncommitted: [],
         holdsNothing: false,
       };
@@ -179,8 +184,10 @@ export class BackingServer {
     return replies;
   }
 
-  #close(query: Query): Promise<readonly ResumedStatement[]> {
+  #interrupt(query: Query): Promise<readonly ResumedStatement[]> {
     const session = this.#sessionOf(query);
+    this.server.setClock(query.clock);
+    if (query.kind === 'cancel') return session.cancel(query.text, query.parameters[0] ?? '');
     this.#sessions.delete(query.session);
     return session.close();
   }

@@ -26,6 +26,10 @@ import {
 } from './server-state.js';
 import { sessionKey } from './session-key.js';
 
+interface CachedResult extends SessionResult {
+  readonly resumed: readonly (ResumedStatement & { readonly session: CachingSession })[];
+}
+
 const beginPattern = /^\s*begin\s*;?\s*$/i;
 const endPattern = /^\s*(commit|rollback)\s*;?\s*$/i;
 
@@ -42,6 +46,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   #initial: ServerState | null = null;
   #current: ServerState | null = null;
   #clock: Instant = scenarioStart;
+  #isClockStopped = false;
   /** The queries not yet taken by the search; null once a reply depended on other sessions' deferred BEGINs. */
   #recentQueries: Query[] | null = [];
 
@@ -61,8 +66,9 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
 
   get openSessions(): StateTracker['openSessions'] {
     const { open = [] } = this.#current ?? {};
-    return [...this.#sessions.keys()].map((key) => ({
+    return [...this.#sessions].map(([key, { times }]) => ({
       key,
+      times,
       inTransaction: open.some(({ session }) => session === key),
     }));
   }
@@ -122,7 +128,11 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   }
 
   setClock(now: Instant): void {
-    this.#clock = now;
+    if (!this.#isClockStopped) this.#clock = now;
+  }
+
+  stopClock(): void {
+    this.#isClockStopped = true;
   }
 
   save(): Promise<SavedState> {
@@ -159,6 +169,13 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   }
 
   async send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<SessionResult> {
+    const result = await this.#reply(session, request);
+    if (request.kind !== 'cancel') session.noteActivity(request.text, result, this.#clock);
+    for (const each of result.resumed) each.session.noteActivity('', each, this.#clock);
+    return result;
+  }
+
+  async #reply(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<CachedResult> {
     this.#refuseIfConcurrent(session, request);
     const current = await this.#currentState();
     const handled = this.#handleEmptyTransaction(session, request, current);
@@ -226,7 +243,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     session: CachingSession,
     { kind, text }: Pick<Query, 'kind' | 'text'>,
     { open }: ServerState,
-  ): SessionResult | null {
+  ): CachedResult | null {
     if (kind !== 'execute' || open.some((each) => each.session === session.key)) return null;
     if (session.deferredBegin === null) {
       if (!beginPattern.test(text)) return null;

@@ -1,8 +1,7 @@
-import { Bug } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange, SqlValue } from '../../model/sql.js';
 import type { ResumedStatement, Session, SessionResult } from '../../postgres/ports.js';
-import type { Query } from './server-state.js';
+import type { Query, SessionTimes } from './server-state.js';
 
 /** The part of the caching server that its sessions call. */
 export interface SessionHost {
@@ -17,6 +16,7 @@ export class CachingSession implements Session {
   readonly key: string;
   /** The time of a BEGIN that is held back while the transaction holds no locks or writes; otherwise null. */
   deferredBegin: Instant | null = null;
+  times: SessionTimes = { beganAt: null, activeAt: null, usesTimeouts: false };
 
   constructor(
     readonly name: string,
@@ -24,6 +24,14 @@ export class CachingSession implements Session {
     readonly server: SessionHost,
   ) {
     this.key = server.open(this);
+  }
+
+  /** Call when a statement of this session has ended or blocked. `text` is empty if it has waited. */
+  noteActivity(text: string, { answer, transaction }: Omit<SessionResult, 'resumed'>, now: Instant): void {
+    const usesTimeouts = this.times.usesTimeouts || /_timeout/i.test(text);
+    const isOpen = transaction !== 'none' || answer.kind === 'blocked';
+    const beganAt = /\band\s+chain\b/i.test(text) ? now : (this.times.beganAt ?? now);
+    this.times = { beganAt: isOpen ? beganAt : null, activeAt: isOpen && usesTimeouts ? now : null, usesTimeouts };
   }
 
   begin(): Promise<SessionResult> {
@@ -46,8 +54,8 @@ export class CachingSession implements Session {
     return this.server.send(this, { kind: 'raise', text: code, parameters: [] });
   }
 
-  cancel(): Promise<readonly ResumedStatement[]> {
-    throw new Bug('cannot cancel a statement: time does not pass in an exploration');
+  async cancel(code: string, message: string): Promise<readonly ResumedStatement[]> {
+    return (await this.server.send(this, { kind: 'cancel', text: code, parameters: [message] })).resumed;
   }
 
   uncommitted(): Promise<readonly RowChange[]> {

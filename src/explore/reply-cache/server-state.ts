@@ -20,27 +20,42 @@ export interface PendingQuery {
   readonly query: Query;
 }
 
+/** The times of a session that its replies do not show. */
+export interface SessionTimes {
+  /** The start of its transaction, which `now()` returns; null outside one. */
+  readonly beganAt: Instant | null;
+  /** When it last became idle or blocked; null unless a timeout may be running. */
+  readonly activeAt: Instant | null;
+  readonly usesTimeouts: boolean;
+}
+
 /** The search's view of the reply cache. States are given by id. */
 export interface StateTracker {
   readonly state: number;
   /** `inTransaction` ignores a transaction that holds no locks or writes. */
-  readonly openSessions: readonly { readonly key: string; readonly inTransaction: boolean }[];
+  readonly openSessions: readonly {
+    readonly key: string;
+    readonly inTransaction: boolean;
+    readonly times: SessionTimes;
+  }[];
   /** The queries since the last call; null if a reply depended on other sessions' deferred BEGINs. */
   takeQueries(): readonly Query[] | null;
   /** The cached reply or refusal; null on a miss. */
   cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
   /** Runs each query in its state and caches the reply. */
   loadReplies(pending: readonly PendingQuery[]): Promise<void>;
+  /** Keeps the clock of SQL at its start. Call this only if no statement reads it. */
+  stopClock(): void;
   /** An id that is equal for states with the same committed rows. */
   rowsIdOf(state: number): number;
 }
 
-/** A call on a session: a statement, an injected error (`raise`, with its code in `text`), or a disconnect. */
+/** A call on a session: a statement, an injected error or a timeout (with the code in `text`), or a disconnect. */
 export interface Query {
   /** A key from `sessionKey`, not a session name. */
   readonly session: string;
   readonly database: string;
-  readonly kind: 'execute' | 'raise' | 'close';
+  readonly kind: 'execute' | 'raise' | 'cancel' | 'close';
   readonly text: string;
   readonly parameters: readonly SqlValue[];
   /** The time of the deferred BEGIN to send before this query, if any. */
@@ -123,7 +138,7 @@ export function emptyReply(tag: string): SessionResult & { readonly resumed: rea
 const onlyReads =
   /^\s*select\b(?![\s\S]*\b(?:for\s+(?:no\s+key\s+|key\s+)?(?:update|share)|\w*xact\w*|txid\w*|nextval|setval|set_config|pg_notify)\b|[\s\S]*advisory)/i;
 const leavesNoSessionState =
-  /^\s*(?:begin|start|commit|end|rollback|abort|savepoint|release|insert|update|delete|select|with|values|merge|table)\b(?![\s\S]*(?:advisory|set_config|pg_notify))/i;
+  /^\s*(?:begin|start|commit|end|rollback|abort|savepoint|release|insert|update|delete|select|with|values|merge|table|show|set\s+local)\b(?![\s\S]*(?:advisory|set_config|pg_notify))/i;
 const mayUseCounter = /\b(?:insert|merge|nextval|setval|\w*uuid\w*)\b/i;
 
 export function initialRowsOf(databases: readonly { name: string; initial: readonly TableRows[] }[]): CommittedRows {
@@ -152,17 +167,17 @@ export function stateAfter(
   reply: Reply,
   uncommitted: readonly RowChange[],
 ): NewState {
-  const { session, kind, text, parameters, database, beginAt } = query;
+  const { session, kind, text, parameters, database, beginAt, clock } = query;
   let { rows, open, waiting, sessionStatements, counterUses } = before;
   const transaction = open.find((each) => each.session === session);
   if (kind === 'close') {
     open = open.filter((each) => each !== transaction);
     sessionStatements = new Map([...sessionStatements].filter(([each]) => each !== session));
-  } else {
+  } else if (kind !== 'cancel') {
     const isOpen = reply.transaction !== 'none' || reply.answer.kind === 'blocked';
     const statements = [
       ...(transaction?.statements ?? []),
-      recordStatement([kind, text, parameters, beginAt, uncommitted], reply.answer),
+      recordStatement([kind, text, parameters, beginAt, clock, uncommitted], reply.answer),
     ];
     open = replaceTransaction(open, {
       session,
@@ -178,7 +193,7 @@ export function stateAfter(
   rows = applyChanges(rows, database, reply.changes);
   for (const each of reply.resumed) {
     const statements = open.find((one) => one.session === each.session)?.statements ?? [];
-    const updated = collapseIfAborted([...statements, recordStatement([], each.answer)], each.transaction);
+    const updated = collapseIfAborted([...statements, recordStatement([clock], each.answer)], each.transaction);
     open = replaceTransaction(open, { ...each, statements: each.transaction === 'none' ? null : updated });
     rows = applyChanges(rows, each.database, each.changes);
   }

@@ -1,3 +1,4 @@
+import type { FreeRun } from '../free-run/free-run.js';
 import type { Move, MoveAction, StepSite } from '../free-run/move.js';
 import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
 import { type Bound, type FaultsUsed, withFaults } from './bound.js';
@@ -6,6 +7,13 @@ export class EnabledMoves {
   readonly #moveLists = new Map<string, readonly Move[]>();
 
   constructor(readonly bound: Bound) {}
+
+  /** The enabled moves in the current state of `run`. */
+  inRun(run: FreeRun, faultsUsed: FaultsUsed): Move[] {
+    const { participants, shared } = run;
+    const locals = participants.map(({ name }) => ({ state: run.localStateOf(name) }));
+    return this.of(participants, locals, shared, faultsUsed);
+  }
 
   /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */
   of(
@@ -25,7 +33,13 @@ export class EnabledMoves {
         move.fault ? move : ready.map(({ partition }) => ({ ...move, firstPartition: partition })),
       );
     });
-    return [...moves, ...[...new Set(senders)].flatMap((actor) => this.#movesWithFaults(actor, 'arrival', faultsUsed))];
+    for (const actor of new Set(senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));
+    if (moves.some(({ action }) => action !== 'advance')) return moves;
+    for (const [index, { state }] of locals.entries()) {
+      if (state.atRest) moves.push(...this.#movesWithFaults(participants[index]?.name ?? '', state.atRest, faultsUsed));
+    }
+    // Without another move, the schedule ends anyway.
+    return moves.every(({ action }) => action === 'end') ? [] : moves;
   }
 
   /** Memoizes {@link withFaults}, so that the many states share their move objects. */

@@ -1,15 +1,15 @@
 import { assert } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import type { Chooser } from '../../choices/chooser.js';
-import type { NamedVerdict } from '../../invariants/registry.js';
 import { type DatabaseServer, EngineRefusal } from '../../postgres/ports.js';
 import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
 import { isDatabaseOnly } from '../free-run/run-state.js';
-import { finishAndJudge, type RunSetup, startRun } from '../free-run/setup.js';
+import { type RunSetup, startRun } from '../free-run/setup.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
 import { type Bound, noFaultsUsed } from './bound.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
+import { finishAndJudge } from './judge.js';
 import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
 import { type MoveFailure, TransitionCache } from './transition-cache.js';
 
@@ -39,6 +39,7 @@ export class Explorer {
   }
 
   static async open(setup: RunSetup, server: DatabaseServer & StateTracker, bound: Bound): Promise<Explorer> {
+    if (!setup.time.inSql) server.stopClock();
     return new Explorer(setup, server, bound, await startRun(setup, server));
   }
 
@@ -130,7 +131,8 @@ export class Explorer {
 
   async #judge(run: FreeRun, state: SearchState): Promise<void> {
     try {
-      this.space.recordVerdict(state, violatedIn(await finishAndJudge(run)));
+      const { violated, unavoidable } = await finishAndJudge(run);
+      this.space.recordVerdict(state, { violated, unavoidable });
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
       this.space.recordVerdict(state, error.reason);
@@ -148,8 +150,4 @@ async function tryMove(run: FreeRun, move: Move): Promise<MoveResult | MoveFailu
     if (error instanceof EngineRefusal) return error.reason;
     throw error;
   }
-}
-
-export function violatedIn(verdicts: readonly NamedVerdict[]): string[] {
-  return verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
 }

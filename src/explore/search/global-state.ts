@@ -1,4 +1,5 @@
 import { canonicalJson } from '../../base/canonical.js';
+import { scenarioStart } from '../../base/time.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import type { LocalState, SharedState } from '../free-run/run-state.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
@@ -46,13 +47,14 @@ export class StateInterner {
       serverStateId: this.server.state,
       shared: this.#shared.intern(canonicalJson(shared), shared),
       locals: participants.map(({ name, sessions }) => {
-        const local = run.localStateOf(name);
+        const own = openSessions.filter(({ key }) => sessions.includes(nameOfKey(key)));
+        const state = run.localStateOf(name);
+        const local = { ...state, hasTimer: state.hasTimer || own.some(({ times }) => times.activeAt !== null) };
         // Session number 0 outside a transaction behaves like a session not yet opened, so leave it out.
-        const open = openSessions.flatMap(({ key, inTransaction }) => {
-          const index = sessions.indexOf(nameOfKey(key));
-          return index >= 0 && (inTransaction || numberOfKey(key) > 0)
-            ? [[databaseOfKey(key), index, numberOfKey(key), inTransaction]]
-            : [];
+        const open = own.flatMap(({ key, inTransaction, times }) => {
+          const isTimed = times.usesTimeouts || (times.beganAt ?? scenarioStart) !== scenarioStart;
+          const place = [databaseOfKey(key), sessions.indexOf(nameOfKey(key)), numberOfKey(key)];
+          return inTransaction || isTimed || numberOfKey(key) > 0 ? [[place, inTransaction, times]] : [];
         });
         return this.#locals.intern(canonicalJson([this.#kindOf(run, name), local, open]), local);
       }),

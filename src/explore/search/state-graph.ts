@@ -19,6 +19,8 @@ export interface State {
   edges: Edge[] | null;
   /** The invariants violated after the drain. Null unless this is a judged end state. */
   violated: readonly string[] | null;
+  /** The violations at an end state that no program can prevent. They are not in `violated`. */
+  unavoidable?: readonly string[];
   /** Whether everything reachable from this state is explored. */
   done: boolean;
 }
@@ -68,6 +70,26 @@ export function endsOf(root: State, states = postOrder(root)): End[] {
   return [...present(ends.get(root), 'ends').values()].toSorted(
     (one, other) => one.violated.length - other.violated.length,
   );
+}
+
+/** Violations that the results do not count, and the number of schedules that have any. */
+export interface Unavoidable {
+  readonly schedules: bigint;
+  readonly violated: readonly string[];
+}
+
+/** `states` must be in post-order. */
+export function unavoidableOf(root: State, states: readonly State[]): Unavoidable {
+  const violated = [...new Set(states.flatMap(({ unavoidable }) => unavoidable ?? []))].sort();
+  const counts = new Map<State | null, bigint>();
+  for (const state of violated.length > 0 ? states : []) {
+    const own = state.unavoidable?.length ? 1n : 0n;
+    counts.set(
+      state,
+      (state.edges ?? []).reduce((sum, { to }) => sum + (counts.get(to) ?? 0n), own),
+    );
+  }
+  return { schedules: counts.get(root) ?? 0n, violated };
 }
 
 /** A cell of the fault matrix: the verdict over all schedules in which this is the only fault. */

@@ -4,6 +4,7 @@ import type { PendingQuery } from '../reply-cache/server-state.js';
 import { type Bound, countFault, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 import type { GlobalState } from './global-state.js';
+import type { Judgement } from './judge.js';
 import type { Edge, State } from './state-graph.js';
 import type { MoveFailure, PlayedMove, TransitionCache } from './transition-cache.js';
 
@@ -21,7 +22,7 @@ export interface SearchEdge extends Edge {
 }
 
 /** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
-export type EndVerdict = readonly string[] | EngineRefusal['reason'];
+export type EndVerdict = Omit<Judgement, 'verdicts'> | EngineRefusal['reason'];
 
 /** The state graph found so far. It plays nothing itself: it grows from cached transitions and reported moves. */
 export class StateSpace {
@@ -133,8 +134,8 @@ export class StateSpace {
     state.done = true;
     if (typeof found === 'string') this.#countRefusal(found);
     else {
-      state.violated = found;
-      this.foundViolation ||= found.length > 0;
+      Object.assign(state, found);
+      this.foundViolation ||= found.violated.length > 0;
     }
   }
 

@@ -192,21 +192,28 @@ function isIdle({ state }: LocalPart): boolean {
 
 /** Whether a move by participant `mover` can change participant `index`. */
 function mayAffect({ locals }: GlobalState, mover: number, index: number): boolean {
-  return index === mover || locals[index]?.state.changedBy !== 'nothing';
+  return index === mover || locals[index]?.state.changedBy !== 'nothing' || mayChangeFreely(locals, mover, index);
+}
+
+/** Whether the move can change participant `index` in any way, by firing its timer or by rebalancing its group. */
+function mayChangeFreely(locals: GlobalState['locals'], mover: number, index: number): boolean {
+  const [moving, other] = [locals[mover]?.state, locals[index]?.state];
+  if (moving?.next === 'advance') return other?.hasTimer === true;
+  return moving?.changedBy === 'anything' && other?.changedBy === 'anything';
 }
 
 /** Whether the move can affect other participants only by waking or unblocking them. */
 function mayBeLocal({ locals }: GlobalState, mover: number): boolean {
-  return locals.every(({ state }, index) => index === mover || state.changedBy !== 'anything');
+  return locals.every((_, index) => index === mover || !mayChangeFreely(locals, mover, index));
 }
 
-/** Two cache keys: one for a move that depends only on PostgreSQL, one for a move that also uses the shared state. */
+/** Two cache keys: one for a move that depends only on PostgreSQL and the clock, one that also uses the shared state. */
 function localKeys(
   { locals, shared }: GlobalState,
   mover: number,
   { actor: name, action, fault, firstPartition, occurrence }: Move,
 ): [string, string] {
-  const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition} ${occurrence}`;
+  const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition} ${occurrence} ${shared.state.clock}`;
   // A request in flight belongs to its sender, so other participants cannot reuse the entry.
   const needsName = shared.state.dependsOnNames || fault === 'delay' || fault === 'late-reply';
   return [move, `${move} ${shared.id} ${needsName ? name : ''}`];

@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
+import { groupByHarm } from '../counterexample/harm.js';
 import { type Exploration, type ExploreOptions, summarizeGraph } from '../explore.js';
 import type { Move } from '../free-run/move.js';
 import { type CallSiteCell, endsOf, postOrder } from '../search/state-graph.js';
@@ -64,6 +65,7 @@ export async function exploreStateless(
       diverged: divergences.length,
       divergence: divergences[0] ?? null,
       varyingStatements: [...search.varyingStatements].sort(),
+      onlyOneEvent: programs.size > 0 && !search.sawDifferentRecords,
     },
   };
 }
@@ -85,7 +87,7 @@ interface Candidate extends ViolatingSchedule {
   readonly avoidable: string | undefined;
 }
 
-/** Avoidable violations go first, then those with fewer faults, then those with fewer steps. */
+/** Avoidable violations go first, then those that show the harm, then those with fewer faults and fewer steps. */
 async function rankViolations(
   { setup, server, violations }: StatelessSearch,
   programs: OwnPrograms,
@@ -95,11 +97,19 @@ async function rankViolations(
     // With own programs, the search has already dropped what is not avoidable.
     const shared =
       programs.size > 0 ? [] : await violatedByCorrectVariants(setup, { steps: each.steps, without: {} }, server);
-    candidates.push({ ...each, avoidable: each.violated.find((name) => !shared?.includes(name)) });
+    const violated = groupByHarm(setup, each.violated).flat();
+    candidates.push({ ...each, violated, avoidable: violated.find((name) => !shared?.includes(name)) });
   }
+  const groups = groupByHarm(
+    setup,
+    candidates.flatMap(({ violated }) => violated),
+  );
+  const rankOf = ({ avoidable, violated }: Candidate) =>
+    groups.findIndex((group) => group.includes(avoidable ?? violated[0] ?? ''));
   return candidates.sort(
     (one, other) =>
       Number(!one.avoidable) - Number(!other.avoidable) ||
+      rankOf(one) - rankOf(other) ||
       one.faults - other.faults ||
       one.steps.length - other.steps.length,
   );

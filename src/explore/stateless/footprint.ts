@@ -4,7 +4,7 @@
 import { isSqlOperation } from '../../model/names.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { FreeRun } from '../free-run/free-run.js';
-import type { Move } from '../free-run/move.js';
+import { clockName, isOptional, type Move } from '../free-run/move.js';
 import type { LocalState } from '../free-run/run-state.js';
 
 interface Resources {
@@ -66,9 +66,11 @@ function union(parts: readonly Footprint[]): Footprint {
 }
 
 /** The part of a footprint that the trace does not show. */
-function footprintBefore(run: FreeRun, { actor, action }: Move): Footprint {
+function footprintBefore(run: FreeRun, move: Move): Footprint {
   const { world } = run;
-  if (world.inFlight.size > 0) return 'everything';
+  const { actor, action } = move;
+  // Any operation may read the clock.
+  if (world.inFlight.size > 0 || actor === clockName || isOptional(move)) return 'everything';
   const { databases, group, consumer } = world.participant(actor);
   const itself = writing(`participant ${actor}`);
   if (!world.processes.has(actor)) return group || databases.size > 0 ? 'everything' : union([itself, writing('log')]);

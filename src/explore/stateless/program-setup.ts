@@ -1,7 +1,7 @@
 import type { OwnProgram } from '../../model/own-program.js';
 import { programOf } from '../../programs/registry.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
-import { withOwnPrograms } from '../../scenario/own-programs.js';
+import { ownProgramsOf, withOwnPrograms } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { prepareSetup, type RunSetup } from '../free-run/setup.js';
 
@@ -12,7 +12,11 @@ export function setupWithPrograms(base: BaseScenario, programs: OwnPrograms): Ru
   const setup = prepareSetup(base);
   const originalOf = (name: string) =>
     base.scenario.processes.some((each) => each.name === name) ? name : name.replace(/-\d+$/, '');
-  return { ...setup, scenario: attachPrograms(setup.scenario, (name) => programs.get(originalOf(name))) };
+  const scenario = attachPrograms(setup.scenario, (name) => programs.get(originalOf(name)));
+  const redelivered = [...ownProgramsOf(scenario).keys()];
+  // The scenario does not show whether an own program's SQL reads the clock.
+  const time = { ...setup.time, matters: setup.time.matters || redelivered.length > 0 };
+  return { ...setup, scenario, time, redelivered };
 }
 
 /** Replaces each own program with the default variant of the built-in program, such as `inbox`. */

@@ -1,4 +1,4 @@
-import type { Move } from '../free-run/move.js';
+import { isOptional, type Move } from '../free-run/move.js';
 import { areDependent, enables, type Footprint } from './footprint.js';
 
 export interface MeasuredMove {
@@ -29,7 +29,8 @@ export function racesOf(schedule: readonly MeasuredMove[], from: number): Race[]
       for (const cause of [earlier.index, ...earlier.causes]) causes.add(cause);
     }
     const later = { move, footprint, index, causes };
-    for (const at of index < from ? [] : rivals) {
+    // An optional move is enabled only after all others, so it cannot overtake any.
+    for (const at of index < from || isOptional(move) ? [] : rivals) {
       const moved = [...seen.slice(at + 1).filter((each) => !each.causes.has(at)), later];
       const starts = moved.filter((each) => !moved.some((other) => each.causes.has(other.index)));
       races.push({ at, reversal: moved.map((each) => each.move), starts: starts.map((each) => each.move) });

@@ -7,11 +7,11 @@ import { isSqlOperation } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
-import { type Move, type MoveAction, moveText } from '../free-run/move.js';
-import { finishAndJudge, type RunSetup, startRun } from '../free-run/setup.js';
+import { clockName, isOptional, type Move, type MoveAction, moveText } from '../free-run/move.js';
+import { type RunSetup, startRun } from '../free-run/setup.js';
 import { noFaultsUsed } from '../search/bound.js';
 import type { EnabledMoves } from '../search/enabled-moves.js';
-import { violatedIn } from '../search/explorer.js';
+import { finishAndJudge } from '../search/judge.js';
 import { withBuiltInHandlers } from './program-setup.js';
 
 /**
@@ -30,10 +30,12 @@ export async function violatedByReference(
   try {
     for (const [index, move] of moves.entries()) {
       const next = moves.slice(index + 1).find(({ actor }) => actor === move.actor);
-      await (programs.has(move.actor) ? reference.follow(move, next) : reference.takeIfEnabled(move));
+      if (isOptional(move)) await reference.takeAtRest(move);
+      else await (programs.has(move.actor) ? reference.follow(move, next) : reference.takeIfEnabled(move));
     }
-    await reference.takeWhile(() => true);
-    return violatedIn(await finishAndJudge(run));
+    await reference.takeWhile((move) => !isOptional(move));
+    const { violated, unavoidable } = await finishAndJudge(run);
+    return [...violated, ...unavoidable];
   } catch (error) {
     if (error instanceof StepNotReady) return [];
     throw error;
@@ -85,6 +87,11 @@ class ReferenceRun {
     if (move) await this.run.take(move);
   }
 
+  async takeAtRest(wanted: Move): Promise<void> {
+    await this.takeWhile((move) => move.actor !== clockName && !isOptional(move));
+    await this.takeIfEnabled(wanted);
+  }
+
   /** Takes moves without faults while one is accepted. */
   async takeWhile(accepts: (move: Move) => boolean): Promise<void> {
     for (let count = 0; count < limits.explore.moves; count++) {
@@ -95,13 +102,13 @@ class ReferenceRun {
   }
 
   #advance(process: string, accepts: (action: MoveAction) => boolean): Promise<void> {
-    return this.takeWhile(({ actor, action }) => actor === process && action !== 'arrival' && accepts(action));
+    return this.takeWhile(
+      (move) => move.actor === process && move.action !== 'arrival' && !isOptional(move) && accepts(move.action),
+    );
   }
 
   #moves(): Move[] {
-    const { participants, shared } = this.run;
-    const locals = participants.map(({ name }) => ({ state: this.run.localStateOf(name) }));
-    return this.enabled.of(participants, locals, shared, noFaultsUsed);
+    return this.enabled.inRun(this.run, noFaultsUsed);
   }
 }
 
@@ -113,5 +120,6 @@ function stageOf(action: MoveAction): number {
 
 /** False for the moves of the consumer around the handler. */
 function isInHandler(action: MoveAction): boolean {
-  return action !== 'restart' && action !== 'arrival' && (action === 'effect' || isSqlOperation(action));
+  if (action === 'restart' || action === 'arrival' || action === 'redeliver') return false;
+  return action === 'effect' || isSqlOperation(action);
 }

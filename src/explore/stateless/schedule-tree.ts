@@ -1,7 +1,7 @@
 // Chooses the schedules to play, by dynamic partial-order reduction with source sets and sleep sets. A race in a played
 // schedule queues the opposite order. A move "sleeps" while playing it would only repeat an order that is covered.
 
-import { type Move, moveText } from '../free-run/move.js';
+import { isOptional, type Move, moveText } from '../free-run/move.js';
 import type { Edge, State } from '../search/state-graph.js';
 import type { Observation } from './divergence.js';
 import { areDependent, type Footprint } from './footprint.js';
@@ -91,7 +91,9 @@ export class ScheduleTree {
     const edge = move ? this.edgeOf(node, move) : null;
     // After a fault the bound may forbid the faults of others, so some move without a fault must be played here too.
     const mover = (plain.find(({ actor }) => actor === move?.actor) ?? plain[0])?.actor;
-    this.#enqueue(node, ({ actor }) => !mover || actor === mover || actor === move?.actor, distance);
+    // No race leads to an optional move or away from it.
+    const takesAll = !mover || node.moves.some(isOptional);
+    this.#enqueue(node, ({ actor }) => takesAll || actor === mover || actor === move?.actor, distance);
     return edge;
   }
 

@@ -4,7 +4,7 @@
 import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import { StepRefused } from '../../engine/player.js';
-import { type Run, runBranch } from '../../engine/run.js';
+import type { Run } from '../../engine/run.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
@@ -12,6 +12,7 @@ import { ownProgramsOf } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Counterexample, countFaults, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
 import { describeRun } from '../counterexample/description.js';
+import { isAdvance, lacksTime, playGenerated } from '../counterexample/played.js';
 import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
 import { attachPrograms, type OwnPrograms, withBuiltInHandlers } from './program-setup.js';
 import { programFailed } from './stateless-search.js';
@@ -80,10 +81,15 @@ class Shortener {
     const schedule = { steps, without };
     const key = JSON.stringify(schedule);
     if (this.signal?.aborted || this.#tried.has(key) || this.#tried.size >= limits.explore.shorteningRuns) return false;
+    // The final drain would handle a redelivered record too, but the example would then seem to need its restart.
+    if (steps.findLastIndex((step) => 'yaml' in step) > steps.findLastIndex((step) => 'run' in step)) return false;
     this.#tried.add(key);
     if (!(await this.#isFair(schedule))) return false;
     const played = await play(this.setup, schedule, this.#programs, this.server);
     if (!played?.violated.includes(this.invariant) || !followsSchedule(played.run)) return false;
+    if (played.unavoidable.includes(this.invariant)) return false;
+    const hasControl = this.#programs.size > 0 || runsWrongVariant(this.setup);
+    if (!hasControl && lacksTime(this.setup, this.#steps, steps, played.run)) return false;
     if (this.#reasonOf(played) !== this.#reasonOf(this.best)) return false;
     this.best = played;
     return true;
@@ -97,7 +103,7 @@ class Shortener {
   async #isFair({ steps, without }: Schedule): Promise<boolean> {
     const { setup } = this;
     const isScripted = (step: ScheduledStep) =>
-      !setup.scenario.processes.some(({ name }) => name === participantOf(step));
+      !isAdvance(setup, step) && !setup.scenario.processes.some(({ name }) => name === participantOf(step));
     const script = steps.filter(isScripted);
     if (this.#programs.size === 0) {
       if (without === this.best.schedule.without && script.length === this.#steps.filter(isScripted).length)
@@ -120,7 +126,7 @@ export async function violatedByCorrectVariants(
 ): Promise<readonly string[] | null> {
   const programs = ownProgramsOf(setup.scenario);
   const base = { ...setup.base, useCorrectVariants: programs.size === 0 };
-  return (await play({ base }, schedule, programs, server, withBuiltInHandlers))?.violated ?? null;
+  return (await play({ ...setup, base }, schedule, programs, server, withBuiltInHandlers))?.violated ?? null;
 }
 
 /** The next step of the same process takes over the removed step's operations. */
@@ -143,7 +149,7 @@ function followsSchedule({ trace }: Run): boolean {
 
 /** Returns null if the schedule is not a valid scenario, or if PostgreSQL refuses a step. */
 async function play(
-  { base }: Pick<RunSetup, 'base'>,
+  { base, time }: RunSetup,
   schedule: Schedule,
   programs: OwnPrograms,
   server: DatabaseServer,
@@ -154,12 +160,13 @@ async function play(
   if (loaded.kind !== 'scenario') return null;
   const scenario = adapt(attachPrograms(loaded.scenario, (name) => programs.get(name)));
   try {
-    const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server);
+    const played = await playGenerated(scenario, server, time);
+    const { run } = played;
     const violated = run.trace.some(({ kind }) => kind === 'program-failed')
       ? [programFailed]
       : run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
     const faults = schedule.steps.reduce((sum, step) => sum + countFaults(step), 0);
-    return { schedule, violated, faults, text, scenario, run };
+    return { schedule, violated, faults, text, ...played };
   } catch (error) {
     if (error instanceof StepRefused) return null;
     throw error;

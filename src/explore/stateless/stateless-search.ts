@@ -1,15 +1,16 @@
 import { limits } from '../../base/limits.js';
 import type { Chooser } from '../../choices/chooser.js';
+import { canBuiltInRun, judgeOwnPrograms } from '../../engine/own-program/built-in-reference.js';
 import { ProgramStopped } from '../../engine/own-program/program-stopped.js';
 import { type DatabaseServer, EngineRefusal } from '../../postgres/ports.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
-import { type Move, moveText } from '../free-run/move.js';
-import { finishAndJudge, type RunSetup, startRun } from '../free-run/setup.js';
+import { clockName, type Move, moveText } from '../free-run/move.js';
+import { type RunSetup, startRun } from '../free-run/setup.js';
 import { type Bound, countFault, noFaultsUsed } from '../search/bound.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
-import { violatedIn } from '../search/explorer.js';
+import { finishAndJudge } from '../search/judge.js';
 import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';
 import { measureFootprint } from './footprint.js';
 import { violatedByReference } from './reference-run.js';
@@ -46,6 +47,8 @@ export class StatelessSearch {
   readonly tree: ScheduleTree;
   played = 0;
   endless = 0;
+  /** Whether some partition of an own program has held two different records. */
+  sawDifferentRecords = false;
   readonly refused = new Map<EngineRefusal['reason'], number>();
   readonly divergences: Divergence[] = [];
   readonly varyingStatements = new Set<string>();
@@ -98,6 +101,7 @@ export class StatelessSearch {
     const { run } = attempt.recorder;
     const steps = attempt.recorder.steps();
     this.options.onEnd?.(run);
+    this.sawDifferentRecords ||= hasDifferentRecords(run);
     try {
       this.#recordEnd(attempt, steps, await this.#judge(attempt));
     } catch (error) {
@@ -108,9 +112,16 @@ export class StatelessSearch {
 
   async #judge({ recorder: { run }, moves, node }: Attempt): Promise<readonly string[]> {
     const { setup, unavoidable } = this;
-    const violated = violatedIn(await finishAndJudge(run));
-    if (violated.length === 0 || !setup.scenario.processes.some(({ ownProgram }) => ownProgram)) return violated;
+    const judgement = await finishAndJudge(run);
+    node.unavoidable = judgement.unavoidable;
+    if (!setup.scenario.processes.some(({ ownProgram }) => ownProgram)) return judgement.violated;
     await run.world.close();
+    const compared = await judgeOwnPrograms(run.world);
+    const violated = [
+      ...judgement.violated,
+      ...compared.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : [])),
+    ];
+    if (judgement.violated.length === 0 || !canBuiltInRun(compared)) return violated;
     const reference = await violatedByReference(setup, moves, this.#enabled, this.server);
     const shared = violated.filter((name) => reference.includes(name));
     // Sampling can reach the same end twice.
@@ -126,9 +137,14 @@ export class StatelessSearch {
       return move ? this.tree.edgeOf(node, move) : null;
     }
     // Actors supply the records first. Processes then take turns, because most races need overlapping transactions.
+    // The time passes last.
     const { participants, processes } = recorder.run;
     const lastTurn = (name: string) =>
-      processes.includes(name) ? moves.findLastIndex(({ actor }) => actor === name) : -2;
+      processes.includes(name)
+        ? moves.findLastIndex(({ actor }) => actor === name)
+        : name === clockName
+          ? moves.length
+          : -2;
     const turns = participants.map(({ name }) => name).sort((one, other) => lastTurn(one) - lastTurn(other));
     return this.tree.extend(node, turns, guided, plan.distance);
   }
@@ -153,9 +169,7 @@ export class StatelessSearch {
   #arrive({ node, moves, recorder: { run } }: Attempt): boolean {
     const observed = observe(run);
     if (!node.observed) {
-      const { participants, shared } = run;
-      const locals = participants.map(({ name }) => ({ state: run.localStateOf(name) }));
-      node.moves = this.#enabled.of(participants, locals, shared, moves.reduce(countFault, noFaultsUsed));
+      node.moves = this.#enabled.inRun(run, moves.reduce(countFault, noFaultsUsed));
       node.observed = observed;
       return true;
     }
@@ -181,4 +195,13 @@ export class StatelessSearch {
     const known = this.violations.get(key);
     if (!known || steps.length < known.steps.length) this.violations.set(key, { steps, faults, violated });
   }
+}
+
+function hasDifferentRecords({ world }: FreeRun): boolean {
+  const topics = [...world.processes.values()].flatMap(({ spec, group }) => (spec.ownProgram && group?.topic) || []);
+  const records = world.recorder.events.flatMap((event) =>
+    event.kind === 'record-appended' && topics.includes(event.record.topic) ? event.record : [],
+  );
+  const distinct = new Set(records.map(({ topic, partition, value }) => JSON.stringify([topic, partition, value])));
+  return distinct.size > new Set(records.map(({ topic, partition }) => `${topic} ${partition}`)).size;
 }

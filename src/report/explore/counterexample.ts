@@ -1,5 +1,6 @@
 import type { Counterexample } from '../../explore/counterexample/counterexample.js';
-import type { CallSite } from '../../explore/search/state-graph.js';
+import { harmRankOf } from '../../explore/counterexample/harm.js';
+import type { CallSite, End } from '../../explore/search/state-graph.js';
 import { faultTexts } from '../../model/fault.js';
 import type { Language } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
@@ -54,12 +55,20 @@ export function summarizeSteps(
     });
 }
 
-/** One sentence of evidence per violated invariant, a note if no fault was needed, and an own program's mistakes. */
-export function violationTexts({ run, schedule, faults }: Counterexample, wording: Wording): string[] {
+/**
+ * One sentence of evidence per violation that `ends` count, the harm first. Then a note if no fault was needed, and an
+ * own program's mistakes.
+ */
+export function violationTexts(
+  { run, schedule, faults }: Counterexample,
+  ends: readonly End[],
+  wording: Wording,
+): string[] {
   const { exploration } = wording;
   const at = (step: number) => (step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step));
   const findings = run.invariants
-    .filter(({ verdict }) => verdict === 'violated')
+    .filter(({ name, verdict }) => verdict === 'violated' && ends.some(({ violated }) => violated.includes(name)))
+    .toSorted((one, other) => harmRankOf(one.name) - harmRankOf(other.name))
     .flatMap(({ evidence: [first, ...others], furtherEvidence }) => {
       if (!first) return [];
       const sentence = wording.evidence[first.code](first.args, first.shownArgs).replace(/\.$/, '');

@@ -1,5 +1,5 @@
 import type { Exploration, StatelessFacts } from '../../explore/explore.js';
-import type { CallSite } from '../../explore/search/state-graph.js';
+import type { CallSite, Unavoidable } from '../../explore/search/state-graph.js';
 import type { Mistake, MistakeKind } from '../../grade/mistakes.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
@@ -32,6 +32,10 @@ interface VariantDocument {
   /** Misses of the reply cache, which had to query PostgreSQL. */
   readonly misses: number;
   readonly ends: readonly { readonly violated: readonly string[]; readonly count: bigint }[];
+  /** What Kafka's retention and expired offsets violate. `ends` and the cells leave it out. */
+  readonly unavoidable: Unavoidable;
+  /** The scenario's steps that no schedule takes, in the scenario language. */
+  readonly skippedSteps: readonly string[];
   /** One cell per operation name and fault. */
   readonly matrix: readonly CellDocument[];
   /** Like `matrix`, but split by program and by the operation's 1-based occurrence in a unit of work. */
@@ -96,6 +100,8 @@ function variantDocument({ exploration, token, warnings = [] }: ExplorationWithT
     played,
     misses: queries,
     ends,
+    unavoidable: exploration.unavoidable,
+    skippedSteps: exploration.omittedSteps.map((step) => stepText(step, exploration.scenario.events)),
     matrix: cells,
     callSites: exploration.callSites,
     counterexample: counterexample && {

@@ -34,16 +34,15 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
       return [
         `### ${escapeMarkdown(`${name}: ${texts.shortest(faults, schedule.steps.length)}`)}`,
         steps.join('\n'),
-        ...[texts.drained, ...violationTexts(counterexample, wording)].map(escapeMarkdown),
+        ...[texts.drained, ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
         logLines(counterexample.run, wording)
           .map((line) => `    ${visible(line)}`)
           .join('\n'),
         ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
       ];
     }),
-    ...(rows.length === 0
-      ? []
-      : [`### ${escapeMarkdown(texts.oneFault)}`, table([heading, ...rows.map(({ cells }) => cells)])]),
+    ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.oneFault)}`]),
+    ...(rows.length === 0 ? [] : [table([heading, ...rows.map(({ cells }) => cells)])]),
     ...footnotesOf(matrix, wording).map(escapeMarkdown),
     ...explorations.flatMap(({ name, exploration }) => [
       `### ${escapeMarkdown(`${name}: ${texts.statistics}`)}`,

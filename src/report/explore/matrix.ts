@@ -21,14 +21,20 @@ export interface Matrix {
   readonly notes: readonly string[];
 }
 
-/** Rows are operations, and columns are faults. Each operation has one row per exploration. */
+/**
+ * Rows are operations, and columns are faults. Each operation has one row per exploration. If every cell is masked, a
+ * note stands in for the rows.
+ */
 export function matrixOf(
   explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
   { exploration: wording }: Wording,
 ): Matrix {
   const all = explorations.flatMap(({ exploration }) => exploration.callSites);
+  if (all.length > 0 && all.every(({ verdict }) => verdict === 'masked')) {
+    return { heading: [], rows: [], invariants: [], notes: [wording.allMasked] };
+  }
   const kinds = FAULT_KINDS.filter((kind) => all.some(({ fault }) => fault === kind));
-  const invariants = [...new Set(all.flatMap(({ violated }) => violated))];
+  const invariants = [...new Set(all.flatMap(({ verdict, violated }) => (verdict === 'violated' ? violated : [])))];
   const text = (cell: Cell | undefined) => {
     if (!cell) return '-';
     if (cell.heldSoFar) return wording.stateless.heldSoFar;

@@ -23,35 +23,68 @@ export function violatedInvariants({ ends, expected, notGuaranteed }: Exploratio
   return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((each) => each === name)) : all;
 }
 
-/** Describes the result. If the invariants hold so far, warns of an incomplete search: the statistics are far below. */
+/** The first lines of a report: the result, and everything that it does not cover. The statistics are far below. */
 export function verdictText(exploration: Exploration, { exploration: wording }: Wording): string {
+  const { ends, omittedSteps, unavoidable, scenario, base, stateless } = exploration;
+  const skipped = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
+  const skippedTexts = skipped === '' ? [] : [wording.skippedSteps(skipped)];
+  if (ends.length === 0) return [wording.nothingExplored, ...skippedTexts].join(' ');
+  const violated = violatedInvariants(exploration);
+  const holds = violated.length === 0;
+  const excused = unavoidable.violated.filter((name) => !violated.includes(name));
+  const unfaulted = actorsMissingFaults(exploration);
+  const branches = base.scenario.branches.flatMap(({ name }) => (name === null || name === base.branch ? [] : name));
+  return [
+    ...(ownProgramTexts(exploration, wording) ?? resultTexts(exploration, wording)),
+    ...(excused.length > 0 ? [wording.unavoidable(excused.join(', '))] : []),
+    ...skippedTexts,
+    ...(holds && unfaulted.length > 0 ? [wording.withoutFaults(unfaulted.join(', '))] : []),
+    ...(holds && stateless?.onlyOneEvent ? [wording.stateless.onlyOneEvent] : []),
+    ...(holds && branches.length > 0 ? [wording.otherBranches(branches.join(', '))] : []),
+  ].join(' ');
+}
+
+/** Whether even a complete search covers less than the scenario asks for. */
+export function leavesOutPart(exploration: Exploration): boolean {
+  const { omittedSteps, stateless } = exploration;
+  return omittedSteps.length + actorsMissingFaults(exploration).length > 0 || stateless?.onlyOneEvent === true;
+}
+
+function actorsMissingFaults({ actors, bound }: Exploration): string[] {
+  return actors.flatMap(({ name, missesFaults }) => (missesFaults && bound.maxFaults > 0 ? name : []));
+}
+
+function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wording['exploration']): string[] {
   const { ends, complete, expected, notGuaranteed } = exploration;
-  if (ends.length === 0) return wording.nothingExplored;
   const violated = violatedInvariants(exploration).join(', ');
-  const { outcome } = wording;
-  const aboutProgram = ownProgramTexts(exploration, wording);
-  if (aboutProgram.length > 0) return aboutProgram.join(' ');
   if (violated !== '') {
     const result =
       expected === null ? outcome.actorsBreak : expected === 'holds' ? outcome.breaks : outcome.breaksAsExpected;
     const hasActorFault = exploration.counterexample?.schedule.steps.some((step) => 'step' in step && step.faults);
-    const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => wording.hints[kind](line)));
+    const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => hintTexts[kind](line)));
     const cause = hasActorFault && expected !== 'breaks' ? outcome.actorFaultBreaks : result;
-    return [cause, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])].join(' ');
+    return [cause, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
   }
+  const isPartial = leavesOutPart(exploration);
   if (ends.some((end) => end.violated.length > 0)) {
-    return [outcome.holdsBut(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])].join(' ');
+    const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsBut;
+    return [text(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])];
   }
-  if (!complete) return `${expected === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar} ${outcome.incomplete}`;
-  if (expected === 'breaks') return outcome.holdsThoughWrong;
-  return expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds;
+  if (!complete) return [expected === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar, outcome.incomplete];
+  if (expected === 'breaks') return [outcome.holdsThoughWrong];
+  if (exploration.unavoidable.schedules > 0n) return [outcome.onlyUnavoidable];
+  if (isPartial) return [outcome.holdsInPart];
+  return [expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds];
 }
 
-/** The result if something is violated beside an own program, or if it does not repeat itself; otherwise empty. */
-function ownProgramTexts(exploration: Exploration, { stateless: texts, outcome }: Wording['exploration']): string[] {
+/** The result if something is violated beside an own program, or if it does not repeat itself; otherwise null. */
+function ownProgramTexts(
+  exploration: Exploration,
+  { stateless: texts, outcome }: Wording['exploration'],
+): string[] | null {
   const { processes } = exploration.scenario;
   const divergence = exploration.stateless?.divergence;
-  if (!divergence && !processes.some(({ ownProgram }) => ownProgram)) return [];
+  if (!divergence && !processes.some(({ ownProgram }) => ownProgram)) return null;
   const all = violatedInvariants(exploration);
   const violated = all.filter((name) => name !== programFailed).join(', ');
   const result = violated === '' ? [] : [texts.breaks, outcome.violated(violated)];
@@ -61,7 +94,7 @@ function ownProgramTexts(exploration: Exploration, { stateless: texts, outcome }
     const passes = exploration.complete ? [texts.passes] : [texts.passesSoFar, outcome.incomplete];
     result.push(...(all.length > 0 || divergence ? [] : passes), texts.notCounted(unavoidable));
   }
-  if (!divergence) return result;
+  if (!divergence) return result.length > 0 ? result : null;
   const { process, after, first, second } = divergence;
   return [...result, texts.notDeterministic, visible(texts.parted(process, after.join(', '), first, second))];
 }
@@ -101,6 +134,7 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
   const { withoutFaults = 0, withFaults = 0 } = queued ?? {};
   const consumers = scenario.processes.filter(({ consumer }) => consumer);
   return [
+    ...(consumers.some(({ ownProgram }) => ownProgram) ? [texts.redelivery] : []),
     texts[complete ? 'complete' : 'incomplete'](format(played)),
     ...(queued && scenario.processes.length + scenario.actors.length > 1 ? [texts.reduced] : []),
     ...(withoutFaults + withFaults > 0 ? [texts.leftOut(format(withoutFaults), format(withFaults))] : []),
@@ -113,18 +147,33 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
 
 /** Describes the bound of the search and how much of it was covered. */
 export function coverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
-  const { bound, complete, hitStateLimit, schedules, states, played, queries, refused, omittedSteps, fired, scenario } =
-    exploration;
+  const {
+    bound,
+    complete,
+    hitStateLimit,
+    schedules,
+    states,
+    played,
+    queries,
+    refused,
+    fired,
+    scenario,
+    time,
+    unavoidable,
+  } = exploration;
   const texts = wording.exploration;
   const format = (count: bigint | number) => formatCount(count, language);
   const counts = [format(schedules), format(states), format(played), format(queries)] as const;
   const crashes = bound.crashes < bound.maxFaults ? bound.crashes : null;
   const canFail = scenario.processes.length > 0 || exploration.actors.some(({ role }) => role !== null);
   const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && canFail;
+  const subscribes = exploration.base.scenario.processes.some(({ consumer }) => consumer?.partitions === null);
   const unfired = bound.faults.filter((kind) => !fired.includes(kind));
   return [
     hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults,
     ...(bound.maxFaults > 0 ? recoveryTexts(exploration, wording) : []),
+    ...(time ? [texts.time[time]] : []),
+    ...(time && subscribes ? [texts.noRebalances] : []),
     ...(statelessTexts(exploration, wording, language) ?? [texts[complete ? 'complete' : 'incomplete'](...counts)]),
     ...(hitStateLimit ? [texts.stateLimitReached(formatCount(limits.explore.states, language))] : []),
     ...(complete && hasFaults && unfired.length > 0 ? [texts.inapplicableFaults(unfired.join(', '))] : []),
@@ -137,8 +186,6 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
         ]
       : []),
     ...(exploration.endless > 0 ? [texts.endless(exploration.endless)] : []),
-    ...(omittedSteps.length > 0
-      ? [texts.skippedSteps(omittedSteps.map((step) => stepText(step, scenario.events)).join('; '))]
-      : []),
+    ...(unavoidable.schedules > 0n ? [texts.unavoidableIn(format(unavoidable.schedules))] : []),
   ];
 }

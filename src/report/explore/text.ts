@@ -105,7 +105,7 @@ function matrixLines(explorations: readonly NamedExploration[], context: Context
   const all = isWide ? explorations.map((each) => [each]) : [explorations];
   return all.flatMap((shown) => {
     const matrix = matrixOf(shown, context.wording);
-    return matrix.rows.length === 0
+    return matrix.rows.length + matrix.notes.length === 0
       ? []
       : tableLines(matrix, rowsOf(matrix), isWide ? (shown[0]?.name ?? '') : '', context);
   });
@@ -121,7 +121,7 @@ function tableLines(
   return [
     '',
     ...paragraph(name === '' ? oneFault : `${name}: ${oneFault}`, 0, columns).map(paint.heading),
-    ...grid(fitMatrix(rows, 1, columns), 1, columns),
+    ...(matrix.rows.length === 0 ? [] : grid(fitMatrix(rows, 1, columns), 1, columns)),
     ...footnotesOf(matrix, wording).flatMap((note) => paragraph(note, 3, columns)),
   ];
 }
@@ -145,7 +145,7 @@ function counterexampleLines(
     ...paragraph(several ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
     ...paragraph(wording.exploration.drained, 3, columns),
-    ...violationTexts(counterexample, wording).flatMap((text) => hanging(text, 3, columns).map(paint.bad)),
+    ...violationTexts(counterexample, ends, wording).flatMap((text) => hanging(text, 3, columns).map(paint.bad)),
     ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${visible(line)}`)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];

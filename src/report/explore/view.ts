@@ -37,7 +37,7 @@ export function explorationView(name: string, exploration: Exploration, lang: La
     shortest: counterexample && {
       title: texts.shortest(counterexample.faults, counterexample.schedule.steps.length),
       steps: summarizeSteps(counterexample, callSites, wording, lang),
-      findings: [texts.drained, ...violationTexts(counterexample, wording)],
+      findings: [texts.drained, ...violationTexts(counterexample, ends, wording)],
     },
     matrix: { title: texts.oneFault, heading: matrix.heading, rows: matrix.rows, notes: footnotesOf(matrix, wording) },
     statistics: {

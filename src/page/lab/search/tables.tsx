@@ -1,7 +1,7 @@
 import type { ExplorationView } from '../../../report/explore/view.js';
 
 export function FaultTable({ matrix: { title, heading, rows, notes } }: Pick<ExplorationView, 'matrix'>) {
-  if (rows.length === 0) return null;
+  if (rows.length === 0) return notes.length > 0 ? <Notes texts={notes} /> : null;
   return (
     <>
       <h3 class="lab-heading">{title}</h3>

@@ -84,7 +84,7 @@ export const en = {
   noBranch: (name: string, suggestions: string, known: string) =>
     `there is no branch "${name}"; ${suggestions === '' ? (known === '' ? 'this scenario has none.' : `this scenario has ${known}.`) : `did you mean ${suggestions}?`}`,
   replicaNotExplored: (scenario: string, replica: string) =>
-    `${scenario} cannot be explored: its database ${replica} is a replica, and replication lag depends on the clock, which "explore" does not advance`,
+    `${scenario} cannot be explored: its database ${replica} is a replica, and "explore" does not vary replication lag`,
   tooManyCrashes: (crashes: number, faults: number) =>
     `--crashes ${crashes} exceeds --max-faults ${faults}; a crash counts as a fault, so raise --max-faults too`,
   sameFile: (flag: string, other: string) => `${flag} and ${other} name the same file; use two different files`,

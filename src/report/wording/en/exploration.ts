@@ -18,7 +18,17 @@ export const exploration = {
     `In ${pluralize(count, 'case')} the embedded PostgreSQL could not continue like a real server (${reasons.join(', ')}), so the result there is unknown.`,
   endless: (count: number) =>
     `The search gave up on ${pluralize(count, 'schedule')} in which a process keeps repeating the same work.`,
-  skippedSteps: (steps: string) => `These steps depend on time or on a fixed order and were skipped: ${steps}.`,
+  skippedSteps: (steps: string) => `The search cannot take these steps and skipped them: ${steps}.`,
+  withoutFaults: (names: string) => `No faults were tried in the steps of ${names}.`,
+  otherBranches: (names: string) => `Branches not explored: ${names}.`,
+  time: {
+    explored: 'Each "advance" happens once, in its order, between any two operations.',
+    unread: 'No operation here reads the clock, so "advance" gives the same result at any point.',
+  },
+  noRebalances: 'A process that subscribes reads every partition all the time, as if each rebalance left a zombie.',
+  unavoidable: (invariants: string) =>
+    `Unavoidable, and not counted: ${invariants} in the schedules where Kafka's retention deletes an unread record, or where the group's offset has expired or is not committed yet.`,
+  unavoidableIn: (count: string) => `Schedules with an unavoidable violation, which the tables do not count: ${count}.`,
   inapplicableFaults: (kinds: string) => `These faults apply to no operation here: ${kinds}.`,
   /** What actors do after a fault. */
   recovery: {
@@ -53,6 +63,8 @@ export const exploration = {
     masked: 'masked: the same invariants are violated even without this fault',
     unknown: '?: not all schedules with this fault were tried',
   },
+  allMasked:
+    'It breaks even without a fault, and no single fault violates a further invariant. Fix that first: it hides what the faults do.',
 
   shortest: (faults: number, steps: number) =>
     `The shortest way to break it: ${faults === 0 ? 'no fault' : pluralize(faults, 'fault')}, ${pluralize(steps, 'step')}`,
@@ -64,10 +76,15 @@ export const exploration = {
 
   outcome: {
     holds: 'It holds: no schedule within the limits below violates an invariant.',
+    /** The first lines go on to say what was not tried. */
+    holdsInPart: 'Nothing is violated in the schedules that were tried.',
+    onlyUnavoidable: 'Nothing that a program can prevent is violated within the limits below.',
     holdsSoFar: 'Nothing is violated so far.',
     /** Only invariants that no variant of the program can keep are violated. */
     holdsBut: (invariants: string) =>
       `It holds, except for ${invariants}: no transaction can roll back an action outside the database.`,
+    onlyExempt: (invariants: string) =>
+      `Only ${invariants} is violated: no transaction can roll back an action outside the database.`,
     breaks: 'It breaks, although the variant is supposed to be correct.',
     breaksAsExpected: 'It breaks, as expected: the variant has a deliberate bug.',
     holdsThoughWrong:

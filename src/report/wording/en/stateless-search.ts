@@ -16,6 +16,9 @@ export const statelessSearch = {
   reduced: 'Orders that differ only in independent operations count as one.',
   leftOut: (withoutFaults: string, withFaults: string) =>
     `Planned schedules left out: ${withoutFaults} without faults and ${withFaults} with faults. Each may lead to more.`,
+  redelivery: 'A record that has failed also comes again without a restart.',
+  onlyOneEvent:
+    'Your program never got two different events in one partition, so mistakes that need two were not tried, such as skipping a failed record after a later one. "inbox-sim check" tries them.',
   oneProcess: 'Your program ran alone. To look for races, add --processes 2.',
   notDeterministic: 'The program is not deterministic, so the search is not complete.',
   parted: (process: string, after: string, first: string, second: string) =>

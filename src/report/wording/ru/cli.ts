@@ -63,7 +63,7 @@ export const ru = {
   noBranch: (name, suggestions, known) =>
     `ветки "${name}" нет; ${suggestions === '' ? (known === '' ? 'в этом сценарии веток нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${suggestions}?`}`,
   replicaNotExplored: (scenario, replica) =>
-    `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание зависит от времени, которое при переборе не идёт`,
+    `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание перебор не моделирует`,
   tooManyCrashes: (crashes, faults) =>
     `--crashes ${crashes} больше, чем --max-faults ${faults}; падение — тоже сбой, увеличьте и --max-faults`,
   sameFile: (flag, other) => `${flag} и ${other} указывают на один файл; задайте разные`,

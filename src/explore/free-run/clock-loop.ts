@@ -1,0 +1,123 @@
+import { present } from '../../base/assert.js';
+import type { Instant } from '../../base/time.js';
+import type { World } from '../../engine/world/world.js';
+import { isSqlOperation } from '../../model/names.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { LocalState } from './run-state.js';
+import type { Advance } from './script.js';
+import type { TimeUse } from './time-use.js';
+
+/**
+ * The clock as a participant of a free run: its moves are the scenario's `advance` steps. It also gives the parts of
+ * the state that only time brings out, such as the age of an offset.
+ */
+export class ClockLoop {
+  #taken = 0;
+  #hasEnded = false;
+  /** For each `advance` so far, the timed clients that were frozen. The trace does not show a freeze. */
+  readonly #frozen: (readonly string[])[] = [];
+
+  constructor(
+    readonly world: World,
+    readonly advances: readonly Advance[],
+    readonly time: TimeUse,
+  ) {}
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  get next(): Advance | undefined {
+    return this.#hasEnded ? undefined : this.advances[this.#taken];
+  }
+
+  get localState(): LocalState {
+    // Retention would delete the record on which a consumer is stuck, so the run is also judged before that.
+    const mayEnd = !this.#hasEnded && (!this.next || this.time.kafkaForgets);
+    return {
+      fingerprint: [this.#taken, this.#hasEnded],
+      next: this.next ? 'advance' : null,
+      ...(mayEnd && { atRest: 'end' }),
+      occurrence: 1,
+      fetchPositions: null,
+      fetchesAnyPartition: false,
+      changedBy: 'nothing',
+      hasTimer: false,
+    };
+  }
+
+  /** Takes the next `advance` step, or the given one again. */
+  async advance(again?: Advance): Promise<void> {
+    const { milliseconds } = again ?? present(this.advances[this.#taken++], 'advance step');
+    this.#frozen.push(this.time.timedClients.filter((name) => this.world.participant(name).state === 'frozen'));
+    await this.world.advance(milliseconds);
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  /** The broker's timers, and the records that retention has removed from the logs. */
+  get sharedFingerprint(): unknown {
+    if (this.advances.length === 0) return null;
+    const { cluster, recorder } = this.world;
+    const memberGroups = cluster.coordinator.groups().filter(({ topic }) => topic !== null);
+    const groups = memberGroups.map(({ id, stateSince, joinPhase, syncDeadline, newMemberAdded, members }) => [
+      [id, stateSince, joinPhase, syncDeadline, newMemberAdded],
+      [...members.values()].map(({ lastSeen, heartbeats }) => [lastSeen, heartbeats]),
+    ]);
+    if (!this.time.kafkaForgets) return [groups, this.#frozen];
+    // The offsets of a group that has had members age from the moment at which it became empty.
+    const ageing = [...recorder.monitor.world.groups.values()].filter(
+      ({ name }) => this.time.offsetsExpire && !cluster.coordinator.group(name)?.topic,
+    );
+    const commitTimes = ageing.map(({ name, topic }) =>
+      cluster.partitions(topic).map(({ partition }) => cluster.committedOffset(name, topic, partition)?.committedAt),
+    );
+    const deleted = recorder.events.flatMap((event) => {
+      if (event.kind !== 'record-appended') return [];
+      const { topic, partition, offset } = event.record;
+      return offset < cluster.partition(topic, partition).start ? JSON.stringify(event.record) : [];
+    });
+    return [groups, this.#frozen, commitTimes, deleted.sort()];
+  }
+
+  /** What has set or fired the participant's timers since its start, and when. The clients keep the timers private. */
+  fingerprintOf(name: string): unknown {
+    if (this.advances.length === 0) return null;
+    const isTimed = this.time.timedClients.includes(name);
+    let history: string[] = [];
+    let now: Instant = 0;
+    for (const event of this.world.recorder.events) {
+      if (event.kind === 'clock-advanced' || event.kind === 'world-began') now = event.clock;
+      if (event.kind === 'process' && event.name === name) history = [];
+      if (event.kind === 'session-ended' && event.actor === name) history.push(`${event.session} ${event.timeout}`);
+      const entry = isTimed ? kafkaActivity(event, name) : null;
+      // A consumer that has left its group starts again with a new client.
+      if (entry?.startsWith('leave ok')) history = [];
+      else if (entry && history.at(-1) !== `${entry} ${now}`) history.push(`${entry} ${now}`);
+    }
+    return history;
+  }
+}
+
+/** Null unless the event concerns the Kafka clients of `name`. */
+function kafkaActivity(event: TraceEvent, name: string): string | null {
+  switch (event.kind) {
+    case 'operation':
+      if (event.actor !== name || isSqlOperation(event.name)) return null;
+      return `${event.name} ${event.client} ${event.server} ${fetchedRecords(event).length}`;
+    case 'process':
+      return event.name === name && event.state === 'started' ? event.state : null;
+    case 'record-queued':
+      return event.actor === name ? event.kind : null;
+    case 'concluded':
+    case 'assignment-changed':
+    case 'membership-lost':
+    case 'offset-committed':
+      return event.process === name ? event.kind : null;
+    default:
+      return null;
+  }
+}
