@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import { captureStatements, columnListsQuery, needsColumnLists, tablesQuery } from '../changes/capture-triggers.js';
 import { hasLockingClause } from '../sessions/open-transaction.js';
 import type { DatabaseRoles } from '../setup-sql.js';
-import { mayChangeSettings } from '../sql/setting-changes.js';
+import { mayChangeSettings, maySetUserSetting } from '../sql/setting-changes.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import type { Table, TypedTable } from '../table.js';
 import type { Backend } from './backend.js';
@@ -21,6 +21,8 @@ export interface DatabaseState {
   readonly readOnly: boolean;
   /** Whether its functions may change settings. If so, any statement could change one by calling them. */
   readonly changesSettings: boolean;
+  /** Whether its functions may call `set_config` or set a custom setting. */
+  readonly setsUserSettings: boolean;
   /** Whether its functions may lock rows. */
   readonly locksRows: boolean;
   /** Whether it may generate UUIDs, which come from a sequence here. */
@@ -39,6 +41,7 @@ export function newDatabaseState(definition: string, roles: DatabaseRoles, readO
     tables: [],
     columnTypes: new Map(),
     changesSettings: mayChangeSettings(definition),
+    setsUserSettings: maySetUserSetting(definition),
     locksRows: hasLockingClause(definition),
     generatesUuids: /uuid/i.test(definition),
     usesTransactionIds: usesTransactionIds(definition),

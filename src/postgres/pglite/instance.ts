@@ -150,7 +150,7 @@ export class Instance {
 
   openSession(id: number, database: string, name: string, isDriver: boolean): void {
     if (isDriver) this.backend.reportSettings();
-    this.#sessions.set(id, newSessionState(id, name, database, this.#database(database).definition, isDriver));
+    this.#sessions.set(id, newSessionState(id, name, database, this.#database(database), isDriver));
   }
 
   convert(id: number, conversion: Conversion): Converted<string> {

@@ -18,9 +18,13 @@ export class SessionSettings {
   #mayBeChanged = false;
   #saved: readonly Setting[] = [];
 
-  /** Call with the definition of the session's database, and with each statement. */
-  recordSql(text: string, parameters: readonly SqlValue[] = []): void {
-    if (!maySetUserSetting(text)) return;
+  /** Call with each statement. */
+  recordSql(text: string, parameters: readonly SqlValue[]): void {
+    if (maySetUserSetting(text)) this.recordNames(text, parameters);
+  }
+
+  /** Call with SQL that may change settings, such as the definition of the session's database. */
+  recordNames(text: string, parameters: readonly SqlValue[] = []): void {
     this.#mayBeChanged = true;
     const words =
       [text, ...parameters]

@@ -1,4 +1,5 @@
 import type { Instant } from '../../base/time.js';
+import type { DatabaseState } from '../pglite/database-state.js';
 import type { SessionCall } from '../session-call.js';
 import type { LockRequest } from './lock-request.js';
 import type { OpenTransaction } from './open-transaction.js';
@@ -29,16 +30,15 @@ export interface SessionState {
   retryOrder: number | null;
 }
 
-/** `definition` is the SQL that created `database`. */
 export function newSessionState(
   id: number,
   name: string,
   database: string,
-  definition: string,
+  { definition, setsUserSettings }: Pick<DatabaseState, 'definition' | 'setsUserSettings'>,
   isDriver: boolean,
 ): SessionState {
   const settings = new SessionSettings();
-  settings.recordSql(definition);
+  if (setsUserSettings) settings.recordNames(definition);
   return { id, name, database, isDriver, settings, transaction: null, prepared: null, blocked: null, retryOrder: null };
 }
 
