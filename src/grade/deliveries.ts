@@ -48,7 +48,9 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
   const deliveries: Delivery[] = [];
   const current = new Map<string, Delivery>();
   const records = new Map<string, LogRecord>();
-  const hasTickets = trace.some((event) => event.kind === 'record-appended' && isTicketEvent(event.record));
+  const hasTickets = trace.some(
+    (event) => event.kind === 'record-appended' && isTicketEvent(event.record.value, event.event),
+  );
   const rowCounts = new Map<string, number>();
   const rowCount = (process: string, { event }: RecordRef) =>
     rowCounts.get(`${consumers.get(process)?.database} ${event}`) ?? 0;
@@ -72,7 +74,7 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
       const [record] = event.name === 'fetch' && consumers.has(process) ? fetchedRecords(event) : [];
       if (record) {
         const { key = null, value = null } = records.get(recordName(record)) ?? {};
-        const isInvalid = hasTickets && !isTicketEvent({ value });
+        const isInvalid = hasTickets && !isTicketEvent(value, record.event);
         const wasStored = rowCount(process, record) > 0;
         const delivery = { process, record, key, isInvalid, wasStored, step, ...nothingYet() };
         deliveries.push(delivery);
@@ -95,9 +97,9 @@ function nothingYet() {
   return { statements: [], afterAnswer: [], commits: [], changesRow: false, outcome: null, storedRows: 0 };
 }
 
-function isTicketEvent({ value }: Pick<LogRecord, 'value'>): boolean {
+function isTicketEvent(value: string | null, event: string | null): boolean {
   try {
-    return /\d/.test(decodeHistoryEvent(value).changedAt);
+    return /\d/.test(decodeHistoryEvent(value, event ?? undefined).changedAt);
   } catch {
     return false;
   }

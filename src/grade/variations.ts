@@ -119,8 +119,8 @@ export function singleFaultVariations(
 }
 
 /**
- * One variation for each fault at each statement of the last step, and for each special error. A
- * delivery that commits nothing gets only the faults that its program can notice and survive.
+ * One variation for each fault at each statement of the last step, and for each special error. A duplicate commits
+ * nothing, so it gets only the faults that its program can notice and survive.
  */
 export function lastStepVariations(
   branch: number,

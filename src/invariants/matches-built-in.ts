@@ -4,7 +4,7 @@
 import { isApplied } from '../model/names.js';
 import { type LogRecord, recordName } from '../model/record.js';
 import type { Row, RowChange, SqlValue } from '../model/sql.js';
-import type { Language } from '../model/text.js';
+import type { Language, LocalText } from '../model/text.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { WorldState } from '../trace/world-state.js';
@@ -12,6 +12,11 @@ import { addEvidence, type Findings, newFindings, notJudged, verdictOf } from '.
 import type { EvidenceArgs, EvidenceTexts, Verdict } from './invariant.js';
 
 export const matchesBuiltIn = 'matches-built-in';
+
+export const matchExplanation: LocalText = {
+  en: 'With --program and in check, each row must equal the row that the built-in variant stores for its event without faults, in every column that this variant fills from the event. An invalid record must leave no row and must not be reported as stored, and a valid one must not be rejected. Scenarios do not list this invariant.',
+  ru: 'С --program и в check каждая строка должна совпадать с той, которую встроенный вариант пишет для этого события без сбоев, во всех колонках, взятых из события. Невалидная запись не должна оставлять строк и считаться сохранённой, а валидную нельзя отклонять. В сценарии этот инвариант не указывают.',
+};
 
 /** Only runs with an own program have these, and no snapshot stores such a run. */
 export const matchEvidence = {

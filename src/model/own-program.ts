@@ -2,6 +2,7 @@
 // the engine implements `SqlHost`. A scenario holds no command, so a file can never start a program.
 
 import type { Outcome } from './names.js';
+import type { Headers } from './record.js';
 import type { Row, SqlFailure, SqlValue } from './sql.js';
 import type { Language } from './text.js';
 
@@ -35,6 +36,8 @@ export interface DeliveredRecord {
   readonly offset: number;
   readonly key: string | null;
   readonly value: string | null;
+  /** Only if the topic has its event id in a header. */
+  readonly headers?: Headers;
 }
 
 export interface ProgramAnswer {

@@ -22,7 +22,7 @@ export const ownVariant = asVariant<ConsumerMemory>({
   async unit(ports, memory, knobs) {
     const handler = present(ports.ownHandler, 'handler of the own program');
     const end = await consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, async (record) => {
-      const { outcome, reason } = await handler.handle(record);
+      const { outcome, reason } = await handler.handle(record, ports.consumer.eventId);
       return isApplied(outcome) ? { outcome } : { outcome, error: new Error(reason ?? '') };
     });
     if (end === 'handled') await handler.cleanUp();

@@ -142,7 +142,7 @@ export interface Clock {
 
 /** The handler of an own program, which reaches the database through its own driver. */
 export interface OwnHandler {
-  handle(record: ConsumedRecord): Promise<ProgramAnswer>;
+  handle(record: ConsumedRecord, eventId: EventIdPlaces | undefined): Promise<ProgramAnswer>;
   /** Gives the program a moment to end a transaction that was still open when it answered. */
   cleanUp(): Promise<void>;
 }

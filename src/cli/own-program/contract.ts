@@ -45,8 +45,11 @@ export function hideConnection(text: string, { port, password }: Connection): st
 }
 
 /** The line is ASCII, so it reads the same in any locale, and no reader splits it at U+2028. */
-export function recordLine({ topic, partition, offset, key, value }: DeliveredRecord): string {
-  const head = JSON.stringify({ topic, partition, offset, key }).slice(0, -1);
+export function recordLine({ topic, partition, offset, key, value, headers }: DeliveredRecord): string {
+  const head = JSON.stringify({ topic, partition, offset, key, headers: headers && Object.fromEntries(headers) }).slice(
+    0,
+    -1,
+  );
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return `${head},"value":${valueJson(value)}}\n`.replace(/[\u007f-\uffff]/g, escaped);
 }

@@ -45,8 +45,14 @@ export function newTransaction(): DriverTransaction {
   return { isHandlers: false, held: [], isEmpty: true, triesToWrite: false, hasWritten: false, staysOpen: false };
 }
 
-/** A refusal of what a program sent before it handled its first record. */
-export class StartUpRefusal extends EngineRefusal {}
+/** SQL that neither engine runs, sent by a program before it handled its first record. */
+export class StartUpRefusal extends EngineRefusal {
+  /** Sequelize's `findOrCreate` creates a function, and is no migration. */
+  get isMigration(): boolean {
+    const [, words = '', code = ''] = this.sessions;
+    return ['schema-change', 'role', 'schema', 'extension'].includes(code) && !words.includes('FUNCTION');
+  }
+}
 
 interface Connector {
   connect(database: Database, owner: string, name: string, session: DriverSession): Connection;

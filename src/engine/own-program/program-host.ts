@@ -1,6 +1,7 @@
 import { platform } from '#platform';
 import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
+import { type EventIdPlaces, eventIdOf } from '../../model/event-id.js';
 import type { OwnProgram, ProgramAnswer, RunningProgram } from '../../model/own-program.js';
 import { recordName } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
@@ -66,7 +67,7 @@ export class ProgramHost implements SessionHost {
     const counts = () => ({ statements: 0, errors: 0 });
     const turn: Turn = { send, handlers: counts(), hidden: counts(), waitedMilliseconds: 0, answer: null };
     this.#turn = turn;
-    return { handle: (record) => this.#handle(record, turn), cleanUp: () => this.#cleanUp(turn) };
+    return { handle: (record, eventId) => this.#handle(record, eventId, turn), cleanUp: () => this.#cleanUp(turn) };
   }
 
   /** Kills the program without touching the database, which may be unusable. */
@@ -92,7 +93,7 @@ export class ProgramHost implements SessionHost {
   }
 
   refuse(refusal: EngineRefusal): ErrorReply {
-    this.world.driverSessions.noteRefusal(refusal, !this.#triage.hasHandled);
+    this.world.driverSessions.noteRefusal(refusal, !this.#triage.hasHandled && refusal.reason === 'refused-sql');
     return refusalReply(refusal, this.program.language);
   }
 
@@ -118,9 +119,12 @@ export class ProgramHost implements SessionHost {
     this.#tasks.postpone(run, isAlone, bounds.otherTransactionMilliseconds);
   }
 
-  async #handle({ topic, partition, offset, key, value }: ConsumedRecord, turn: Turn): Promise<ProgramAnswer> {
-    const record = { topic, partition, offset, key, value };
-    this.#triage.beginRecord(record);
+  async #handle(consumed: ConsumedRecord, places: EventIdPlaces | undefined, turn: Turn): Promise<ProgramAnswer> {
+    const { topic, partition, offset, key, value, headers } = consumed;
+    // A strict decoder would refuse a key that it does not know, so only a program that needs the headers gets them.
+    const needsHeaders = places?.some((place) => place.startsWith('header'));
+    const record = { topic, partition, offset, key, value, ...(needsHeaders && { headers }) };
+    this.#triage.beginRecord(record, eventIdOf(consumed, places));
     this.isBetweenRecords = false;
     this.#running ??= this.program.start(
       { database: this.database.name, connect: () => this.#connect() },

@@ -8,9 +8,9 @@ import { isWord } from '../../postgres/sql/split.js';
 /** A handler takes a lock on the event's hash, or asks whether its failed COMMIT went through. */
 const handlerFunctions = ['pg_advisory_xact_lock', 'pg_xact_status', 'txid_status'];
 
-/** The record's topic and key, and every text in its value. */
-export function recordValues({ topic, key, value }: DeliveredRecord): ReadonlySet<string> {
-  const values = new Set([topic, key ?? '', value ?? '']);
+/** The record's event id, topic and key, and every text in its value. */
+export function recordValues({ topic, key, value }: DeliveredRecord, event: string | null): ReadonlySet<string> {
+  const values = new Set([event ?? '', topic, key ?? '', value ?? '']);
   try {
     JSON.parse(value ?? '', (_, each: unknown) => {
       if (typeof each === 'string') values.add(each);

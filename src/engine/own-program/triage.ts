@@ -27,8 +27,8 @@ export class Triage {
     readonly statements: Program['statements'],
   ) {}
 
-  beginRecord(record: DeliveredRecord): void {
-    this.#values = recordValues(record);
+  beginRecord(record: DeliveredRecord, event: string | null): void {
+    this.#values = recordValues(record, event);
     this.#isBeginExpected = this.hasHandled;
   }
 

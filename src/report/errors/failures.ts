@@ -96,7 +96,9 @@ export function refusalSentence({ refusal }: StepRefused, { failure, programRepo
   const { reason, obstacle } = refusal;
   const why = obstacle ? failure.obstacles[obstacle.kind](visible(obstacle.words)) : '';
   const sentence = failure.engine[reason](session, other, why);
-  return refusal instanceof StartUpRefusal ? `${sentence} ${programReport.refusedAtStart}` : sentence;
+  return refusal instanceof StartUpRefusal && refusal.isMigration
+    ? `${sentence} ${programReport.refusedAtStart}`
+    : sentence;
 }
 
 /** Says why a report ends early. For an ordinary SQL error, refers to stderr instead of quoting PostgreSQL. */

@@ -1,4 +1,5 @@
 import { dataInvariantTexts } from '../../invariants/data/registry.js';
+import { matchExplanation, matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import { invariantTexts } from '../../invariants/registry.js';
 import { DIAGNOSTIC_CODES, isWarning } from '../../model/diagnostic.js';
 import { FAULT_KINDS, faultTexts } from '../../model/fault.js';
@@ -55,6 +56,7 @@ export function termsIn(language: Language): readonly Term[] {
         shownBy: lesson,
       };
     }),
+    basicTerm('invariant', matchesBuiltIn, matchExplanation[language]),
     ...Object.entries(dataInvariantTexts).map(([name, { explanation, example }]) =>
       basicTerm('invariant', name, explanation[language], example),
     ),

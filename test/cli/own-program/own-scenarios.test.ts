@@ -83,6 +83,15 @@ test.each([
   ]);
 });
 
+test('a program gets the headers if its event id is in one', async () => {
+  const text = homework({ value: '{}, headers: [{ce_id: e1}]' }).replace(
+    't: {partitions',
+    't: {event-id: header.ce_id, partitions',
+  );
+  const [, report] = await play(text, 'run', 'my lesson.yaml', '--program', answering('unknown: $record'));
+  expect(report).toContain('"key":null,"headers":{"ce_id":"e1"},');
+});
+
 test('a program that floods its log still runs out of time', async () => {
   const args = ['check', 'exec yes >&2', 'my lesson.yaml', '--program-timeout', '300ms'];
   expect(await play(homework({}), ...args)).toEqual([1, expect.stringContaining('did not answer within 300ms')]);

@@ -220,7 +220,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'server-only': {
     means: 'The statement uses session state: a session lock, a prepared statement, a cursor WITH HOLD or currval().',
-    why: 'In the embedded PostgreSQL all actors share one session. With --postgres URL each actor has its own, and the statement works.',
+    why: 'In the embedded PostgreSQL all actors share one session. With --postgres local each actor has its own, and the statement works.',
   },
   'ambiguous-date': {
     means: 'In a date in the initial rows, it is unclear which number is the day and which is the month.',
