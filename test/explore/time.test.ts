@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../src/app/explore-defaults.js';
 import { createSeededChooser } from '../../src/choices/seeded.js';
-import type { Exploration } from '../../src/explore/explore.js';
+import type { Exploration, Progress } from '../../src/explore/explore.js';
 import type { Bound } from '../../src/explore/search/bound.js';
 import { exploreStateless } from '../../src/explore/stateless/explore-stateless.js';
 import type { DatabaseServer } from '../../src/postgres/ports.js';
@@ -152,6 +152,14 @@ describe('each advance is a move', () => {
     const options = { bound: noFaults, programs: new Map(), shouldStop: () => false };
     const exploration = await exploreStateless(base, server, options);
     expect(resultOf(exploration)).toEqual({ complete: true, violated, unavoidable, hasExample: violated.length > 0 });
+  });
+
+  test('the search without caches meets the cleanup while it fills the fault table', async () => {
+    const source = inbox(['advance: 3h', clean]);
+    const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
+    const shouldStop = ({ played }: Progress) => played >= 8;
+    const exploration = await exploreStateless(base, server, { bound: crash, programs: new Map(), shouldStop });
+    expect(resultOf(exploration)).toEqual({ complete: false, violated: twice, unavoidable: [], hasExample: true });
   });
 
   test('time that nothing reads adds no schedules', async () => {

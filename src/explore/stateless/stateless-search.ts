@@ -6,7 +6,7 @@ import { type DatabaseServer, EngineRefusal } from '../../postgres/ports.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
-import { clockName, type Move, moveText } from '../free-run/move.js';
+import { type Move, moveText } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import { type Bound, countFault, noFaultsUsed } from '../search/bound.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
@@ -15,6 +15,7 @@ import { type Divergence, findDivergence, observe, statementsWithOtherValues } f
 import { measureFootprint } from './footprint.js';
 import { violatedByReference } from './reference-run.js';
 import { type Plan, pathTo, ScheduleTree, type TreeEdge, type TreeNode } from './schedule-tree.js';
+import { turnsOf } from './turns.js';
 
 /** Stands among the violated invariants if an own program exits, hangs or does not answer. */
 export const programFailed = 'program-failed';
@@ -136,17 +137,7 @@ export class StatelessSearch {
       const move = node.moves[await chooser.choose('move', node.moves.map(moveText))];
       return move ? this.tree.edgeOf(node, move) : null;
     }
-    // Actors supply the records first. Processes then take turns, because most races need overlapping transactions.
-    // The time passes last.
-    const { participants, processes } = recorder.run;
-    const lastTurn = (name: string) =>
-      processes.includes(name)
-        ? moves.findLastIndex(({ actor }) => actor === name)
-        : name === clockName
-          ? moves.length
-          : -2;
-    const turns = participants.map(({ name }) => name).sort((one, other) => lastTurn(one) - lastTurn(other));
-    return this.tree.extend(node, turns, guided, plan.distance);
+    return this.tree.extend(node, turnsOf(recorder.run, moves), guided, plan.distance);
   }
 
   /** Returns false if the run has parted from an earlier run of the same moves. */

@@ -1,0 +1,22 @@
+import type { FreeRun } from '../free-run/free-run.js';
+import { clockName, type Move } from '../free-run/move.js';
+
+/**
+ * The participants in the order in which a new schedule prefers them after `moves`. The order decides only which
+ * schedules come first.
+ */
+export function turnsOf(run: FreeRun, moves: readonly Move[]): string[] {
+  const { clock, processes } = run;
+  const failed = clock.advances.length > 0 ? moves.findLast(({ fault }) => fault)?.actor : undefined;
+  // The time passes last, or right after a fault, as in an outage. Retention would leave nothing to recover.
+  const clockTurn = failed === undefined || clock.time.kafkaForgets ? moves.length : -3;
+  const turnOf = (name: string) => {
+    if (name === clockName) return clockTurn;
+    // Processes take turns, because most races need overlapping transactions.
+    if (processes.includes(name)) return moves.findLastIndex(({ actor }) => actor === name);
+    // Actors supply the records first, but a step such as a cleanup waits for the `advance` before it.
+    if (clock.next && (run.nextStep(name) ?? -1) > clock.next.index) return moves.length + 1;
+    return name === failed ? -1 : -2;
+  };
+  return run.participants.map(({ name }) => name).sort((one, other) => turnOf(one) - turnOf(other));
+}
