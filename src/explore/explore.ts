@@ -4,6 +4,7 @@
 
 import { limits } from '../base/limits.js';
 import type { Chooser } from '../choices/chooser.js';
+import type { NamedVerdict } from '../invariants/registry.js';
 import type { FaultKind } from '../model/fault.js';
 import type { InvariantName } from '../model/names.js';
 import type { DatabaseServer, EngineRefusal } from '../postgres/ports.js';
@@ -108,6 +109,8 @@ export interface StatelessFacts {
   readonly varyingStatements: readonly string[];
   /** Whether no own program had two different records in one partition, which many mistakes need. */
   readonly onlyOneEvent: boolean;
+  /** Why some rows of an own program were not compared with those of the built-in variant. */
+  readonly notCompared?: NamedVerdict['reason'];
 }
 
 /** Explores every schedule within the bound, until the caller or the limit on states stops the search. */

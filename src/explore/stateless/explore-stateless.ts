@@ -65,6 +65,7 @@ export async function exploreStateless(
       diverged: divergences.length,
       divergence: divergences[0] ?? null,
       varyingStatements: [...search.varyingStatements].sort(),
+      notCompared: search.notCompared,
       onlyOneEvent: programs.size > 0 && !search.sawDifferentRecords,
     },
   };

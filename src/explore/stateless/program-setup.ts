@@ -1,5 +1,4 @@
 import type { OwnProgram } from '../../model/own-program.js';
-import { programOf } from '../../programs/registry.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import { ownProgramsOf, withOwnPrograms } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -17,14 +16,6 @@ export function setupWithPrograms(base: BaseScenario, programs: OwnPrograms): Ru
   // The scenario does not show whether an own program's SQL reads the clock.
   const time = { ...setup.time, matters: setup.time.matters || redelivered.length > 0 };
   return { ...setup, scenario, time, redelivered };
-}
-
-/** Replaces each own program with the default variant of the built-in program, such as `inbox`. */
-export function withBuiltInHandlers(scenario: Scenario): Scenario {
-  const processes = scenario.processes.map(({ ownProgram, ...spec }) =>
-    ownProgram ? { ...spec, variant: programOf(spec).defaultVariant } : spec,
-  );
-  return { ...scenario, processes };
 }
 
 export function attachPrograms(scenario: Scenario, findProgram: (process: string) => OwnProgram | undefined): Scenario {

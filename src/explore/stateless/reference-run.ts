@@ -5,14 +5,13 @@ import { limits } from '../../base/limits.js';
 import type { FaultKind } from '../../model/fault.js';
 import { isSqlOperation } from '../../model/names.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
-import { ownProgramsOf } from '../../scenario/own-programs.js';
+import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { clockName, isOptional, type Move, type MoveAction, moveText } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import { noFaultsUsed } from '../search/bound.js';
 import type { EnabledMoves } from '../search/enabled-moves.js';
 import { finishAndJudge } from '../search/judge.js';
-import { withBuiltInHandlers } from './program-setup.js';
 
 /**
  * What `moves` violate if correct built-in variants replace the own programs. Other processes keep their variants.

@@ -8,13 +8,13 @@ import type { Run } from '../../engine/run.js';
 import type { DatabaseServer } from '../../postgres/ports.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
-import { ownProgramsOf } from '../../scenario/own-programs.js';
+import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Counterexample, countFaults, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
 import { describeRun } from '../counterexample/description.js';
 import { isAdvance, lacksTime, playGenerated } from '../counterexample/played.js';
 import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
-import { attachPrograms, type OwnPrograms, withBuiltInHandlers } from './program-setup.js';
+import { attachPrograms, type OwnPrograms } from './program-setup.js';
 import { programFailed } from './stateless-search.js';
 
 /** Shortens `steps` while they violate `invariant`. Returns null if they do not violate it when played again. */

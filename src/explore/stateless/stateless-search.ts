@@ -2,6 +2,7 @@ import { limits } from '../../base/limits.js';
 import type { Chooser } from '../../choices/chooser.js';
 import { canBuiltInRun, judgeOwnPrograms } from '../../engine/own-program/built-in-reference.js';
 import { ProgramStopped } from '../../engine/own-program/program-stopped.js';
+import type { NamedVerdict } from '../../invariants/registry.js';
 import { type DatabaseServer, EngineRefusal } from '../../postgres/ports.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
@@ -50,6 +51,8 @@ export class StatelessSearch {
   endless = 0;
   /** Whether some partition of an own program has held two different records. */
   sawDifferentRecords = false;
+  /** Why some rows of an own program were not compared with those of the built-in variant. */
+  notCompared: NamedVerdict['reason'];
   readonly refused = new Map<EngineRefusal['reason'], number>();
   readonly divergences: Divergence[] = [];
   readonly varyingStatements = new Set<string>();
@@ -118,6 +121,7 @@ export class StatelessSearch {
     if (!setup.scenario.processes.some(({ ownProgram }) => ownProgram)) return judgement.violated;
     await run.world.close();
     const compared = await judgeOwnPrograms(run.world);
+    this.notCompared ??= compared[0]?.reason;
     const violated = [
       ...judgement.violated,
       ...compared.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : [])),

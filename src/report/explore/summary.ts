@@ -24,7 +24,7 @@ export function violatedInvariants({ ends, expected, notGuaranteed }: Exploratio
 }
 
 /** The first lines of a report: the result, and everything that it does not cover. The statistics are far below. */
-export function verdictText(exploration: Exploration, { exploration: wording }: Wording): string {
+export function verdictText(exploration: Exploration, { exploration: wording, evidence }: Wording): string {
   const { ends, omittedSteps, unavoidable, scenario, base, stateless } = exploration;
   const skipped = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
   const skippedTexts = skipped === '' ? [] : [wording.skippedSteps(skipped)];
@@ -38,6 +38,7 @@ export function verdictText(exploration: Exploration, { exploration: wording }: 
     ...(ownProgramTexts(exploration, wording) ?? resultTexts(exploration, wording)),
     ...(excused.length > 0 ? [wording.unavoidable(excused.join(', '))] : []),
     ...skippedTexts,
+    ...(stateless?.notCompared ? [visible(evidence[stateless.notCompared.code](stateless.notCompared.args))] : []),
     ...(holds && unfaulted.length > 0 ? [wording.withoutFaults(unfaulted.join(', '))] : []),
     ...(holds && stateless?.onlyOneEvent ? [wording.stateless.onlyOneEvent] : []),
     ...(holds && branches.length > 0 ? [wording.otherBranches(branches.join(', '))] : []),

@@ -47,6 +47,7 @@ test.each([
   ['check', `${history} swapped-statuses`, 'my lesson.yaml'],
   ['run', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
   ['test', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
+  ['explore', 'my lesson.yaml', '--max-faults', '0', '--program', `${history} swapped-statuses`],
 ])('%s shows a wrong row beside the right one', async (...args) => {
   const both =
     args[0] === 'check' ? /- from_status "a" \+ from_status "b".* run 'my lesson.yaml'/ : /"b", "a".*"a", "b"/;
@@ -59,6 +60,7 @@ test.each([
   ['check', answering('unknown: todo'), 'my lesson.yaml'],
   ['run', 'my lesson.yaml', '--program', answering('unknown: todo')],
   ['test', 'my lesson.yaml', '--program', answering('unknown: todo')],
+  ['explore', 'my lesson.yaml', '--faults', 'error', '--program', answering('unknown: todo')],
 ])('%s excuses nothing where the built-in variant cannot run, and says so', async (...args) => {
   expect(await play(otherSchema, ...args)).toEqual([1, expect.stringContaining('the invariants judge alone')]);
 });
