@@ -51,25 +51,74 @@ events:
 
 steps:
   - publisher: { produce: { event: event-ticket-900, count: 16 } }
-  - run: { process: history, until: idle }
-    fault:
-      tryInbox:
-        - { error: "53200", occurrence: 1 }
-        - { error: "53200", occurrence: 3 }
-        - { error: "53200", occurrence: 5 }
-        - { error: "53200", occurrence: 7 }
-        - { error: "53200", occurrence: 9 }
-        - { error: "53200", occurrence: 11 }
-        - { error: "53200", occurrence: 13 }
-        - { error: "53200", occurrence: 15 }
-        - { error: "53200", occurrence: 17 }
-        - { error: "53200", occurrence: 19 }
-        - { error: "53200", occurrence: 21 }
-        - { error: "53200", occurrence: 23 }
-        - { error: "53200", occurrence: 25 }
-        - { error: "53200", occurrence: 27 }
-        - { error: "53200", occurrence: 29 }
-        - { error: "53200", occurrence: 31 }
-  - history: { seek: { partition: 0, offset: 0 } }
-  - publisher: { produce: event-ticket-901 }
-  - run: { process: history, until: idle }
+branches:
+  errors:
+    steps:
+      - run: { process: history, until: idle }
+        fault:
+          tryInbox:
+            - { error: "53200", occurrence: 1 }
+            - { error: "25006", occurrence: 3 }
+            - { error: "42501", occurrence: 5 }
+            - { error: "XX000", occurrence: 7 }
+            - { error: "53100", occurrence: 9 }
+            - { error: "58030", occurrence: 11 }
+            - { error: "57014", occurrence: 13 }
+            - { error: "42P01", occurrence: 15 }
+            - { error: "53200", occurrence: 17 }
+            - { error: "25006", occurrence: 19 }
+            - { error: "42501", occurrence: 21 }
+            - { error: "XX000", occurrence: 23 }
+            - { error: "53100", occurrence: 25 }
+            - { error: "58030", occurrence: 27 }
+            - { error: "57014", occurrence: 29 }
+            - { error: "42P01", occurrence: 31 }
+      - history: { seek: { partition: 0, offset: 0 } }
+      - publisher: { produce: event-ticket-901 }
+      - run: { process: history, until: idle }
+  lost-connections:
+    steps:
+      - run: { process: history, until: idle }
+        fault:
+          tryInbox:
+            - { kind: lost-request, occurrence: 1 }
+            - { error: "57P01", occurrence: 3 }
+            - { kind: lost-reply, occurrence: 5 }
+            - { error: "08006", occurrence: 7 }
+            - { kind: lost-request, occurrence: 9 }
+            - { error: "57P01", occurrence: 11 }
+            - { kind: lost-reply, occurrence: 13 }
+            - { error: "08006", occurrence: 15 }
+            - { kind: lost-request, occurrence: 17 }
+            - { error: "57P01", occurrence: 19 }
+            - { kind: lost-reply, occurrence: 21 }
+            - { error: "08006", occurrence: 23 }
+            - { kind: lost-request, occurrence: 25 }
+            - { error: "57P01", occurrence: 27 }
+            - { kind: lost-reply, occurrence: 29 }
+            - { error: "08006", occurrence: 31 }
+      - publisher: { produce: event-ticket-901 }
+      - run: { process: history, until: idle }
+  failed-commits:
+    steps:
+      - run: { process: history, until: idle }
+        fault:
+          commit:
+            - { error: "53100", occurrence: 1 }
+            - { error: "58030", occurrence: 3 }
+            - { error: "XX000", occurrence: 5 }
+            - { error: "53200", occurrence: 7 }
+            - { error: "53100", occurrence: 9 }
+            - { error: "58030", occurrence: 11 }
+            - { error: "XX000", occurrence: 13 }
+            - { error: "53200", occurrence: 15 }
+            - { error: "53100", occurrence: 17 }
+            - { error: "58030", occurrence: 19 }
+            - { error: "XX000", occurrence: 21 }
+            - { error: "53200", occurrence: 23 }
+            - { error: "53100", occurrence: 25 }
+            - { error: "58030", occurrence: 27 }
+            - { error: "XX000", occurrence: 29 }
+            - { error: "53200", occurrence: 31 }
+      - publisher: { produce: event-ticket-901 }
+      - run: { process: history, until: idle }

@@ -46,6 +46,16 @@ branches:
             - { error: "40P01", occurrence: 3 }
             - { error: "40P01", occurrence: 4 }
             - { error: "40P01", occurrence: 5 }
+  after-the-marker:
+    steps:
+      - run: { process: history, until: idle }
+        fault:
+          saveHistory:
+            - { error: "40P01", occurrence: 1 }
+            - { error: "40P01", occurrence: 2 }
+            - { error: "40P01", occurrence: 3 }
+            - { error: "40P01", occurrence: 4 }
+            - { error: "40P01", occurrence: 5 }
   serialization-failure:
     steps:
       - run: { process: history, until: idle }

@@ -18,9 +18,6 @@ invariants:
   - one-row-per-event
   - marker-with-row
   - honest-outcome
-  - repository-contract
-  - no-lost-event
-  - drained
 events:
   resolved:
     topic: tickets.status.v1
@@ -86,15 +83,33 @@ events:
 steps:
   - publisher: { produce: resolved }
   - run: history
-  - publisher: { produce: reopened }
-  - run: history
-  - publisher: { produce: resolved-again }
-  - run: history
-  - publisher: { produce: same-but-for-the-id }
-  - run: history
-  - publisher: { produce: late }
-  - run: history
-  - publisher: { produce: other-partition }
-  - run: history
-  - publisher: { produce: resolved }
-  - run: history
+branches:
+  new-ids:
+    invariants: [repository-contract, no-lost-event, drained]
+    steps:
+      - publisher: { produce: reopened }
+      - run: history
+      - publisher: { produce: resolved-again }
+      - run: history
+      - publisher: { produce: same-but-for-the-id }
+      - run: history
+      - publisher: { produce: late }
+      - run: history
+      - publisher: { produce: other-partition }
+      - run: history
+      - publisher: { produce: resolved }
+      - run: history
+  old-id:
+    steps:
+      - publisher:
+          produce:
+            topic: tickets.status.v1
+            partition: 0
+            key: ticket-42
+            value:
+              event_id: event-ticket-900
+              ticket_id: ticket-42
+              from_status: open
+              to_status: closed
+              changed_at: "2026-10-03T08:20:00Z"
+      - run: history

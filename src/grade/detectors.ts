@@ -93,9 +93,9 @@ function otherConnection({ statements }: Delivery): Found {
   const sessionsOf = (...names: string[]) =>
     new Set(statements.flatMap(({ name, ofProgram }) => (ofProgram && names.includes(name) ? ofProgram.session : [])));
   const [writers, begun] = [sessionsOf('tryInbox', 'saveHistory'), sessionsOf('begin')];
-  return writers.size > 1 || (begun.size > 0 && [...writers].some((each) => !begun.has(each)))
-    ? 'other-connection'
-    : null;
+  // A single statement needs no transaction.
+  const needsBoth = sessionsOf('saveHistory').size > 0 && begun.size > 0;
+  return writers.size > 1 || (needsBoth && [...writers].some((each) => !begun.has(each))) ? 'other-connection' : null;
 }
 
 function wrongTransactions({ statements, commits, outcome, wasStored }: Delivery): Found {
@@ -142,7 +142,9 @@ function repeatedWork({ wasStored, changesRow, outcome, commits, storedRows, sta
   // The other consumer of a race may have stored the event during this delivery.
   const isDuplicate = wasStored || (storedRows > 0 && commits.length === 0);
   if (!isDuplicate || outcome !== 'applied') return null;
-  return statements.some(({ fault }) => fault !== null) ? 'swallowed-error' : 'applied-for-duplicate';
+  const hasAsked = statements.findLast(({ name }) => name === 'tryInbox')?.client !== 'error';
+  const ignoresFault = statements.some(({ fault }) => fault !== null) && (wasStored || !hasAsked);
+  return ignoresFault ? 'swallowed-error' : 'applied-for-duplicate';
 }
 
 function openTransaction({ statements, afterAnswer, outcome }: Delivery): Found {

@@ -17,6 +17,7 @@ import {
   extraVariations,
   isAsWritten,
   lastStepVariations,
+  retryVariations,
   runsProcess,
   singleFaultVariations,
   type Variation,
@@ -27,6 +28,8 @@ export interface LessonGrade {
   readonly failure: Failure | null;
   /** The mistakes in the failure, or else in any schedule. */
   readonly mistakes: readonly MistakeKind[];
+  /** In a passed lesson, where each of `mistakes` shows first. */
+  readonly seenIn?: readonly Variation[];
   readonly schedules: number;
   /** Why some rows were not compared with those of the built-in variant. */
   readonly notCompared?: CheckedInvariant;
@@ -74,7 +77,7 @@ export async function gradeLesson(
   const written = lesson.branches.map((_, branch): Variation => ({ branch }));
   const keyless = written.filter(({ branch }) => kind === 'lesson' && usesKeylessTables(lesson, branch));
   const queue = written.filter((each) => !keyless.includes(each));
-  const seen = new Set<MistakeKind>();
+  const seen = new Map<MistakeKind, Variation>();
   const played: Pick<Failure, 'variation' | 'run'>[] = [];
   const summary = () => ({ schedules, ...notComparedIn(played) });
   let schedules = 0;
@@ -93,7 +96,8 @@ export async function gradeLesson(
       const parting = endOf(again) === endOf(run) ? null : partingOf(run, again);
       return { failure: { ...failure, parting }, mistakes, ...summary() };
     }
-    for (const each of mistakes) seen.add(each);
+    for (const each of mistakes) if (!seen.has(each)) seen.set(each, variation);
+    if (kind === 'trial') queue.push(...retryVariations(variation, run));
     if (!isAsWritten(variation)) continue;
     // A correct program relies on the unique key. Only one that relies on its SELECT has to do without the key.
     if (seen.has('select-then-insert')) queue.unshift(...keyless.splice(0));
@@ -101,7 +105,9 @@ export async function gradeLesson(
   }
   const notJudged = kind === 'file' && !played.some(({ run }) => isJudged(run)) ? played[0] : undefined;
   const failure = notJudged ? ({ kind: 'not-judged', ...notJudged, violated: [] } as const) : null;
-  return { failure, mistakes: [...seen], ...summary() };
+  // A pool may hand out a broken connection once. Only a program that never recovers has a mistake, and it fails a trial.
+  seen.delete('no-reconnect');
+  return { failure, mistakes: [...seen.keys()], ...(seen.size > 0 && { seenIn: [...seen.values()] }), ...summary() };
 }
 
 function variationsOf({ id }: Scenario, branch: number, run: Run, options: GradeOptions): Variation[] {

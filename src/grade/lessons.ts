@@ -25,6 +25,7 @@ export const trials: readonly string[] = [
   'each-fault',
   'retries-run-out',
   'again-without-restart',
+  'error-in-a-race',
   'long-run',
   'invalid-records',
   'same-transition',

@@ -17,6 +17,8 @@ export interface Variation {
   readonly branch: number;
   /** Replaces the lesson's fault of the same operation, if there is one. */
   readonly added?: ScheduledFault & { readonly step: number };
+  /** A fault in the same step that `added` follows. */
+  readonly earlier?: ScheduledFault;
   /** Adds the invariant `drained`, and leaves out the processes that only other branches run. */
   readonly withDrain?: { readonly without: readonly string[] };
 }
@@ -45,12 +47,13 @@ export function runsProcess({ steps }: BranchSpec, name: string): boolean {
   return steps.some((step) => step.action === 'run' && step.actor === name);
 }
 
-export function applyVariation(branch: BranchSpec, { added, withDrain }: Variation): BranchSpec {
+export function applyVariation(branch: BranchSpec, { added, earlier, withDrain }: Variation): BranchSpec {
   const steps = branch.steps.map((step, index): Step => {
     if (added?.step !== index + 1) return step;
     const { operation, occurrence, fault } = added;
     const others = step.faults.filter((each) => each.operation !== operation || each.occurrence !== occurrence);
-    return { ...step, faults: [...others, { line: step.line, operation, occurrence, fault }] };
+    const faults = [...(earlier ? [earlier] : []), { operation, occurrence, fault }];
+    return { ...step, faults: [...others, ...faults.map((each) => ({ line: step.line, ...each }))] };
   });
   return { ...branch, steps, invariants: withDrain ? [...branch.invariants, 'drained'] : branch.invariants };
 }
@@ -136,6 +139,28 @@ export function lastStepVariations(
   return singleFaultVariations(branch, run, (operation) =>
     isSqlOperation(operation) ? faultsAt(operation) : [],
   ).filter(({ added }) => added?.step === last);
+}
+
+/**
+ * A program that retries sends other statements than it does without a fault. They get a second fault, but only after the
+ * two faults that are retried most.
+ */
+export function retryVariations({ branch, added, earlier }: Variation, run: Run): Variation[] {
+  const isRetried =
+    added?.fault.kind === 'lost-reply' || (added?.fault.kind === 'error' && added.fault.code === '40001');
+  if (!added || earlier || !isRetried || added.operation !== 'commit') return [];
+  const { step, ...first } = added;
+  const sites = sitesOf(run).filter((site) => site.step === step && isSqlOperation(site.operation));
+  const retried = sites.slice(sites.findIndex(({ fault }) => fault !== null) + 1);
+  return retried
+    .filter(({ operation }) => operation !== 'rollback' && operation !== 'begin')
+    .flatMap((site) =>
+      [serverError, { kind: 'crash-before' } as const].map((fault) => ({
+        branch,
+        earlier: first,
+        added: { ...site, fault },
+      })),
+    );
 }
 
 /** A statement that follows a wait belongs to the step that ran its process, not to the step that ended the wait. */

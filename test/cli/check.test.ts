@@ -60,14 +60,14 @@ it('reports a program that cannot start once', async () => {
           syntax error
         $ inbox-sim run duplicate-900 --program 'echo syntax error >&2; exit 2'
 
-    Passed 0 of 18 lessons and 0 of 7 trials (1 schedule played).
-    The program did not answer its first record, so 24 did not run.
+    Passed 0 of 18 lessons and 0 of 8 trials (1 schedule played).
+    The program did not answer its first record, so 25 did not run.
     ",
       "signal": null,
     }
   `);
   expect((await cli([...args, '--reporter', 'junit'])).out).toContain(
-    'tests="25" failures="1" errors="0" skipped="24"',
+    'tests="26" failures="1" errors="0" skipped="25"',
   );
 });
 

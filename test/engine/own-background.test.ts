@@ -112,7 +112,7 @@ test('a fault at commit finds a transaction that wrote through a query', async (
 test('a refusal at the start advises to turn off migrations', async () => {
   const refused = await playOwn(['run: p'], starting(inOrder(["SET ROLE 'app'"]))).catch((error) => error);
   expect(refusalSentence(refused, wordings.en)).toMatchInlineSnapshot(
-    `"p sent SET ROLE, which inbox-sim does not run, even with --postgres. The program sent this before it handled a record, as migration tools do. The scenario has already created the tables, so turn off Flyway, Liquibase or any other migration at the start."`,
+    `"p sent SET ROLE, which inbox-sim does not run, even with --postgres: roles and privileges are not simulated. The program sent this before it handled a record, as migration tools do. The scenario has already created the tables, so turn off Flyway, Liquibase or any other migration at the start."`,
   );
 });
 

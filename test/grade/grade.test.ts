@@ -81,7 +81,7 @@ it.each([
 
 it.each([
   ['exitsOnError', 'commit-never-arrived', 'program', 'exits-on-error'],
-  ['neverReconnects', 'duplicate-900', undefined, 'no-reconnect'],
+  ['autocommits', 'two-events-901', undefined, 'two-transactions'],
 ] as const)('names the mistake of %s, which violates no invariant', async (handler, lesson, kind, mistake) => {
   const { failure, mistakes } = await grade(wrong[handler], lesson);
   expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
@@ -103,6 +103,7 @@ describe('the trials', () => {
     ['readsAfterwards', 'each-fault'],
     ['rejectsInvalid', 'invalid-records'],
     ['retries', 'retries-run-out'],
+    ['retries', 'error-in-a-race'],
     ['oneStatement', 'again-without-restart'],
   ] as const)('%s passes %s', async (handler, id) => {
     expect(await tryOut(correct[handler], id)).toMatchObject({ failure: null, mistakes: [] });
@@ -114,6 +115,10 @@ describe('the trials', () => {
     ['conflictIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
     ['lockTimeoutIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
     ['leaksOnDuplicate', 'long-run', 'violation', 'never-stored'],
+    ['rejectsIfReadOnly', 'long-run', 'violation', 'rejects-valid'],
+    ['retriesInAutocommit', 'each-fault', 'violation', 'two-transactions'],
+    ['remembersMarkerInRetry', 'error-in-a-race', 'violation', 'applied-for-duplicate'],
+    ['savesDuplicateToo', 'same-transition', 'violation', 'overwrites-duplicate'],
     ['retriesRunOut', 'retries-run-out', 'violation', 'swallowed-error'],
     ['highestOffset', 'again-without-restart', 'violation', 'memory-decides'],
     ['neverReconnects', 'again-without-restart', 'violation', 'no-reconnect'],

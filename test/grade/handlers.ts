@@ -173,6 +173,27 @@ export const wrong = {
       return outcome;
     };
   }),
+  rejectsIfReadOnly: answering(/^25006$/, 'rejected'),
+  retriesInAutocommit: (...args) => inboxHandler(...args).catch(() => edited(/^[A-Z]+$/, async () => empty)(...args)),
+  remembersMarkerInRetry: async (record, context) => {
+    let isNew = false;
+    const attempt = () =>
+      edited(/INTO inbox/, async (send) => {
+        const result = await send();
+        isNew ||= result.rows.length > 0;
+        return result;
+      })(record, context);
+    await attempt().catch(attempt);
+    return isNew ? 'applied' : 'already-applied';
+  },
+  savesDuplicateToo: async (record, context) => {
+    const outcome = await inboxHandler(record, context);
+    await context.query(
+      'UPDATE history_events SET to_status = $2 WHERE event_id = $1',
+      ...['event_id', 'to_status'].map((name) => eventOf(record)[name] ?? null),
+    );
+    return outcome;
+  },
   conflictIsDuplicate: answering(/^40001$/, 'already-applied'),
   exitsAtBegin: async (record, context) => {
     if (!(await context.query('BEGIN').catch(() => null))) return exit;

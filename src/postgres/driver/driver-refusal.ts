@@ -5,8 +5,8 @@ import { type Refusal, refusalOf, refusedCallIn } from '../sql/refusal.js';
 import { splitStatements } from '../sql/split.js';
 import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
 
-/** Settings are checked by name below. The embedded engine itself refuses what needs a server. */
-const allowedCodes: readonly RefusalCode[] = ['session-setting', ...SERVER_ONLY];
+/** Settings are checked by name below, and a driver gets PostgreSQL's own ids. The embedded engine itself refuses what needs a server. */
+const allowedCodes: readonly RefusalCode[] = ['session-setting', 'transaction-id', ...SERVER_ONLY];
 
 /** The simulator reads SQL and values in these formats only. */
 const supportedValues = new Map([

@@ -4,6 +4,7 @@ import { StepRefused } from '../../engine/player.js';
 import type { ErrorNote } from '../../engine/recorder.js';
 import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../../engine/scenario-failed.js';
 import type { FileLine } from '../../model/file-line.js';
+import { REFUSAL_CODES } from '../../model/refusal.js';
 import { textOffset } from '../../model/sql.js';
 import { LimitExceeded } from '../../postgres/ports.js';
 import type { RunStopped, StopReason } from '../../trace/end-event.js';
@@ -95,7 +96,8 @@ export function refusalSentence({ refusal }: StepRefused, { failure, programRepo
   const [session = '', other = ''] = refusal.sessions.map(visible);
   const { reason, obstacle } = refusal;
   const why = obstacle ? failure.obstacles[obstacle.kind](visible(obstacle.words)) : '';
-  const sentence = failure.engine[reason](session, other, why);
+  const code = reason === 'refused-sql' ? REFUSAL_CODES.find((each) => each === refusal.sessions[2]) : undefined;
+  const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : why);
   return refusal instanceof StartUpRefusal && refusal.isMigration
     ? `${sentence} ${programReport.refusedAtStart}`
     : sentence;

@@ -72,8 +72,10 @@ function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
 /** The mistakes that no lesson failed on. Beside a failure they would only distract. */
 function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
   if (results.some(({ status }) => status === 'failed')) return [];
-  const findings = results.flatMap((result) => result.findings);
-  const texts = [...new Set(findings.filter(({ code }) => code === 'mistake').map(({ text }) => text))];
+  const findings = results.flatMap((result) => result.findings).filter(({ code }) => code === 'mistake');
+  const texts = findings
+    .filter(({ text }, index) => findings.findIndex((each) => each.text === text) === index)
+    .map(({ text, brief }) => (brief ? `${text}\n${brief}` : text));
   if (texts.length === 0) return [];
   const heading = layout.paint.heading(gradeWords[layout.lang].remarks);
   return [heading, ...texts.flatMap((text) => ['', ...textLines(text, 2, layout)])];

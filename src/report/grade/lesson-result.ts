@@ -3,6 +3,7 @@ import { limits } from '../../base/limits.js';
 import type { CheckedInvariant } from '../../engine/run.js';
 import type { Failure, LessonGrade } from '../../grade/grade.js';
 import type { MistakeKind } from '../../grade/mistakes.js';
+import type { Variation } from '../../grade/variations.js';
 import { matchesBuiltIn, rowDifference } from '../../invariants/matches-built-in.js';
 import { invariantTexts } from '../../invariants/registry.js';
 import { faultTexts } from '../../model/fault.js';
@@ -37,18 +38,21 @@ const codes = {
   'not-judged': 'invariant',
 } as const;
 
-/** `commandOf` gives the shell command that shows a failure. */
+/** `commandOf` gives the shell command that shows a schedule. */
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
-  { failure, mistakes, schedules, notCompared }: LessonGrade,
-  commandOf: (failure: Failure) => string,
+  { failure, mistakes, seenIn, schedules, notCompared }: LessonGrade,
+  commandOf: (variation: Variation) => string,
   lang: Language,
 ): LessonResult {
   const common = { ...lesson, schedules, snapshot: null };
   const finding = (code: Finding['code'], text: string): Finding => ({ code, line: null, frame: [], text });
   const notes = comparisonNotes(notCompared ? [notCompared] : [], wordings[lang]);
   const others = [
-    ...adviceOf(mistakes, failure, lang).map((text) => finding('mistake', text)),
+    ...adviceOf(mistakes, failure, lang).map((text, index) => {
+      const variation = seenIn?.[index];
+      return { ...finding('mistake', text), ...(variation && { brief: visible(`$ ${commandOf(variation)}`) }) };
+    }),
     ...notes.map((text) => finding('note', visible(text))),
   ];
   if (!failure) return { ...common, status: 'passed', findings: others };
@@ -57,7 +61,7 @@ export function toLessonResult(
     ...addedFaultLines(failure, lang),
     ...outputLines(failure, lang),
     ...partingLines(failure, lang),
-    `$ ${commandOf(failure)}`,
+    `$ ${commandOf(failure.variation)}`,
   ]
     .map(visible)
     .join('\n');
@@ -115,11 +119,13 @@ function reasonLines(failure: Failure, lang: Language): string[] {
   return [words.rowDiffers(args.event ?? '', args.table ?? ''), ...rowDifference(shownArgs ?? {}).map(short)];
 }
 
-function addedFaultLines({ variation: { added }, run }: Failure, lang: Language): string[] {
+function addedFaultLines({ variation: { added, earlier }, run }: Failure, lang: Language): string[] {
   const step = added && run.branch.steps[added.step - 1];
   if (!added || step?.action !== 'run') return [];
-  const sentence = faultTexts[added.fault.kind].sentence(step.actor, added.operation)[lang];
-  return [gradeWords[lang].addedFault(added.step, sentence)];
+  return [...(earlier ? [earlier] : []), added].map(({ fault, operation }) => {
+    const sentence = faultTexts[fault.kind].sentence(step.actor, operation)[lang];
+    return gradeWords[lang].addedFault(added.step, fault.kind === 'error' ? `${sentence} (${fault.code})` : sentence);
+  });
 }
 
 /** The program's last complaint, if the evidence does not quote it, and its log. */

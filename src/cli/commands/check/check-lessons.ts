@@ -8,9 +8,9 @@ import { StartUpRefusal } from '../../../engine/own-program/driver-sessions.js';
 import { StepRefused } from '../../../engine/player.js';
 import { faultOf } from '../../../explore/free-run/move.js';
 import { encodeReplayToken } from '../../../explore/replay.js';
-import { type Failure, type GradeOptions, gradeLesson } from '../../../grade/grade.js';
+import { type GradeOptions, gradeLesson } from '../../../grade/grade.js';
 import { gradedLessons, trials } from '../../../grade/lessons.js';
-import { isAsWritten, scheduleOf } from '../../../grade/variations.js';
+import { isAsWritten, scheduleOf, type Variation } from '../../../grade/variations.js';
 import { FAULT_KINDS, type Fault } from '../../../model/fault.js';
 import type { Operation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
@@ -122,7 +122,7 @@ async function checkLesson(
       hasStarted: file.target !== lessons[0],
       onSchedule,
     });
-    return toLessonResult(lesson, grade, (failure) => commandToShow(request, loaded, failure), lang);
+    return toLessonResult(lesson, grade, (variation) => commandToShow(request, loaded, variation), lang);
   } catch (error) {
     const { status, code, text } = classifyError(error, file.name, lang, undefined);
     const refusal = error instanceof StepRefused ? error.refusal : null;
@@ -138,7 +138,7 @@ function faultsOf(operation: Operation): Fault[] {
 function commandToShow(
   { command, flags }: CheckRequest,
   { scenario, file }: LoadedScenario,
-  { variation }: Failure,
+  variation: Variation,
 ): string {
   const branch = present(scenario.branches[variation.branch], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1, asWritten: true };

@@ -30,7 +30,8 @@ export const engineRefusals: Readonly<
     `${session} queries the state of the server's sessions while ${other} has a transaction open; the embedded PostgreSQL runs all sessions on one backend. ${useRealServer}`,
   'server-only': (session, words) =>
     `${session} uses ${words}, which needs a dedicated backend; the embedded PostgreSQL runs all sessions on one backend. ${useRealServer}`,
-  'refused-sql': (session, words) => `${session} sent ${words}, which inbox-sim does not run, even with --postgres.`,
+  'refused-sql': (session, words, why) =>
+    `${session} sent ${words}, which inbox-sim does not run, even with --postgres: ${why}.`,
   'own-schema': (session, database) =>
     `${session} uses its database name ${database} as a schema, but on a server that schema has a different name. Remove the schema prefix.`,
   'locked-table': (session) =>

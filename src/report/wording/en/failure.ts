@@ -1,5 +1,6 @@
 import type { StopReason } from '../../../trace/end-event.js';
 import { engineRefusals, waitObstacles } from './engine-refusals.js';
+import { refusals } from './refusals.js';
 
 const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   'statement-time': (limit) => `a statement took longer than ${limit}`,
@@ -30,6 +31,7 @@ export const failure = {
   stepLabel: (step: number) => `step ${step}`,
   engine: engineRefusals,
   obstacles: waitObstacles,
+  refusals,
   stopped,
   raise: (flag: string) => ` (${flag} raises the limit)`,
 };

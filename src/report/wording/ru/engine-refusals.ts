@@ -26,8 +26,8 @@ export const engineRefusals = {
     `${session} запрашивает состояние сессий сервера, пока у ${other} открыта транзакция; у встроенного PostgreSQL один backend на все сессии. ${useRealServer}`,
   'server-only': (session, words) =>
     `${session} использует ${words}, а для этого нужен отдельный backend; у встроенного PostgreSQL один backend на все сессии. ${useRealServer}`,
-  'refused-sql': (session, words) =>
-    `${session} отправляет ${words}, а такой SQL inbox-sim не выполняет даже с --postgres.`,
+  'refused-sql': (session, words, why) =>
+    `${session} отправляет ${words}, а такой SQL inbox-sim не выполняет даже с --postgres: ${why}.`,
   'own-schema': (session, database) =>
     `${session} указывает имя базы ${database} как схему, но на сервере эта схема называется иначе. Уберите имя схемы.`,
   'locked-table': (session) =>

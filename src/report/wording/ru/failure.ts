@@ -1,5 +1,6 @@
 import type * as en from '../en/failure.js';
 import { engineRefusals, waitObstacles } from './engine-refusals.js';
+import { refusals } from './refusals.js';
 
 /** Errors that stop a run. */
 export const failure = {
@@ -18,6 +19,7 @@ export const failure = {
   stepLabel: (step) => `шаг ${step}`,
   engine: engineRefusals,
   obstacles: waitObstacles,
+  refusals,
   stopped: {
     'statement-time': (limit) => `запрос выполнялся дольше ${limit}`,
     'scenario-time': (limit) => `запросы сценария в сумме выполнялись дольше ${limit}`,
