@@ -1,4 +1,4 @@
-# Sixteen is one more than SQLAlchemy's default pool; node-postgres and HikariCP have ten connections.
+# The default pools of node-postgres, knex and HikariCP have ten connections.
 id: long-run
 title:
   en: Many errors and duplicates in one process
@@ -50,7 +50,7 @@ events:
       changed_at: "2026-10-03T08:05:00Z"
 
 steps:
-  - publisher: { produce: { event: event-ticket-900, count: 16 } }
+  - publisher: { produce: { event: event-ticket-900, count: 11 } }
 branches:
   errors:
     steps:
@@ -68,11 +68,6 @@ branches:
             - { error: "53200", occurrence: 17 }
             - { error: "25006", occurrence: 19 }
             - { error: "42501", occurrence: 21 }
-            - { error: "XX000", occurrence: 23 }
-            - { error: "53100", occurrence: 25 }
-            - { error: "58030", occurrence: 27 }
-            - { error: "57014", occurrence: 29 }
-            - { error: "42P01", occurrence: 31 }
       - history: { seek: { partition: 0, offset: 0 } }
       - publisher: { produce: event-ticket-901 }
       - run: { process: history, until: idle }
@@ -92,11 +87,6 @@ branches:
             - { kind: lost-request, occurrence: 17 }
             - { error: "57P01", occurrence: 19 }
             - { kind: lost-reply, occurrence: 21 }
-            - { error: "08006", occurrence: 23 }
-            - { kind: lost-request, occurrence: 25 }
-            - { error: "57P01", occurrence: 27 }
-            - { kind: lost-reply, occurrence: 29 }
-            - { error: "08006", occurrence: 31 }
       - publisher: { produce: event-ticket-901 }
       - run: { process: history, until: idle }
   failed-commits:
@@ -115,10 +105,5 @@ branches:
             - { error: "53100", occurrence: 17 }
             - { error: "58030", occurrence: 19 }
             - { error: "XX000", occurrence: 21 }
-            - { error: "53200", occurrence: 23 }
-            - { error: "53100", occurrence: 25 }
-            - { error: "58030", occurrence: 27 }
-            - { error: "XX000", occurrence: 29 }
-            - { error: "53200", occurrence: 31 }
       - publisher: { produce: event-ticket-901 }
       - run: { process: history, until: idle }

@@ -122,8 +122,8 @@ export function singleFaultVariations(
 }
 
 /**
- * One variation for each fault at each statement of the last step, and for each special error. A duplicate commits
- * nothing, so it gets only the faults that its program can notice and survive.
+ * One variation for each fault at each statement of the last step, and for each special error. A delay is left out: it
+ * passes in virtual time, so a lone consumer cannot notice it. A duplicate commits nothing, so it needs no crash.
  */
 export function lastStepVariations(
   branch: number,
@@ -132,13 +132,13 @@ export function lastStepVariations(
 ): Variation[] {
   const last = run.branch.steps.length;
   const isDuplicate = deliveriesOf(run.trace).some(({ step, wasStored }) => step === last && wasStored);
-  const faultsAt = (operation: Operation): readonly Fault[] =>
-    isDuplicate
-      ? faultsOf(operation).filter(({ kind }) => kind === 'lost-request' || kind === 'error')
-      : [...faultsOf(operation), ...(specialErrors[operation] ?? []).map((code): Fault => ({ kind: 'error', code }))];
-  return singleFaultVariations(branch, run, (operation) =>
-    isSqlOperation(operation) ? faultsAt(operation) : [],
-  ).filter(({ added }) => added?.step === last);
+  const faultsAt = (operation: Operation): readonly Fault[] => {
+    if (!isSqlOperation(operation) || (isDuplicate && operation === 'begin')) return [];
+    const faults = faultsOf(operation).filter((fault) => !('until' in fault));
+    if (isDuplicate) return faults.filter(({ kind }) => kind === 'lost-request' || kind === 'error');
+    return [...faults, ...(specialErrors[operation] ?? []).map((code): Fault => ({ kind: 'error', code }))];
+  };
+  return singleFaultVariations(branch, run, faultsAt).filter(({ added }) => added?.step === last);
 }
 
 /**
