@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { dirname, join, posix } from 'node:path';
 import { Bug } from './base/assert.js';
 import { writeBundles } from './build/bundles.js';
+import { catalogueEntry } from './course/catalogue-entry.js';
+import type { CatalogueEntry } from './course/lesson-list.js';
 import { archiveMetadataPath, archivePath, createArchive } from './postgres/pglite/archive.js';
-import { catalogueEntry } from './report/course/catalogue-entry.js';
-import type { CatalogueEntry } from './report/course/lesson-list.js';
 import { renderDiagnostics } from './report/errors/diagnostics.js';
 import { loadScenario } from './scenario/load.js';
 import { scenarioSchema } from './scenario/schema.js';

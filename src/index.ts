@@ -9,9 +9,9 @@ import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';
 import { SharedServer } from './postgres/pglite/shared-server.js';
 import { evidenceNotes } from './report/findings/evidence-notes.js';
-import { visible, visibleLines } from './report/text/visible.js';
 import { nearest } from './scenario/yaml/nearest.js';
 import { caseOf, caseOfVariant } from './suite/cases.js';
+import { visible, visibleLines } from './text/visible.js';
 import type { DocumentVerdict, TraceDocument } from './trace/document.js';
 
 export type { InvariantVerdict, Outcome } from './model/names.js';

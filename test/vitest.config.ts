@@ -33,8 +33,8 @@ export default defineConfig({
   plugins: [builtSources],
   test: {
     sequence: { sequencer: SlowestFirst },
-    // The example is a project of its own: test/package.test.ts runs its tests from the packed package.
-    exclude: [...configDefaults.exclude, 'test/example/**'],
+    // The example is a project of its own: test/project/package.test.ts runs its tests from the packed package.
+    exclude: [...configDefaults.exclude, 'test/project/example/**'],
     server: { deps: { external: [/\/dist\/(?:[\w-]+\/)*[\w-]+\.js$/] } },
     execArgv: ['--enable-source-maps'],
     // To load everything anew for each file would take longer than most tests. The files of a worker share its process.

@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import type { CatalogueEntry } from '../report/course/lesson-list.js';
+import type { CatalogueEntry } from '../course/lesson-list.js';
 
 const { files } = platform;
 

@@ -1,8 +1,8 @@
 // Keep the imports of this file light: commands load it first, so that PostgreSQL starts while the rest loads.
 
 import { platform } from '#platform';
+import type { DatabaseServer } from '../postgres/database.js';
 import { PgliteServer } from '../postgres/pglite/pglite-server.js';
-import type { DatabaseServer } from '../postgres/ports.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import type { EngineLimits } from '../postgres/watchdog.js';
 import { UsageError } from './errors.js';

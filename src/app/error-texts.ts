@@ -1,9 +1,8 @@
-import { StepRefused } from '../engine/player.js';
 import { ScenarioFailed, SetupStopped } from '../engine/scenario-failed.js';
-import type { PlayFailure } from '../explore/stepping/by-hand.js';
+import { StepRefused } from '../engine/step-player.js';
 import type { FileLine } from '../model/file-line.js';
 import type { Language } from '../model/text.js';
-import { LimitExceeded } from '../postgres/ports.js';
+import { LimitExceeded } from '../postgres/database.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { diagnosticSentence } from '../report/errors/diagnostics.js';
 import {
@@ -14,8 +13,9 @@ import {
   scenarioFailedText,
   setupStoppedText,
 } from '../report/errors/failures.js';
-import { wordings } from '../report/wording/wordings.js';
+import type { PlayFailure } from '../stepping/by-hand.js';
 import { BranchesRefused } from '../suite/play.js';
+import { wordings } from '../wording/wordings.js';
 import { NothingPlayed, UsageError } from './errors.js';
 import { serverErrorText } from './words.js';
 

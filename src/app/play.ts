@@ -1,10 +1,10 @@
 import type { Run } from '../engine/run.js';
-import type { DatabaseServer } from '../postgres/ports.js';
+import type { DatabaseServer } from '../postgres/database.js';
 import { notesText } from '../report/errors/failures.js';
 import { includedEntry, includedStatement } from '../report/errors/included-place.js';
 import { rebalancingNotes } from '../report/findings/rebalancing.js';
-import { wordings } from '../report/wording/wordings.js';
 import { BranchesRefused, type PlayOptions, playScenario } from '../suite/play.js';
+import { wordings } from '../wording/wordings.js';
 import { explainError } from './error-texts.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';

@@ -5,10 +5,10 @@ import { runFindings } from '../report/findings/run-findings.js';
 import { traceDocument } from '../report/stored/json-trace.js';
 import { renderSnapshot } from '../report/stored/snapshot.js';
 import { storedWords } from '../report/stored-words/en.js';
-import { visibleLines } from '../report/text/visible.js';
-import { wordings } from '../report/wording/wordings.js';
 import type { SuiteCase } from '../suite/cases.js';
 import { overallVerdict } from '../suite/play.js';
+import { visibleLines } from '../text/visible.js';
+import { wordings } from '../wording/wordings.js';
 import type { LoadedScenario } from './load.js';
 
 /**

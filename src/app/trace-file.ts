@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { visible } from '../report/text/visible.js';
+import { visible } from '../text/visible.js';
 import type { TraceDocument } from '../trace/document.js';
 import { readTraceDocument, type TraceReading, traceSizeProblem } from '../trace/read-document.js';
 import { UsageError } from './errors.js';

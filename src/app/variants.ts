@@ -1,10 +1,10 @@
 import { present } from '../base/assert.js';
 import { programOf, programs } from '../programs/registry.js';
-import { shellWord, visible } from '../report/text/visible.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { ownVariants, type VariantInfo } from '../scenario/variants.js';
 import { nearest } from '../scenario/yaml/nearest.js';
 import { variantsOf } from '../suite/cases.js';
+import { shellWord, visible } from '../text/visible.js';
 import { UsageError } from './errors.js';
 import { words } from './words.js';
 

@@ -1,8 +1,8 @@
 import type { Language } from '../model/text.js';
 import type { ServerUnavailable } from '../postgres/server/unavailable.js';
-import { visible } from '../report/text/visible.js';
-import { type CliWording, en } from '../report/wording/en/cli.js';
-import { ru } from '../report/wording/ru/cli.js';
+import { visible } from '../text/visible.js';
+import { type CliWording, en } from '../wording/en/cli.js';
+import { ru } from '../wording/ru/cli.js';
 
 const wordings: Readonly<Record<Language, CliWording>> = { en, ru };
 

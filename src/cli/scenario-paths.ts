@@ -6,9 +6,9 @@ import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
 import { fileErrorText, words } from '../app/words.js';
 import { trials } from '../grade/lessons.js';
-import { visible } from '../report/text/visible.js';
 import { hasOnlyDefinitions } from '../scenario/expand/definitions.js';
 import { nearest } from '../scenario/yaml/nearest.js';
+import { visible } from '../text/visible.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing

@@ -4,8 +4,8 @@ import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
 import type { Counterexample } from '../explore/counterexample/counterexample.js';
 import type { Language } from '../model/text.js';
-import { visible } from '../report/text/visible.js';
-import { wordings } from '../report/wording/wordings.js';
+import { visible } from '../text/visible.js';
+import { wordings } from '../wording/wordings.js';
 import { fileOutput } from './output.js';
 
 /** Saves the steps of `play` or `run --step` as a scenario file. */

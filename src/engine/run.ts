@@ -1,7 +1,7 @@
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import { isViolationFinal, type NamedVerdict } from '../invariants/registry.js';
 import type { InvariantVerdict } from '../model/names.js';
-import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/ports.js';
+import { type DatabaseServer, EngineBroken, LimitExceeded } from '../postgres/database.js';
 import { ServerUnavailable } from '../postgres/server/unavailable.js';
 import { expectedViolationsFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
@@ -12,9 +12,9 @@ import type { WorldState } from '../trace/world-state.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
 import { judgeOwnPrograms } from './own-program/built-in-reference.js';
 import { ProgramStopped } from './own-program/program-stopped.js';
-import { Player } from './player.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
 import { SessionLog } from './session-log.js';
+import { StepPlayer } from './step-player.js';
 import { schemaOf } from './world/databases.js';
 import { World } from './world/world.js';
 
@@ -87,7 +87,7 @@ export async function runBranch(
   const world = await World.create({ scenario, branch, variant, server, recorder });
   onStart?.(world);
   const defaultVariant = writtenVariant(scenario, variant);
-  const player = new Player(
+  const player = new StepPlayer(
     world,
     new ExpectationChecker(recorder, variant, defaultVariant, branch.end.violates, branch !== written),
   );
@@ -129,7 +129,7 @@ async function playToTheEnd(
   { databases, processes }: Scenario,
   { invariants, customInvariants, steps }: BranchSpec,
   world: World,
-  player: Player,
+  player: StepPlayer,
   visit: RunOptions['visit'],
 ): Promise<'complete' | 'invariants-skipped' | 'stopped'> {
   try {

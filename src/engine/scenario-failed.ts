@@ -1,4 +1,4 @@
-import type { EngineBroken, LimitExceeded } from '../postgres/ports.js';
+import type { EngineBroken, LimitExceeded } from '../postgres/database.js';
 
 /** src/report turns these into sentences. A `message` comes from PostgreSQL. */
 export type ScenarioProblem =

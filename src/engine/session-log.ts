@@ -1,5 +1,5 @@
 import { type RowChange, rowCountOf } from '../model/sql.js';
-import type { SessionResult } from '../postgres/ports.js';
+import type { SessionResult } from '../postgres/database.js';
 import { isString, someCode } from '../postgres/sql/code.js';
 import { describeStatement } from '../postgres/sql/statement.js';
 import { usesTransactionIds } from '../postgres/sql/transaction-ids.js';

@@ -3,11 +3,10 @@
 // into a short scenario.
 
 import { limits } from '../base/limits.js';
-import type { Chooser } from '../choices/chooser.js';
 import type { NamedVerdict } from '../invariants/registry.js';
 import type { FaultKind } from '../model/fault.js';
 import type { InvariantName } from '../model/names.js';
-import type { DatabaseServer, EngineRefusal } from '../postgres/ports.js';
+import type { DatabaseServer, EngineRefusal } from '../postgres/database.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { Counterexample } from './counterexample/counterexample.js';
@@ -16,6 +15,7 @@ import { actorCallSites, type ExploredActor, exploredActors } from './explored-a
 import { branchOf, notGuaranteedBy, prepareSetup, type RunSetup, runsWrongVariant } from './free-run/setup.js';
 import { CachingServer } from './reply-cache/caching-server.js';
 import type { Bound } from './search/bound.js';
+import type { Chooser } from './search/chooser.js';
 import { Explorer } from './search/explorer.js';
 import {
   type CallSiteCell,

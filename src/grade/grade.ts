@@ -1,12 +1,12 @@
 import { present } from '../base/assert.js';
 import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
-import { StepRefused } from '../engine/player.js';
 import { type CheckedInvariant, type Run, runBranch } from '../engine/run.js';
+import { StepRefused } from '../engine/step-player.js';
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import type { Fault } from '../model/fault.js';
 import type { Operation } from '../model/names.js';
 import { type OwnProgram, ownVariantName } from '../model/own-program.js';
-import type { DatabaseServer } from '../postgres/ports.js';
+import type { DatabaseServer } from '../postgres/database.js';
 import { replacedProgram, withBuiltInHandlers, withOwnPrograms } from '../scenario/own-programs.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { eventsOf } from '../trace/steps.js';

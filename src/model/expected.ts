@@ -77,7 +77,7 @@ export const PLAIN_EXPECTATIONS = [
 ] as const;
 export type PlainExpectation = (typeof PLAIN_EXPECTATIONS)[number];
 
-/** The "expected ..." part of a diagnostic about a wrong value. The messages are in `src/report/wording`. */
+/** The "expected ..." part of a diagnostic about a wrong value. The messages are in `src/wording`. */
 export type Expected =
   | PlainExpectation
   | { readonly is: 'whole' | 'whole-or-duration'; readonly least: number; readonly most: number }

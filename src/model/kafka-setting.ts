@@ -1,4 +1,4 @@
-/** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/report/wording`. */
+/** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/wording`. */
 export type NotSimulated =
   | 'batch-of-one'
   | 'classic-protocol'

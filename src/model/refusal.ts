@@ -1,4 +1,4 @@
-/** Why inbox-sim refuses a statement. The messages are in `src/report/wording`. */
+/** Why inbox-sim refuses a statement. The messages are in `src/wording`. */
 export const REFUSAL_CODES = [
   /** COPY needs a data stream from the client, or a file or program on the host. */
   'copy',

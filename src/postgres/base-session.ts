@@ -1,8 +1,8 @@
 import type { SqlValue } from '../model/sql.js';
 import { executeOnStandby } from './changes/hot-standby.js';
+import type { Converted, SessionResult } from './database.js';
 import { type Conversion, convertToBinary, convertToText, withTextRows } from './driver/binary-format.js';
 import type { DriverSql } from './driver/driver-sql.js';
-import type { Converted, SessionResult } from './ports.js';
 import type { SessionCall } from './session-call.js';
 
 /** Turns a session's methods into calls, in the same way for both engines. */

@@ -1,6 +1,6 @@
 import type { Host } from '../base/host.js';
 import type { limits as defaultLimits } from '../base/limits.js';
-import { LimitExceeded } from './ports.js';
+import { LimitExceeded } from './database.js';
 
 /** `limits.engine` has the defaults. */
 export type EngineLimits = { readonly [Name in keyof typeof defaultLimits.engine]: number };

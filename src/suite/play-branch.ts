@@ -1,7 +1,7 @@
 import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
-import { StepRefused } from '../engine/player.js';
 import { type Run, type RunOptions, runBranch, runVerdict } from '../engine/run.js';
-import type { DatabaseServer } from '../postgres/ports.js';
+import { StepRefused } from '../engine/step-player.js';
+import type { DatabaseServer } from '../postgres/database.js';
 import { ownProgramsOf, withBuiltInHandlers } from '../scenario/own-programs.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 

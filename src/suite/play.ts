@@ -1,6 +1,6 @@
-import { StepRefused } from '../engine/player.js';
 import type { Run, RunOptions, RunVerdict } from '../engine/run.js';
-import type { DatabaseServer } from '../postgres/ports.js';
+import { StepRefused } from '../engine/step-player.js';
+import type { DatabaseServer } from '../postgres/database.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import { playBranch } from './play-branch.js';
 

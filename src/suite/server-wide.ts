@@ -1,4 +1,4 @@
-import type { DatabaseServer } from '../postgres/ports.js';
+import type { DatabaseServer } from '../postgres/database.js';
 import type { SuiteCase } from './cases.js';
 
 /**

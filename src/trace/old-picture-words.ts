@@ -1,4 +1,4 @@
-// The sentences of a derived picture. A page needs them without the reports, so they are not in `src/report/wording`.
+// The sentences of a derived picture. A page needs them without the reports, so they are not in `src/wording`.
 
 import type { InvariantVerdict, Outcome } from '../model/names.js';
 import type { Language, LocalText } from '../model/text.js';

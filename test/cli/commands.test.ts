@@ -3,12 +3,12 @@ import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, syml
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { course } from '../../src/report/course/lesson-order.js';
+import { course } from '../../src/course/lesson-order.js';
 import { bundledText } from '../support/bundled.js';
 import { bin, cli, ended, inFolder, program, shell } from '../support/cli.js';
 import { smallWorld } from '../support/play.js';
 
-const transcript = (name: string) => readFileSync(new URL(`../transcripts/${name}`, import.meta.url), 'utf8');
+const transcript = (name: string) => readFileSync(new URL(`../report/transcripts/${name}`, import.meta.url), 'utf8');
 
 describe('run', () => {
   test('prints the transcript of duplicate-900 and exits with 0', async () => {

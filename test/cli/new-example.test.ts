@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EXAMPLES } from '../../src/cli/commands/new/templates/template.js';
 import { builtInSchemas } from '../../src/programs/schemas.js';
-import { codeBlocks, readText } from '../docs/pages.js';
+import { codeBlocks, readText } from '../project/docs/pages.js';
 import { cli, inFolder } from '../support/cli.js';
 
 const commandsIn = (out: string) => out.match(/(?<=^ {2}).+/gm);

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
-import { type DatabaseServer, EngineBroken, type Session } from '../../src/postgres/ports.js';
+import { type DatabaseServer, EngineBroken, type Session } from '../../src/postgres/database.js';
 import { traceSchema } from '../../src/trace/document-schema.js';
 import { cli, type Ended, inFolder } from '../support/cli.js';
 import { play, smallWorld } from '../support/play.js';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { queryInvariant } from '../../src/engine/expectations/custom-invariants.js';
+import type { Database } from '../../src/postgres/database.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import type { Database } from '../../src/postgres/ports.js';
 import { openServer } from '../support/server.js';
 
 let server: PgliteServer;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderSnapshot } from '../../src/report/stored/snapshot.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -46,12 +46,12 @@ test.each(cases)('$name has the snapshot of PGlite on a server', async (suiteCas
   expect(await snapshotOn(server)).toBe(await snapshotOn(embedded));
 });
 
-/** The scenarios of `test/transcripts` show every kind of result that a run can have. */
+/** The scenarios of `test/report/transcripts` show every kind of result that a run can have. */
 const transcripts = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced'];
 
 test.each(transcripts)('%s has the trace of PGlite on a server', async (name) => {
   const scenario = scenarioOf(stored(`../report/scenarios/${name}.yaml`));
   const runs = await playScenario(scenario, server);
   const trace = traceDocument({ scenario, runs, options: { target: name, variant: null, lang: 'en' } });
-  expect(`${compactJson(trace)}\n`).toBe(stored(`../transcripts/${name}.json`));
+  expect(`${compactJson(trace)}\n`).toBe(stored(`../report/transcripts/${name}.json`));
 });

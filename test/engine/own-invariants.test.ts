@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { play } from '../support/play.js';
 import { openServer } from '../support/server.js';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Run } from '../../src/engine/run.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { playScenario } from '../../src/suite/play.js';
 import { openSharedServer } from '../support/embedded-server.js';
 import { scenarioOf } from '../support/play.js';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import type { Run } from '../../src/engine/run.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { openSharedServer } from '../support/embedded-server.js';
 import { play, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { CachingServer } from '../../src/explore/reply-cache/caching-server.js';
-import { type DatabaseServer, EngineRefusal, type Session, type SessionResult } from '../../src/postgres/ports.js';
+import { type DatabaseServer, EngineRefusal, type Session, type SessionResult } from '../../src/postgres/database.js';
 import { type Schedule, schedules } from '../postgres/differential/schedule.js';
 import { begin, schema } from '../postgres/differential/schema.js';
 import { openServer } from '../support/server.js';

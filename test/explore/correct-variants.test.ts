@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Bound } from '../../src/explore/search/bound.js';
 import type { End } from '../../src/explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { programs } from '../../src/programs/registry.js';
 import { explored } from '../support/explore.js';
 import { openServer } from '../support/server.js';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createSeededChooser } from '../../src/choices/seeded.js';
 import { applyReplayToken, encodeReplayToken } from '../../src/explore/replay.js';
 import type { Bound } from '../../src/explore/search/bound.js';
-import type { DatabaseServer, SessionResult } from '../../src/postgres/ports.js';
+import { createSeededChooser } from '../../src/explore/search/seeded-chooser.js';
+import type { DatabaseServer, SessionResult } from '../../src/postgres/database.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { bundledText } from '../support/bundled.js';
 import { explored } from '../support/explore.js';

@@ -6,7 +6,7 @@ import type { Bound } from '../../src/explore/search/bound.js';
 import { Explorer } from '../../src/explore/search/explorer.js';
 import { endsOf, postOrder, unavoidableOf } from '../../src/explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { consumer, outbox, steps } from '../support/actor-services.js';
 import { scenarioOf, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';

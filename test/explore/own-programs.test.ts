@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createSeededChooser } from '../../src/choices/seeded.js';
 import type { FreeRun } from '../../src/explore/free-run/free-run.js';
+import { createSeededChooser } from '../../src/explore/search/seeded-chooser.js';
 import { exploreStateless, type StatelessOptions } from '../../src/explore/stateless/explore-stateless.js';
 import { setupWithPrograms } from '../../src/explore/stateless/program-setup.js';
 import { StatelessSearch } from '../../src/explore/stateless/stateless-search.js';
 import type { FaultKind } from '../../src/model/fault.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { renderExplorationMarkdown } from '../../src/report/explore/markdown.js';
 import { verdictOf } from '../../src/report/explore/summary.js';
 import { renderExploration } from '../../src/report/explore/text.js';

@@ -7,7 +7,7 @@ import { cellsOf, endsOf, postOrder, type State } from '../../src/explore/search
 import type { SearchState } from '../../src/explore/search/state-space.js';
 import { StatelessSearch } from '../../src/explore/stateless/stateless-search.js';
 import { FAULT_KINDS, type FaultKind } from '../../src/model/fault.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { historyWorld } from '../support/explore.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';

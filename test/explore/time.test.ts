@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../src/app/explore-defaults.js';
-import { createSeededChooser } from '../../src/choices/seeded.js';
 import type { Exploration, Progress } from '../../src/explore/explore.js';
 import type { Bound } from '../../src/explore/search/bound.js';
+import { createSeededChooser } from '../../src/explore/search/seeded-chooser.js';
 import { exploreStateless } from '../../src/explore/stateless/explore-stateless.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { verdictOf } from '../../src/report/explore/summary.js';
-import { stepText } from '../../src/report/show/step-text.js';
+import { stepText } from '../../src/report/listing/step-text.js';
 import { explored } from '../support/explore.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';

@@ -8,7 +8,7 @@ import type { GlobalState } from '../../src/explore/search/global-state.js';
 import { finishAndJudge } from '../../src/explore/search/judge.js';
 import type { SearchState } from '../../src/explore/search/state-space.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { bundledText } from '../support/bundled.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';

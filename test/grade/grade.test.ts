@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { readScenario } from '../../src/app/scenario-files.js';
 import { present } from '../../src/base/assert.js';
+import { course } from '../../src/course/lesson-order.js';
 import { faultOf } from '../../src/explore/free-run/move.js';
 import { type GradeOptions, gradeLesson } from '../../src/grade/grade.js';
 import { gradedLessons, trials } from '../../src/grade/lessons.js';
-import { course } from '../../src/report/course/lesson-order.js';
 import { toLessonResult } from '../../src/report/grade/lesson-result.js';
 import { playScenario } from '../../src/suite/play.js';
 import { bundledScenarios } from '../support/bundled.js';

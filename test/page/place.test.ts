@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { legsOf } from '../../src/page/place/legs.js';
-import { roomOf, windowStart } from '../../src/page/place/room.js';
-import { firstHalf, parallel, routeOf } from '../../src/page/place/route.js';
-import { describeColumns, fitColumns } from '../../src/page/place/table-columns.js';
-import { linesOf, windowOf } from '../../src/page/place/table-lines.js';
+import { legsOf } from '../../src/page/diagram/legs.js';
+import { roomOf, windowStart } from '../../src/page/diagram/room.js';
+import { firstHalf, parallel, routeOf } from '../../src/page/diagram/route.js';
+import { describeColumns, fitColumns } from '../../src/page/diagram/table-columns.js';
+import { linesOf, windowOf } from '../../src/page/diagram/table-lines.js';
 import type { Change, Message, Picture, PictureRowChange } from '../../src/trace/picture.js';
 import { sceneAt, tableOf } from '../../src/trace/scene.js';
 

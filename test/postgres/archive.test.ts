@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
+import type { Answer, DatabaseServer, TableRows } from '../../src/postgres/database.js';
 import { readArchive } from '../../src/postgres/pglite/archive.js';
 import { bootstrapSql, serverSettings } from '../../src/postgres/pglite/bootstrap.js';
-import type { Answer, DatabaseServer, TableRows } from '../../src/postgres/ports.js';
 import { openNewServer, openServer } from '../support/server.js';
 
 const folder = fileURLToPath(new URL('../../dist/postgres/', import.meta.url));

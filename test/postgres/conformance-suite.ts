@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe } from 'vitest';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { describeChanges } from './conformance/changes.js';
 import { describeClock } from './conformance/clock.js';
 import { describeClocks } from './conformance/clocks.js';

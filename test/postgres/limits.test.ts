@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { limits } from '../../src/base/limits.js';
 import { nodeHost } from '../../src/platform/node/host.js';
+import { type Database, EngineBroken, LimitExceeded, type Session } from '../../src/postgres/database.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import { type Database, EngineBroken, LimitExceeded, type Session } from '../../src/postgres/ports.js';
 import type { EngineLimits } from '../../src/postgres/watchdog.js';
 import { done, failed } from '../support/answers.js';
 import { openNewServer } from '../support/server.js';

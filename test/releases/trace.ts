@@ -1,4 +1,4 @@
-import { escapedJson } from '../../src/report/text/escaped-json.js';
+import { escapedJson } from '../../src/text/escaped-json.js';
 
 /**
  * A trace without the keys that the stored one does not have: in a trace, objects may gain keys. Everything else is left

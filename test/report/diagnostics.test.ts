@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import { diagnosticExamples } from '../../src/explain/diagnostic-examples.js';
 import { DIAGNOSTIC_CODES, type Diagnostic, isWarning } from '../../src/model/diagnostic.js';
 import { type Expected, NAME_KINDS, PLAIN_EXPECTATIONS } from '../../src/model/expected.js';
 import { REFUSAL_CODES } from '../../src/model/refusal.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { diagnosticWordings, renderDiagnostics } from '../../src/report/errors/diagnostics.js';
 import { renderValidation } from '../../src/report/errors/validation.js';
-import { diagnosticExamples } from '../../src/report/explain/diagnostic-examples.js';
-import { parts as english } from '../../src/report/wording/en/diagnostic-parts.js';
-import { parts as russian } from '../../src/report/wording/ru/diagnostic-parts.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
+import { parts as english } from '../../src/wording/en/diagnostic-parts.js';
+import { parts as russian } from '../../src/wording/ru/diagnostic-parts.js';
 import { exampleFiles, scenarioAround } from '../support/example.js';
 
 /** What is said of the wrong example of a code, without the frame. */

@@ -5,7 +5,7 @@ import { statementFrame } from '../../src/report/errors/statement-frame.js';
 import { differenceLines } from '../../src/report/findings/difference.js';
 import { renderJson, traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
-import { wordings } from '../../src/report/wording/wordings.js';
+import { wordings } from '../../src/wording/wordings.js';
 import { play, scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 import { actorWorld } from '../support/story.js';

@@ -3,7 +3,7 @@ import { limits } from '../../src/base/limits.js';
 import { evidenceNotes } from '../../src/report/findings/evidence-notes.js';
 import { runFindings } from '../../src/report/findings/run-findings.js';
 import { storedWords } from '../../src/report/stored-words/en.js';
-import { wordings } from '../../src/report/wording/wordings.js';
+import { wordings } from '../../src/wording/wordings.js';
 import { play } from '../support/play.js';
 import { openServer } from '../support/server.js';
 import { send, shop } from '../support/shop.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fitMatrix } from '../../src/report/explore/matrix.js';
-import { grid } from '../../src/report/text/table.js';
+import { grid } from '../../src/text/table.js';
 
 test.each([
   [24, ['  operation      crash-', '                 before', '  INSERT orders  ok']],

@@ -58,7 +58,7 @@ test('says what each side knows after each kind of fault', async () => {
     const picture = await pictureOf(smallWorld(`  [{w: {produce: e1}}, ${script}]`));
     lines.push(`# ${script}`, ...transcript(picture).slice(2), '');
   }
-  await expect(lines.join('\n')).toMatchFileSnapshot('../transcripts/picture-faults.txt');
+  await expect(lines.join('\n')).toMatchFileSnapshot('./transcripts/picture-faults.txt');
 });
 
 test('asks before the operation that answers, and suggests what to try', async () => {

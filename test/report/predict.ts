@@ -1,8 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
-import { QUESTION_KINDS, type Question, questionsOf } from '../../src/report/predict/question.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
+import { type Question, questionsOf } from '../../src/report/predict/question.js';
 import { playScenario } from '../../src/suite/play.js';
+import { QUESTION_KINDS } from '../../src/wording/question-kinds.js';
 import { bundledScenarios } from '../support/bundled.js';
 import { scenarioOf, smallWorld } from '../support/play.js';
 import { played } from '../support/played.js';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Run } from '../../src/engine/run.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import { renderScript } from '../../src/report/show/script.js';
+import { renderScript } from '../../src/report/listing/script.js';
 import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
 import { bundledScenarios } from '../support/bundled.js';

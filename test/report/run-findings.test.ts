@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { runFindings } from '../../src/report/findings/run-findings.js';
-import { wordings } from '../../src/report/wording/wordings.js';
 import { playScenario } from '../../src/suite/play.js';
+import { wordings } from '../../src/wording/wordings.js';
 import { scenarioOf, smallWorld } from '../support/play.js';
 import { openServer } from '../support/server.js';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ACTOR_STEPS, STEP_MODIFIERS, WORLD_STEPS } from '../../src/model/names.js';
 import { LANGUAGES } from '../../src/model/text.js';
-import { renderScript } from '../../src/report/show/script.js';
+import { renderScript } from '../../src/report/listing/script.js';
 import { bundledScenarios, bundledText } from '../support/bundled.js';
 import { isWider } from '../support/line-width.js';
 import { scenarioOf } from '../support/play.js';

@@ -8,7 +8,7 @@ import { junitReporter } from '../../src/report/reporters/junit.js';
 import { type SuiteReporter, type SuiteSummary, worstStatus } from '../../src/report/reporters/reporter.js';
 import type { CaseResult } from '../../src/report/reporters/result.js';
 import { tapReporter } from '../../src/report/reporters/tap.js';
-import { wordings } from '../../src/report/wording/wordings.js';
+import { wordings } from '../../src/wording/wordings.js';
 
 /** A text that no format may let through as it is. */
 const evil = 'a "b" <c> & ::error:: 50% # \u001b[31m \ufffe';

@@ -44,7 +44,7 @@ const own = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'oth
 describe.each(own)('$id', ({ id, text }) => {
   test('as JSON', async () => {
     const report = await reported(text, 'en');
-    await expect(`${compactJson(traceDocument(report))}\n`).toMatchFileSnapshot(`../transcripts/${id}.json`);
+    await expect(`${compactJson(traceDocument(report))}\n`).toMatchFileSnapshot(`./transcripts/${id}.json`);
   });
 });
 
@@ -57,7 +57,7 @@ describe.each([{ id: 'duplicate-900', text: bundledText('duplicate-900') }, ...o
       branch: 'all',
       toCommand: (args: string) => `inbox-sim ${args}${lang === 'en' ? '' : ` --lang ${lang}`}`,
     });
-    await expect(printed).toMatchFileSnapshot(`../transcripts/${id}.${lang}.txt`);
+    await expect(printed).toMatchFileSnapshot(`./transcripts/${id}.${lang}.txt`);
   });
 });
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadSuite } from '../../src/cli/commands/test/suite-files.js';
 import { diagnosticBlocks } from '../../src/report/errors/diagnostics.js';
-import { stepText } from '../../src/report/show/step-text.js';
+import { stepText } from '../../src/report/listing/step-text.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { branchInVariant } from '../../src/scenario/variants.js';
 import { cli, inFolder } from '../support/cli.js';

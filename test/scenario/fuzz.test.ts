@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 import { DIAGNOSTIC_CODES } from '../../src/model/diagnostic.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
-import { renderScript } from '../../src/report/show/script.js';
+import { renderScript } from '../../src/report/listing/script.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
 import { bundledIds, bundledText } from '../support/bundled.js';

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { readAttached } from '../../src/app/attached-files.js';
 import { filesBeside } from '../../src/app/scenario-files.js';
 import { limits } from '../../src/base/limits.js';
-import { renderScript } from '../../src/report/show/script.js';
+import { renderScript } from '../../src/report/listing/script.js';
 import { withoutDownSections } from '../../src/scenario/link/down-sections.js';
 import type { ReadFile } from '../../src/scenario/link/read-file.js';
 import { loadScenario } from '../../src/scenario/load.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runBranch } from '../../src/engine/run.js';
-import { renderScript } from '../../src/report/show/script.js';
+import { renderScript } from '../../src/report/listing/script.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';

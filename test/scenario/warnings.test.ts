@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { diagnosticExamples } from '../../src/explain/diagnostic-examples.js';
 import { WARNING_CODES } from '../../src/model/diagnostic.js';
 import { programs } from '../../src/programs/registry.js';
 import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
-import { diagnosticExamples } from '../../src/report/explain/diagnostic-examples.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { maxSendsInUnit } from '../../src/scenario/max-sends.js';
 import { bundledIds, bundledText } from '../support/bundled.js';

@@ -6,7 +6,7 @@ import {
   type ResumedStatement,
   type Session,
   type SessionResult,
-} from '../../src/postgres/ports.js';
+} from '../../src/postgres/database.js';
 
 /** What a statement answers that ends well and commits `changes`. */
 export function done(

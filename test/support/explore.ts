@@ -1,5 +1,5 @@
 import { type Exploration, type ExploreOptions, explore } from '../../src/explore/explore.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import type { BaseScenario } from '../../src/scenario/generate/scenario-yaml.js';
 import { scenarioOf } from './play.js';
 

@@ -1,4 +1,4 @@
-import type { Database, DatabaseServer, Session, SessionResult } from '../../src/postgres/ports.js';
+import type { Database, DatabaseServer, Session, SessionResult } from '../../src/postgres/database.js';
 
 /** A server that tells of one statement, the first that `about` fits, what `lie` makes of the truth. */
 export function lyingOnce(

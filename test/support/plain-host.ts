@@ -1,6 +1,5 @@
 import type { HostReply, HostSession, SqlHost } from '../../src/model/own-program.js';
 import type { SqlResult } from '../../src/model/sql.js';
-import { hostResultOf, shapeOf } from '../../src/postgres/driver/driver-reply.js';
 import {
   type Database,
   type DriverSession,
@@ -8,7 +7,8 @@ import {
   type ResumedStatement,
   type Session,
   type SessionResult,
-} from '../../src/postgres/ports.js';
+} from '../../src/postgres/database.js';
+import { hostResultOf, shapeOf } from '../../src/postgres/driver/driver-reply.js';
 
 type Waiters = Map<Session, (ended: ResumedStatement) => void>;
 

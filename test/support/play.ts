@@ -1,6 +1,6 @@
 import type { Run, RunOptions } from '../../src/engine/run.js';
 import { runBranch } from '../../src/engine/run.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../src/trace/event.js';

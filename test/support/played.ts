@@ -1,6 +1,6 @@
 import { afterAll } from 'vitest';
 import type { Run } from '../../src/engine/run.js';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { playScenario } from '../../src/suite/play.js';
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DatabaseServer } from '../../src/postgres/ports.js';
-import { wordings } from '../../src/report/wording/wordings.js';
+import type { DatabaseServer } from '../../src/postgres/database.js';
+import { wordings } from '../../src/wording/wordings.js';
 import { cli, type Ended, inFolder } from './cli.js';
 import { play } from './play.js';
 

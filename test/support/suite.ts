@@ -23,9 +23,9 @@ export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
   });
 }
 
-/** Failures that people really had: those of `test/cases`, and those that only the stored files of a release hold. */
+/** Failures that people really had: those of `test/lessons/cases`, and those that only the stored files of a release hold. */
 export function realFailures(): SuiteCase[] {
-  const own = casesIn(new URL('../cases/', import.meta.url));
+  const own = casesIn(new URL('../lessons/cases/', import.meta.url));
   const stored = casesIn(new URL('../releases/229c51d/scenarios/', import.meta.url), 'case-');
   return [...own, ...stored.filter(({ name }) => !own.some((each) => `case-${each.name}` === name))];
 }

@@ -1,11 +1,11 @@
 // What the reader can change in a run, by the moments of its picture. Moments count from 1, as in the page's address.
 
-import { possibleFaults } from '../../explore/stepping/by-hand.js';
-import { type Action, type Point, pointKey } from '../../explore/stepping/edit.js';
-import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../explore/stepping/edited-run.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { LocalText } from '../../model/text.js';
 import { operationName } from '../../report/story/operation.js';
+import { possibleFaults } from '../../stepping/by-hand.js';
+import { type Action, type Point, pointKey } from '../../stepping/edit.js';
+import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../stepping/edited-run.js';
 import type { OperationDone } from '../../trace/event.js';
 import type { Picture } from '../../trace/picture.js';
 import { describeEdit, whyLeftOut } from './edit-texts.js';

@@ -1,12 +1,12 @@
-import { StepRefused } from '../../engine/player.js';
 import { ScenarioFailed, SetupStopped } from '../../engine/scenario-failed.js';
-import { LimitExceeded } from '../../postgres/ports.js';
+import { StepRefused } from '../../engine/step-player.js';
+import { LimitExceeded } from '../../postgres/database.js';
 import { limitText, problemText, refusalSentence } from '../../report/errors/failures.js';
-import { visible } from '../../report/text/visible.js';
-import type { Wording } from '../../report/wording/wordings.js';
 import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
 import { variantsOf } from '../../suite/cases.js';
 import { playScenario } from '../../suite/play.js';
+import { visible } from '../../text/visible.js';
+import type { Wording } from '../../wording/wordings.js';
 import type { LabContext } from './context.js';
 import type { RunSpec } from './run-spec.js';
 import { loadSource } from './source.js';

@@ -1,10 +1,10 @@
-import type { AppliedEdit, EditedRun } from '../../explore/stepping/edited-run.js';
 import type { Language, LocalText } from '../../model/text.js';
 import { operationName } from '../../report/story/operation.js';
-import { edits as en } from '../../report/wording/en/edits.js';
-import { stepping as steppingEn } from '../../report/wording/en/stepping.js';
-import { edits as ru } from '../../report/wording/ru/edits.js';
-import { stepping as steppingRu } from '../../report/wording/ru/stepping.js';
+import type { AppliedEdit, EditedRun } from '../../stepping/edited-run.js';
+import { edits as en } from '../../wording/en/edits.js';
+import { stepping as steppingEn } from '../../wording/en/stepping.js';
+import { edits as ru } from '../../wording/ru/edits.js';
+import { stepping as steppingRu } from '../../wording/ru/stepping.js';
 import { whyNotPlayed } from '../error-texts.js';
 
 export const editWords = { en: { ...en, stepping: steppingEn }, ru: { ...ru, stepping: steppingRu } };

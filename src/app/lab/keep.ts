@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import { scheduleToYaml } from '../../explore/counterexample/counterexample.js';
 import { describeRun } from '../../explore/counterexample/description.js';
-import { scenarioToSave } from '../../explore/stepping/by-hand.js';
+import { scenarioToSave } from '../../stepping/by-hand.js';
 import { eventsOf } from '../../trace/steps.js';
 import type { LabContext } from './context.js';
 import { editWords } from './edit-texts.js';

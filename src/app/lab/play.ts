@@ -1,8 +1,8 @@
 import { present } from '../../base/assert.js';
-import { uneditedRun } from '../../explore/stepping/edited-run.js';
 import type { LocalText } from '../../model/text.js';
 import { traceDocument } from '../../report/stored/json-trace.js';
 import type { VariantInfo } from '../../scenario/variants.js';
+import { uneditedRun } from '../../stepping/edited-run.js';
 import { variantsOf } from '../../suite/cases.js';
 import type { TraceDocument } from '../../trace/document.js';
 import { findScenarioVariant } from '../variants.js';

@@ -1,10 +1,10 @@
 import { present } from '../../base/assert.js';
 import type { Run } from '../../engine/run.js';
-import { maxEdits, readEdits } from '../../explore/stepping/edit.js';
-import { type EditedRun, uneditedRun, withEdit } from '../../explore/stepping/edited-run.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import type { Report } from '../../report/report.js';
-import { visible } from '../../report/text/visible.js';
+import { maxEdits, readEdits } from '../../stepping/edit.js';
+import { type EditedRun, uneditedRun, withEdit } from '../../stepping/edited-run.js';
+import { visible } from '../../text/visible.js';
 import { explainError } from '../error-texts.js';
 import { UsageError } from '../errors.js';
 import type { LoadedScenario } from '../load.js';

@@ -1,12 +1,12 @@
 import { scenarioStart } from '../../base/time.js';
-import { queryAt } from '../../explore/stepping/query-at.js';
 import type { SqlValue } from '../../model/sql.js';
-import { EngineBroken } from '../../postgres/ports.js';
+import { EngineBroken } from '../../postgres/database.js';
 import { limitText } from '../../report/errors/failures.js';
-import { visible } from '../../report/text/visible.js';
-import { wordings } from '../../report/wording/wordings.js';
+import { queryAt } from '../../stepping/query-at.js';
+import { visible } from '../../text/visible.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { Picture } from '../../trace/picture.js';
+import { wordings } from '../../wording/wordings.js';
 import { whyNotPlayed } from '../error-texts.js';
 import { UsageError } from '../errors.js';
 import type { LabContext } from './context.js';

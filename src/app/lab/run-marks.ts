@@ -2,10 +2,10 @@ import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
 import type { Language } from '../../model/text.js';
 import { runFindings } from '../../report/findings/run-findings.js';
-import { visible } from '../../report/text/visible.js';
-import { wordings } from '../../report/wording/wordings.js';
 import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { visible } from '../../text/visible.js';
 import { eventsOf } from '../../trace/steps.js';
+import { wordings } from '../../wording/wordings.js';
 import type { LoadedScenario } from '../load.js';
 import { type FailurePlace, inBothLanguages, spanOfFailure, type TextProblem } from './text-problem.js';
 

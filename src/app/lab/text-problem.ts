@@ -2,7 +2,7 @@ import type { FailedStatement } from '../../engine/scenario-failed.js';
 import type { Span } from '../../model/diagnostic.js';
 import { textOffset } from '../../model/sql.js';
 import type { LocalText } from '../../model/text.js';
-import { type Wording, wordings } from '../../report/wording/wordings.js';
+import { type Wording, wordings } from '../../wording/wordings.js';
 
 /** A message about a scenario's text. */
 export interface TextProblem {

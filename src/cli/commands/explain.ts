@@ -1,9 +1,9 @@
 import { UsageError } from '../../app/errors.js';
-import { renderTermList, renderTerms } from '../../report/explain/explain.js';
-import { findMeanings, suggestedNames } from '../../report/explain/meanings.js';
-import { explainWordings } from '../../report/explain/terms.js';
-import { visible } from '../../report/text/visible.js';
+import { renderTermList, renderTerms } from '../../explain/explain.js';
+import { findMeanings, suggestedNames } from '../../explain/meanings.js';
+import { explainWordings } from '../../explain/terms.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
+import { visible } from '../../text/visible.js';
 import { withLauncher } from '../launcher.js';
 import { standardOutput } from '../output.js';
 import { displayOf, languageOf } from '../terminal/terminal.js';

@@ -1,5 +1,5 @@
 import { catalogue } from '../../app/catalogue.js';
-import { renderCatalogue, renderCatalogueJson } from '../../report/course/lesson-list.js';
+import { renderCatalogue, renderCatalogueJson } from '../../course/lesson-list.js';
 import { standardOutput } from '../output.js';
 import { displayOf, languageOf } from '../terminal/terminal.js';
 

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { catalogue } from '../../app/catalogue.js';
 import { setLanguage, words } from '../../app/words.js';
+import type { CatalogueEntry } from '../../course/lesson-list.js';
+import { course } from '../../course/lesson-order.js';
 import type { Language } from '../../model/text.js';
-import type { CatalogueEntry } from '../../report/course/lesson-list.js';
-import { course } from '../../report/course/lesson-order.js';
 import { exitCodes } from '../exit-codes.js';
 import { ignoreCtrlCDuring } from '../interrupt.js';
 import { launcher } from '../launcher.js';

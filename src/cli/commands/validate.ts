@@ -7,8 +7,8 @@ import {
   type ValidatedFile,
   warningCount,
 } from '../../report/errors/validation.js';
-import { visible } from '../../report/text/visible.js';
 import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { visible } from '../../text/visible.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { withLauncher } from '../launcher.js';

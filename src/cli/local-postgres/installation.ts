@@ -7,7 +7,7 @@ import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { UsageError } from '../../app/errors.js';
 import { fileErrorText, words } from '../../app/words.js';
 import { oldestVersion } from '../../postgres/server/unavailable.js';
-import { visible } from '../../report/text/visible.js';
+import { visible } from '../../text/visible.js';
 import { findPackage } from './embedded-package.js';
 import type { ServerUser } from './server-user.js';
 

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../app/errors.js';
 import { fileErrorText, words } from '../../app/words.js';
-import { visible } from '../../report/text/visible.js';
+import { visible } from '../../text/visible.js';
 import type { Installation } from './installation.js';
 import { canEnter, type ServerUser } from './server-user.js';
 

@@ -12,8 +12,8 @@ import type {
   RunningProgram,
   SqlHost,
 } from '../../model/own-program.js';
+import { serveWire } from '../../wire/postgres/wire-server.js';
 import { StatusLine } from '../terminal/status-line.js';
-import { serveWire } from '../wire/wire-server.js';
 import { hideConnection, parseAnswer, programEnvironment, recordLine } from './contract.js';
 import { LineReader } from './line-reader.js';
 import { ProcessGroup } from './process-group.js';

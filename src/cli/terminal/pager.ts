@@ -1,7 +1,7 @@
 import { emitKeypressEvents, type Key } from 'node:readline';
 import type { Language } from '../../model/text.js';
-import { paintFor } from '../../report/text/paint.js';
-import { wordings } from '../../report/wording/wordings.js';
+import { paintFor } from '../../text/paint.js';
+import { wordings } from '../../wording/wordings.js';
 import { exitCodes } from '../exit-codes.js';
 import type { Output } from '../output.js';
 import { PromptCancelled } from './prompt-cancelled.js';

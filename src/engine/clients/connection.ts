@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
-import type { Database, ResumedStatement, Session, SessionResult } from '../../postgres/ports.js';
+import type { Database, ResumedStatement, Session, SessionResult } from '../../postgres/database.js';
 import { type Failure, failureResult, type ReleaseHandler, type ServerResult } from '../operations/server-call.js';
 import type { LockWaits } from '../world/lock-waits.js';
 import { SessionTimeouts, type Timeout } from './session-timeouts.js';

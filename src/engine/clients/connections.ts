@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { SqlOperation } from '../../model/names.js';
 import { sessionName } from '../../model/session-name.js';
-import type { Database } from '../../postgres/ports.js';
+import type { Database } from '../../postgres/database.js';
 import type { SqlWorld } from '../operations/sql-call.js';
 import type { Connection } from './connection.js';
 

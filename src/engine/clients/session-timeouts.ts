@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/time.js';
-import type { Session, SessionResult } from '../../postgres/ports.js';
+import type { Session, SessionResult } from '../../postgres/database.js';
 import { calledAt, someCode } from '../../postgres/sql/code.js';
 import { isWord, splitStatements } from '../../postgres/sql/split.js';
 import { describeStatement } from '../../postgres/sql/statement.js';

@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.js';
-import type { Database } from '../../postgres/ports.js';
+import type { Database } from '../../postgres/database.js';
 import type { CustomInvariantSpec } from '../../scenario/setup.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
 import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';

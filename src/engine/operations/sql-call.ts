@@ -1,7 +1,7 @@
 import type { Arrival } from '../../model/fault.js';
 import type { SqlOperation } from '../../model/names.js';
 import { closesSession, type SentSql, type SqlResult, type SqlValue, textOffset } from '../../model/sql.js';
-import type { Database, ResumedStatement, Session, SessionResult } from '../../postgres/ports.js';
+import type { Database, ResumedStatement, Session, SessionResult } from '../../postgres/database.js';
 import { SqlError } from '../../programs/ports.js';
 import type { Connection } from '../clients/connection.js';
 import type { DriverSessions } from '../own-program/driver-sessions.js';

@@ -1,7 +1,7 @@
 import type { SqlOperation } from '../../model/names.js';
 import type { HostReply, HostRequest } from '../../model/own-program.js';
 import { rowCountOf, type SqlResult } from '../../model/sql.js';
-import { EngineRefusal, type ResumedStatement, type SessionResult } from '../../postgres/ports.js';
+import { EngineRefusal, type ResumedStatement, type SessionResult } from '../../postgres/database.js';
 import { isQuery } from '../../postgres/sql/statement.js';
 import { type Failure, failureResult, type ServerResult } from '../operations/server-call.js';
 import { SqlCall, type SqlWorld } from '../operations/sql-call.js';

@@ -1,6 +1,6 @@
 import type { HostReply, HostSession } from '../../model/own-program.js';
 import type { SqlResult } from '../../model/sql.js';
-import { type Database, type DriverSession, EngineRefusal } from '../../postgres/ports.js';
+import { type Database, type DriverSession, EngineRefusal } from '../../postgres/database.js';
 import type { Connection } from '../clients/connection.js';
 import type { ServerCall } from '../operations/server-call.js';
 

@@ -1,7 +1,7 @@
 import type { HostReply, HostRequest, HostResult, HostSession, StatementShape } from '../../model/own-program.js';
 import type { SqlResult } from '../../model/sql.js';
+import { type DriverSession, EngineRefusal } from '../../postgres/database.js';
 import { hostResultOf, shapeOf } from '../../postgres/driver/driver-reply.js';
-import { type DriverSession, EngineRefusal } from '../../postgres/ports.js';
 import { cancelled, type DriverHost, type DriverRequest } from './driver-call.js';
 import type { DriverConnection } from './driver-sessions.js';
 import type { Task } from './task-queue.js';

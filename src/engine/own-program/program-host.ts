@@ -5,7 +5,7 @@ import { type EventIdPlaces, eventIdOf } from '../../model/event-id.js';
 import type { OwnProgram, ProgramAnswer, RunningProgram } from '../../model/own-program.js';
 import { recordName } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
-import { type Database, EngineRefusal } from '../../postgres/ports.js';
+import { type Database, EngineRefusal } from '../../postgres/database.js';
 import type { ConsumedRecord, OwnHandler } from '../../programs/ports.js';
 import { programOf } from '../../programs/registry.js';
 import type { ProcessSpec } from '../../scenario/setup.js';

@@ -1,6 +1,6 @@
 import type { HostReply } from '../../model/own-program.js';
 import type { Language, LocalText } from '../../model/text.js';
-import type { EngineRefusal } from '../../postgres/ports.js';
+import type { EngineRefusal } from '../../postgres/database.js';
 
 export type ErrorReply = HostReply<never> & { readonly kind: 'error' };
 

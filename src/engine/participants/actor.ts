@@ -1,7 +1,7 @@
 import { yieldIfDue } from '../../base/event-loop.js';
 import { sessionName } from '../../model/session-name.js';
 import type { SqlResult } from '../../model/sql.js';
-import type { Database } from '../../postgres/ports.js';
+import type { Database } from '../../postgres/database.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { ActorSpec, GroupSpec } from '../../scenario/setup.js';
 import type { ActorAction } from '../../scenario/steps/registry.js';

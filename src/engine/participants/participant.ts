@@ -1,5 +1,5 @@
 import { present } from '../../base/assert.js';
-import type { Database } from '../../postgres/ports.js';
+import type { Database } from '../../postgres/database.js';
 import type { ActorSpec, ConsumerSpec, GroupSpec, ProcessSpec } from '../../scenario/setup.js';
 import { Connections } from '../clients/connections.js';
 import { ConsumerSession } from '../clients/consumer-session.js';

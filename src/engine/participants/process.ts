@@ -1,7 +1,7 @@
 import { Bug, present } from '../../base/assert.js';
 import { yieldIfDue } from '../../base/event-loop.js';
 import { BUILT_IN_OPERATIONS, type Operation, type Outcome } from '../../model/names.js';
-import type { Database } from '../../postgres/ports.js';
+import type { Database } from '../../postgres/database.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { UnitEnd } from '../../programs/program.js';
 import { programOf } from '../../programs/registry.js';

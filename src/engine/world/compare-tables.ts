@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.js';
 import type { Row } from '../../model/sql.js';
-import { type Database, EngineRefusal, type TableRows } from '../../postgres/ports.js';
+import { type Database, EngineRefusal, type TableRows } from '../../postgres/database.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 /** Asserts that the committed rows of `database` equal those derived from the trace. */

@@ -1,13 +1,13 @@
 import { present } from '../../base/assert.js';
 import { type RoleBinding, textOffset } from '../../model/sql.js';
-import { DefinitionFailed } from '../../postgres/definition-failed.js';
 import {
   type Database,
   type DatabaseServer,
   EngineBroken,
   LimitExceeded,
   type TableRows,
-} from '../../postgres/ports.js';
+} from '../../postgres/database.js';
+import { DefinitionFailed } from '../../postgres/definition-failed.js';
 import { adaptDefinition } from '../../postgres/sql/adapted-sql.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
 import { programOf } from '../../programs/registry.js';

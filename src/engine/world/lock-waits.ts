@@ -1,5 +1,5 @@
 import { present } from '../../base/assert.js';
-import type { ResumedStatement, Session } from '../../postgres/ports.js';
+import type { ResumedStatement, Session } from '../../postgres/database.js';
 
 /** A connection whose statement waits for a lock. */
 export interface Waiter {

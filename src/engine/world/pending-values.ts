@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.js';
 import type { RoleBinding, SqlValue } from '../../model/sql.js';
-import type { Database } from '../../postgres/ports.js';
+import type { Database } from '../../postgres/database.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
 import type { DatabaseSpec } from '../../scenario/setup.js';
 import { ScenarioFailed } from '../scenario-failed.js';

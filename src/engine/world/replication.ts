@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
-import type { Replica } from '../../postgres/ports.js';
+import type { Replica } from '../../postgres/database.js';
 import type { ReplicaSpec } from '../../scenario/setup.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
 

@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
 import { Cluster } from '../../kafka/broker/cluster.js';
-import type { Database, DatabaseServer, Session } from '../../postgres/ports.js';
+import type { Database, DatabaseServer, Session } from '../../postgres/database.js';
 import { programOf } from '../../programs/registry.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { GroupSpec } from '../../scenario/setup.js';

@@ -1,10 +1,10 @@
 import { assert } from '../../base/assert.js';
 import { operationsOf, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
-import { StepRefused } from '../../engine/player.js';
 import type { Run } from '../../engine/run.js';
+import { StepRefused } from '../../engine/step-player.js';
 import type { EvidenceCode } from '../../invariants/registry.js';
 import type { Outcome } from '../../model/names.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';

@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import type { Move } from '../free-run/move.js';
 import { type RunSetup, runsWrongVariant, startRun } from '../free-run/setup.js';
 import type { CachingServer } from '../reply-cache/caching-server.js';

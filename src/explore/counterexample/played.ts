@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import { type Run, runBranch } from '../../engine/run.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { KafkaLosses } from '../free-run/kafka-losses.js';

@@ -4,7 +4,7 @@ import { variantOf } from '../../engine/participants/variant.js';
 import { Recorder } from '../../engine/recorder.js';
 import { World } from '../../engine/world/world.js';
 import type { InvariantName } from '../../model/names.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';

@@ -8,7 +8,7 @@ import type {
   Session,
   SessionResult,
   TableRows,
-} from '../../postgres/ports.js';
+} from '../../postgres/database.js';
 import { type Route, routeBetween } from './route.js';
 import { emptyReply, mayHoldNothing, type Query, type Reply, type ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';

@@ -1,5 +1,5 @@
 import { definitionsOf } from '../../engine/world/databases.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { CachingServer } from './caching-server.js';
 

@@ -11,7 +11,7 @@ import {
   type SavedState,
   type SessionResult,
   type TableRows,
-} from '../../postgres/ports.js';
+} from '../../postgres/database.js';
 import { concurrencyRefusalOf } from '../../postgres/sessions/refused-statements.js';
 import { BackingServer } from './backing-server.js';
 import { CachingSession, type SessionHost } from './caching-session.js';

@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/time.js';
 import type { RowChange, SqlValue } from '../../model/sql.js';
-import type { ResumedStatement, Session, SessionResult } from '../../postgres/ports.js';
+import type { ResumedStatement, Session, SessionResult } from '../../postgres/database.js';
 import type { Query, SessionTimes } from './server-state.js';
 
 /** The part of the caching server that its sessions call. */

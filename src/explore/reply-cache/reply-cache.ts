@@ -1,5 +1,5 @@
 import { present } from '../../base/assert.js';
-import { EngineRefusal } from '../../postgres/ports.js';
+import { EngineRefusal } from '../../postgres/database.js';
 import type { BackingServer, QueryResult } from './backing-server.js';
 import { compareByRoute } from './route.js';
 import {

@@ -1,5 +1,5 @@
 import { compareStrings } from '../../base/compare.js';
-import type { SavedState } from '../../postgres/ports.js';
+import type { SavedState } from '../../postgres/database.js';
 import type { Query, ServerState } from './server-state.js';
 
 /** Takes the server from one state to another without a restore: close some sessions, then run some queries. */

@@ -4,7 +4,7 @@
 import { compareStrings } from '../../base/compare.js';
 import type { Instant } from '../../base/time.js';
 import { type Row, type RowChange, rowCountOf, type SqlValue } from '../../model/sql.js';
-import type { Answer, EngineRefusal, SavedState, SessionResult, TableRows } from '../../postgres/ports.js';
+import type { Answer, EngineRefusal, SavedState, SessionResult, TableRows } from '../../postgres/database.js';
 
 export interface CachedReply {
   /** See {@link fingerprintOf}. */

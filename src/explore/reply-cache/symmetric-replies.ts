@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { RowChange } from '../../model/sql.js';
-import type { Answer } from '../../postgres/ports.js';
+import type { Answer } from '../../postgres/database.js';
 import type { NewState, Query, Reply, ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
 

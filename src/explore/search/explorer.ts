@@ -1,13 +1,13 @@
 import { assert } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
-import type { Chooser } from '../../choices/chooser.js';
-import { type DatabaseServer, EngineRefusal } from '../../postgres/ports.js';
+import { type DatabaseServer, EngineRefusal } from '../../postgres/database.js';
 import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
 import { isDatabaseOnly } from '../free-run/run-state.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
 import { type Bound, noFaultsUsed } from './bound.js';
+import type { Chooser } from './chooser.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
 import { finishAndJudge } from './judge.js';
 import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';

@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { Interest } from '../../invariants/invariant.js';
-import type { EngineRefusal } from '../../postgres/ports.js';
+import type { EngineRefusal } from '../../postgres/database.js';
 import type { CachedReply, Query } from '../reply-cache/server-state.js';
 import { nameOfKey, numberOfKey, sessionKey } from '../reply-cache/session-key.js';
 import type { GlobalState } from './global-state.js';

@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import type { EngineRefusal } from '../../postgres/ports.js';
+import type { EngineRefusal } from '../../postgres/database.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
 import { type Bound, countFault, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';

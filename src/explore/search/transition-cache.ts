@@ -1,6 +1,6 @@
 import { assert, present } from '../../base/assert.js';
 import type { Interest } from '../../invariants/invariant.js';
-import type { EngineRefusal } from '../../postgres/ports.js';
+import type { EngineRefusal } from '../../postgres/database.js';
 import { type Move, moveText } from '../free-run/move.js';
 import type { ParticipantSessions } from '../free-run/run-state.js';
 import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-state.js';

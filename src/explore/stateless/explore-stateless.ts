@@ -2,7 +2,7 @@
 
 import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
 import { groupByHarm } from '../counterexample/harm.js';

@@ -4,7 +4,7 @@
 import { limits } from '../../base/limits.js';
 import type { FaultKind } from '../../model/fault.js';
 import { isSqlOperation } from '../../model/names.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { clockName, isOptional, type Move, type MoveAction, moveText } from '../free-run/move.js';

@@ -3,9 +3,9 @@
 
 import { present } from '../../base/assert.js';
 import { limits } from '../../base/limits.js';
-import { StepRefused } from '../../engine/player.js';
 import type { Run } from '../../engine/run.js';
-import type { DatabaseServer } from '../../postgres/ports.js';
+import { StepRefused } from '../../engine/step-player.js';
+import type { DatabaseServer } from '../../postgres/database.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
 import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';

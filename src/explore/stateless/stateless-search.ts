@@ -1,15 +1,15 @@
 import { limits } from '../../base/limits.js';
-import type { Chooser } from '../../choices/chooser.js';
 import { canBuiltInRun, judgeOwnPrograms } from '../../engine/own-program/built-in-reference.js';
 import { ProgramStopped } from '../../engine/own-program/program-stopped.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
-import { type DatabaseServer, EngineRefusal } from '../../postgres/ports.js';
+import { type DatabaseServer, EngineRefusal } from '../../postgres/database.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import { type Bound, countFault, noFaultsUsed } from '../search/bound.js';
+import type { Chooser } from '../search/chooser.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
 import { finishAndJudge } from '../search/judge.js';
 import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';

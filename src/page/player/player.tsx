@@ -2,8 +2,8 @@ import './player.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { PageData } from '../../trace/page-data.js';
-import { Place } from '../place/place.js';
-import { Timeline } from '../time/timeline.js';
+import { Diagram } from '../diagram/diagram.js';
+import { Timeline } from '../timeline/timeline.js';
 import { Header } from './header.js';
 import { Narration } from './narration.js';
 import { RunChoice, SideChoice } from './run-choice.js';
@@ -86,7 +86,7 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
       </div>
       <div class="side-place">
         {other && <p class="side-name">{`${name}: ${runName(runs, run, lang)}`}</p>}
-        <Place key={run.id} {...shown} />
+        <Diagram key={run.id} {...shown} />
       </div>
       <div class="side-time">
         <Timeline key={run.id} {...shown} reached={reached[side] ?? 0} onSelect={onSelect} />

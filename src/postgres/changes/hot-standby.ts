@@ -1,4 +1,4 @@
-import type { SessionResult } from '../ports.js';
+import type { SessionResult } from '../database.js';
 import type { Token } from '../sql/lexer.js';
 import { isWord, splitStatements } from '../sql/split.js';
 

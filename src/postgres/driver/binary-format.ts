@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { BackendReply } from '../backend-reply.js';
-import type { Converted, SessionResult } from '../ports.js';
+import type { Converted, SessionResult } from '../database.js';
 import { holdsAnonymousRecords, recordsToText } from './binary-records.js';
 
 /** A query that converts its one parameter. */

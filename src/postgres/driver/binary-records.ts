@@ -1,7 +1,7 @@
 // PostgreSQL sends anonymous records in the binary format, but cannot read them back. That format names the type of each
 // field, so the fields are converted one by one and joined as `record_out` and `array_out` do.
 
-import type { Converted } from '../ports.js';
+import type { Converted } from '../database.js';
 
 type ToText = (type: number, value: Uint8Array) => Promise<Converted<string>>;
 

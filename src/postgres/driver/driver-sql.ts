@@ -1,5 +1,5 @@
 import type { SqlResult } from '../../model/sql.js';
-import { EngineRefusal, type SessionResult, type TableRows } from '../ports.js';
+import { EngineRefusal, type SessionResult, type TableRows } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { withoutPublic } from '../sql/adapted-sql.js';
 import { tokensOf } from '../sql/lexer.js';

@@ -1,5 +1,5 @@
 import type { SqlValue } from '../../model/sql.js';
-import type { TableRows } from '../ports.js';
+import type { TableRows } from '../database.js';
 import type { Token } from '../sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { type Assignment, parseSet, setConfigCalls } from './set-command.js';

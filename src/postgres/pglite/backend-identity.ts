@@ -1,6 +1,6 @@
 import type { Row, SqlResult } from '../../model/sql.js';
 import type { TransactionStatus } from '../backend-reply.js';
-import { EngineRefusal } from '../ports.js';
+import { EngineRefusal } from '../database.js';
 import { findChangedSetting, readSettingsSql, settingsIn } from '../protected-settings.js';
 import type { Backend } from './backend.js';
 import { authorizeSql, defaultReadOnlySql, serverRole, sessionIdentitySql } from './identity-sql.js';

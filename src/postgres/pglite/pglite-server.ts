@@ -4,7 +4,6 @@ import type { Host } from '../../base/host.js';
 import { limits as defaultLimits } from '../../base/limits.js';
 import type { Instant } from '../../base/time.js';
 import type { Thread } from '../../platform/platform.js';
-import { DriverSql } from '../driver/driver-sql.js';
 import {
   type Database,
   type DatabaseServer,
@@ -14,7 +13,8 @@ import {
   type SavedState,
   type Session,
   type TableRows,
-} from '../ports.js';
+} from '../database.js';
+import { DriverSql } from '../driver/driver-sql.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
 import { PgliteSession, type SendRequest } from './pglite-session.js';
 import {

@@ -1,8 +1,8 @@
 import type { RowChange } from '../../model/sql.js';
 import { BaseSession } from '../base-session.js';
+import type { Converted, DriverSession, ResumedStatement, Session, SessionResult } from '../database.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { DriverSql } from '../driver/driver-sql.js';
-import type { Converted, DriverSession, ResumedStatement, Session, SessionResult } from '../ports.js';
 import type { SessionCall } from '../session-call.js';
 import type { ResumedCall } from '../sessions/wait-queue.js';
 import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.js';

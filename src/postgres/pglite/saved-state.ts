@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import { rowTextSql } from '../changes/row-text.js';
-import type { SavedState } from '../ports.js';
+import type { SavedState } from '../database.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { Table } from '../table.js';
 import type { Backend } from './backend.js';

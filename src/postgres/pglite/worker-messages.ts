@@ -1,6 +1,6 @@
 import { Bug } from '../../base/assert.js';
+import { EngineBroken, EngineRefusal, LimitExceeded } from '../database.js';
 import { DefinitionFailed } from '../definition-failed.js';
-import { EngineBroken, EngineRefusal, LimitExceeded } from '../ports.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import type { Instance } from './instance.js';
 

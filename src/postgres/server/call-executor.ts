@@ -1,9 +1,6 @@
 import { assert, present } from '../../base/assert.js';
 import type { Row, RowChange } from '../../model/sql.js';
 import { captureColumns, toRowChanges } from '../changes/row-changes.js';
-import { type Conversion, convertedValueOf } from '../driver/binary-format.js';
-import { driverResult, errorFieldsOf } from '../driver/driver-reply.js';
-import type { DriverSql } from '../driver/driver-sql.js';
 import {
   type Converted,
   EngineBroken,
@@ -11,7 +8,10 @@ import {
   LimitExceeded,
   type ResumedStatement,
   type SessionResult,
-} from '../ports.js';
+} from '../database.js';
+import { type Conversion, convertedValueOf } from '../driver/binary-format.js';
+import { driverResult, errorFieldsOf } from '../driver/driver-reply.js';
+import type { DriverSql } from '../driver/driver-sql.js';
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { describeStatement } from '../sql/statement.js';

@@ -2,7 +2,6 @@ import { assert, Bug, present } from '../../base/assert.js';
 import type { Host } from '../../base/host.js';
 import { limits as defaultLimits } from '../../base/limits.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
-import { DriverSql } from '../driver/driver-sql.js';
 import {
   type Database,
   type DatabaseServer,
@@ -11,7 +10,8 @@ import {
   type Replica,
   type SavedState,
   type TableRows,
-} from '../ports.js';
+} from '../database.js';
+import { DriverSql } from '../driver/driver-sql.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import type { TypedTable } from '../table.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';

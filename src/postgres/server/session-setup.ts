@@ -1,6 +1,6 @@
 import { type Instant, isoInstant } from '../../base/time.js';
 import type { Row } from '../../model/sql.js';
-import { EngineRefusal } from '../ports.js';
+import { EngineRefusal } from '../database.js';
 import { findChangedSetting, resetsSettings } from '../protected-settings.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, Settings } from './connection.js';

@@ -1,5 +1,5 @@
+import type { Converted } from '../database.js';
 import { type Conversion, convertedValueOf } from '../driver/binary-format.js';
-import type { Converted } from '../ports.js';
 import { identifier } from '../sql/quote.js';
 import type { SessionScheduler } from './session-scheduler.js';
 import type { SessionState } from './session-state.js';

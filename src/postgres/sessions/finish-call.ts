@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
+import { type Answer, EngineBroken, LimitExceeded, type SessionResult } from '../database.js';
 import { driverResult } from '../driver/driver-reply.js';
 import type { PgliteReply } from '../pglite/backend.js';
-import { type Answer, EngineBroken, LimitExceeded, type SessionResult } from '../ports.js';
 import { readSettingsSql, resetsSettings } from '../protected-settings.js';
 import { holdsTransactionIds } from '../server-ids.js';
 import { hasErrorFields, type SessionCall } from '../session-call.js';

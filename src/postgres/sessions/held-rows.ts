@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.js';
-import { EngineRefusal } from '../ports.js';
+import { EngineRefusal } from '../database.js';
 import { type SessionCall, sendCall } from '../session-call.js';
 import type { ClassifiedWait } from './classify-wait.js';
 import { disableTriggersSql } from './parking.js';

@@ -1,5 +1,5 @@
 import { SERVER_ONLY } from '../../model/refusal.js';
-import { EngineRefusal } from '../ports.js';
+import { EngineRefusal } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { codeTokens, someCode } from '../sql/code.js';
 import { isName } from '../sql/defined-tables.js';

@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
 import type { WaitObstacle } from '../../model/refusal.js';
-import { EngineRefusal } from '../ports.js';
+import { EngineRefusal } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { changedSequences, maxSequences, readSequences, setSequences } from './sequences.js';

@@ -1,9 +1,9 @@
 import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
 import type { TransactionStatus } from '../backend-reply.js';
+import { EngineRefusal, type SessionResult } from '../database.js';
 import { describedResult, driverResult } from '../driver/driver-reply.js';
 import type { PgliteReply } from '../pglite/backend.js';
-import { EngineRefusal, type SessionResult } from '../ports.js';
 import { type SessionCall, sendCall } from '../session-call.js';
 import { mayChangeSettings } from '../sql/setting-changes.js';
 import { isWord, splitStatements } from '../sql/split.js';

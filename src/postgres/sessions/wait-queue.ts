@@ -1,7 +1,7 @@
 import { assert, present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
-import { type Answer, EngineRefusal, type SessionResult } from '../ports.js';
+import { type Answer, EngineRefusal, type SessionResult } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { mayCall } from '../sql/code.js';
 import { type ClassifiedWait, classifyWait, ownerOf, rankOf } from './classify-wait.js';

@@ -4,9 +4,9 @@ import type { Language } from '../../model/text.js';
 import type { ProgramVariant } from '../../programs/program.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { type StepEvents, stepsOf } from '../../trace/steps.js';
-import { stepText } from '../show/step-text.js';
+import { wordings } from '../../wording/wordings.js';
+import { stepText } from '../listing/step-text.js';
 import { stepHeading } from '../story/heading.js';
-import { wordings } from '../wording/wordings.js';
 import { align, type Pair, type Similarity } from './alignment.js';
 import { endFacts, type Fact, stepFacts } from './facts.js';
 

@@ -3,11 +3,11 @@ import type { Row, RowChange } from '../../model/sql.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
+import type { Wording } from '../../wording/wordings.js';
 import { stopText } from '../errors/failures.js';
+import { faultText } from '../listing/fault-text.js';
 import { backgroundEventText } from '../run-facts/background-events.js';
 import { replyOf } from '../run-facts/reply.js';
-import { faultText } from '../show/fault-text.js';
-import type { Wording } from '../wording/wordings.js';
 
 /** An event of a step or an item of the final state, short enough for one column of the comparison. */
 export interface Fact {

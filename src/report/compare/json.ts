@@ -1,8 +1,8 @@
 import type { InvariantVerdict } from '../../model/names.js';
+import { escapedJson } from '../../text/escaped-json.js';
 import type { StepDocument } from '../../trace/document.js';
+import { wordings } from '../../wording/wordings.js';
 import { stepDocument } from '../stored/json-trace.js';
-import { escapedJson } from '../text/escaped-json.js';
-import { wordings } from '../wording/wordings.js';
 import type { Pair } from './alignment.js';
 import type { Both, ComparedBranch, Comparison } from './comparison.js';
 import type { Fact } from './facts.js';

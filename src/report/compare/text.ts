@@ -1,21 +1,20 @@
-import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { excerpt } from '../../text/excerpt.js';
+import { differenceLine, padEnd, paragraph, widthOf, wrap } from '../../text/layout.js';
+import { type ColourLevel, type Paint, paintFor } from '../../text/paint.js';
+import { grid } from '../../text/table.js';
+import { visible } from '../../text/visible.js';
+import { type Wording, wordings } from '../../wording/wordings.js';
 import { isOptionalOperation, programDetails, programFailureText } from '../findings/own-program.js';
 import { scenarioHeading } from '../story/heading.js';
-import { excerpt } from '../text/excerpt.js';
-import { differenceLine, padEnd, paragraph, widthOf, wrap } from '../text/layout.js';
-import { type Paint, paintFor } from '../text/paint.js';
-import { grid } from '../text/table.js';
-import { visible } from '../text/visible.js';
-import { type Wording, wordings } from '../wording/wordings.js';
 import type { Pair } from './alignment.js';
 import { type ComparedBranch, type ComparedStep, type Comparison, isDifferent } from './comparison.js';
 import type { Fact } from './facts.js';
 
 export interface ComparisonTextOptions {
   readonly columns: number;
-  readonly color: ColorSupportLevel;
+  readonly color: ColourLevel;
 }
 
 interface Context {

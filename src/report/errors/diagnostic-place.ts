@@ -1,5 +1,5 @@
 import type { Diagnostic, Span } from '../../model/diagnostic.js';
-import { visible } from '../text/visible.js';
+import { visible } from '../../text/visible.js';
 import { LineIndex } from './line-index.js';
 
 export interface DiagnosticPlace {

@@ -1,10 +1,10 @@
 import { limits } from '../../base/limits.js';
 import { type Diagnostic, isWarning, type Span } from '../../model/diagnostic.js';
 import type { Language } from '../../model/text.js';
-import { hanging } from '../text/layout.js';
-import { blankUnsafe, visible } from '../text/visible.js';
-import { type DiagnosticWording, en } from '../wording/en/diagnostics.js';
-import { ru } from '../wording/ru/diagnostics.js';
+import { hanging } from '../../text/layout.js';
+import { blankUnsafe, visible } from '../../text/visible.js';
+import { type DiagnosticWording, en } from '../../wording/en/diagnostics.js';
+import { ru } from '../../wording/ru/diagnostics.js';
 import { placeOf } from './diagnostic-place.js';
 import { LineIndex } from './line-index.js';
 

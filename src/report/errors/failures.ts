@@ -1,16 +1,16 @@
 import { formatDuration } from '../../base/time.js';
 import { StartUpRefusal } from '../../engine/own-program/driver-sessions.js';
-import { StepRefused } from '../../engine/player.js';
 import type { ErrorNote } from '../../engine/recorder.js';
 import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../../engine/scenario-failed.js';
+import { StepRefused } from '../../engine/step-player.js';
 import type { FileLine } from '../../model/file-line.js';
 import { REFUSAL_CODES } from '../../model/refusal.js';
 import { textOffset } from '../../model/sql.js';
-import { LimitExceeded } from '../../postgres/ports.js';
+import { LimitExceeded } from '../../postgres/database.js';
+import { visible } from '../../text/visible.js';
 import type { RunStopped, StopReason } from '../../trace/end-event.js';
+import type { Wording } from '../../wording/wordings.js';
 import type { TraceWords } from '../stored-words/words.js';
-import { visible } from '../text/visible.js';
-import type { Wording } from '../wording/wordings.js';
 import { placePrefix } from './included-place.js';
 import { statementFrame } from './statement-frame.js';
 

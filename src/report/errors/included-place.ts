@@ -3,7 +3,7 @@ import { ScenarioFailed } from '../../engine/scenario-failed.js';
 import { type FileLine, pathBeside } from '../../model/file-line.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { branchInVariant } from '../../scenario/variants.js';
-import { visible } from '../text/visible.js';
+import { visible } from '../../text/visible.js';
 
 /** Where a step's SQL is written, if the scenario `file` includes it. */
 export function includedStatement({ branch, variant }: Run, step: number, file: string): FileLine | undefined {

@@ -1,6 +1,6 @@
 /** Snapshots use this file too, so a change here can change stored output. */
 import { textOffset } from '../../model/sql.js';
-import { blankUnsafe } from '../text/visible.js';
+import { blankUnsafe } from '../../text/visible.js';
 
 /** The SQL line with the error, and a caret under it. `position` comes from PostgreSQL and counts characters from 1. */
 export function statementFrame(statement: string, position: number, columns: number): string[] {

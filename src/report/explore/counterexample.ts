@@ -3,12 +3,12 @@ import { harmRankOf } from '../../explore/counterexample/harm.js';
 import type { CallSite, End } from '../../explore/search/state-graph.js';
 import { faultTexts } from '../../model/fault.js';
 import type { Language } from '../../model/text.js';
+import { visible } from '../../text/visible.js';
 import type { OperationDone } from '../../trace/event.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
+import type { Wording } from '../../wording/wordings.js';
 import { programFailureText } from '../findings/own-program.js';
 import { stepHeading } from '../story/heading.js';
-import { visible } from '../text/visible.js';
-import type { Wording } from '../wording/wordings.js';
 import { numberedOperation } from './matrix.js';
 import { describeMistake, ownMistakesOf } from './mistakes.js';
 

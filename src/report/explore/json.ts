@@ -3,10 +3,10 @@ import type { CallSite, Unavoidable } from '../../explore/search/state-graph.js'
 import type { Mistake, MistakeKind } from '../../grade/mistakes.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
+import { escapedJson } from '../../text/escaped-json.js';
 import type { ProgramFailed } from '../../trace/program-event.js';
 import { eventsOf } from '../../trace/steps.js';
-import { stepText } from '../show/step-text.js';
-import { escapedJson } from '../text/escaped-json.js';
+import { stepText } from '../listing/step-text.js';
 import { ownMistakesOf } from './mistakes.js';
 import type { NamedExploration } from './text.js';
 

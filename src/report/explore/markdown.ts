@@ -1,7 +1,7 @@
 import type { Language } from '../../model/text.js';
+import { visible } from '../../text/visible.js';
+import { wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/own-program.js';
-import { visible } from '../text/visible.js';
-import { wordings } from '../wording/wordings.js';
 import { summarizeSteps, violationTexts } from './counterexample.js';
 import { footnotesOf, matrixOf } from './matrix.js';
 import { describeMistake } from './mistakes.js';

@@ -1,9 +1,9 @@
 import type { Exploration } from '../../explore/explore.js';
 import type { CallSite, Cell } from '../../explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../model/fault.js';
-import { fits, type GridRow } from '../text/table.js';
-import { visible } from '../text/visible.js';
-import type { Wording } from '../wording/wordings.js';
+import { fits, type GridRow } from '../../text/table.js';
+import { visible } from '../../text/visible.js';
+import type { Wording } from '../../wording/wordings.js';
 
 /** The fault matrix: which invariants a single fault on each operation can violate. */
 export interface Matrix {

@@ -2,9 +2,9 @@ import { limits } from '../../base/limits.js';
 import type { Exploration } from '../../explore/explore.js';
 import { programFailed } from '../../explore/stateless/stateless-search.js';
 import type { Language } from '../../model/text.js';
-import { stepText } from '../show/step-text.js';
-import { visible } from '../text/visible.js';
-import type { Wording } from '../wording/wordings.js';
+import { visible } from '../../text/visible.js';
+import type { Wording } from '../../wording/wordings.js';
+import { stepText } from '../listing/step-text.js';
 
 /** Whether the result is as expected: correct variants keep the invariants, and wrong ones violate some. */
 export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusive';

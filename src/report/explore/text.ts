@@ -1,14 +1,13 @@
-import type { ColorSupportLevel } from 'chalk';
 import { limits } from '../../base/limits.js';
 import type { Exploration } from '../../explore/explore.js';
 import type { MistakeKind } from '../../grade/mistakes.js';
 import type { Language } from '../../model/text.js';
+import { hanging, paragraph } from '../../text/layout.js';
+import { type ColourLevel, type Paint, paintFor } from '../../text/paint.js';
+import { fits, type GridRow, grid } from '../../text/table.js';
+import { visible } from '../../text/visible.js';
+import { type Wording, wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/own-program.js';
-import { hanging, paragraph } from '../text/layout.js';
-import { type Paint, paintFor } from '../text/paint.js';
-import { fits, type GridRow, grid } from '../text/table.js';
-import { visible } from '../text/visible.js';
-import { type Wording, wordings } from '../wording/wordings.js';
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { fitMatrix, footnotesOf, type Matrix, matrixOf } from './matrix.js';
 import { describeMistake } from './mistakes.js';
@@ -26,7 +25,7 @@ export interface NamedExploration {
 
 export interface ExplorationTextOptions {
   readonly columns: number;
-  readonly color: ColorSupportLevel;
+  readonly color: ColourLevel;
   readonly lang: Language;
 }
 

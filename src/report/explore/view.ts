@@ -1,6 +1,6 @@
 import type { Exploration } from '../../explore/explore.js';
 import type { Language } from '../../model/text.js';
-import { type Wording, wordings } from '../wording/wordings.js';
+import { type Wording, wordings } from '../../wording/wordings.js';
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { footnotesOf, type Matrix, matrixOf } from './matrix.js';
 import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';

@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import type { FileLine } from '../../model/file-line.js';
-import { visibleLines } from '../text/visible.js';
-import type { Wording } from '../wording/wordings.js';
+import { visibleLines } from '../../text/visible.js';
+import type { Wording } from '../../wording/wordings.js';
 import { programDetails } from './own-program.js';
 import { type Symptom, symptomsOf } from './symptoms.js';
 

@@ -10,8 +10,8 @@ import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { ProgramFailed, ProgramProblem } from '../../trace/program-event.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
+import type { Wording } from '../../wording/wordings.js';
 import { sqlText } from '../story/sql.js';
-import type { Wording } from '../wording/wordings.js';
 
 type Words = Pick<Wording, 'programReport'>;
 

@@ -4,8 +4,8 @@ import type { FileLine } from '../../model/file-line.js';
 import { toOneLine } from '../../model/text.js';
 import type { StepBegan } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
+import type { Wording } from '../../wording/wordings.js';
 import { includedStatement, placePrefix } from '../errors/included-place.js';
-import type { Wording } from '../wording/wordings.js';
 import { type Problem, problemsOf } from './problems.js';
 import { invariantFindings, type RunFinding } from './run-findings.js';
 

@@ -1,5 +1,5 @@
 import { toOneLine } from '../../model/text.js';
-import { visible, visibleLines } from '../text/visible.js';
+import { visible, visibleLines } from '../../text/visible.js';
 
 /** Makes a text one line without markup, whether it starts a paragraph or fills a cell. */
 export function plain(text: string): string {

@@ -1,12 +1,12 @@
 import { limits } from '../../base/limits.js';
 import type { Language } from '../../model/text.js';
+import { differenceLine, hanging, paragraph } from '../../text/layout.js';
+import { type Paint, paintFor } from '../../text/paint.js';
+import { visible } from '../../text/visible.js';
+import { wordings } from '../../wording/wordings.js';
 import { colourOf, signs } from '../reporters/default.js';
 import { type SuiteReporter, type SuiteSummary, worstStatus } from '../reporters/reporter.js';
 import type { TextOptions } from '../story/formatter.js';
-import { differenceLine, hanging, paragraph } from '../text/layout.js';
-import { type Paint, paintFor } from '../text/paint.js';
-import { visible } from '../text/visible.js';
-import { wordings } from '../wording/wordings.js';
 import { gradeWords } from './grade-words.js';
 import type { LessonResult } from './lesson-result.js';
 

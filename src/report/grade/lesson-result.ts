@@ -9,13 +9,13 @@ import { invariantTexts } from '../../invariants/registry.js';
 import { faultTexts } from '../../model/fault.js';
 import { INVARIANTS } from '../../model/names.js';
 import type { Language } from '../../model/text.js';
+import { excerpt } from '../../text/excerpt.js';
+import { visible } from '../../text/visible.js';
 import { eventsOf } from '../../trace/steps.js';
+import { wordings } from '../../wording/wordings.js';
 import { comparisonNotes, listed, programFailureText } from '../findings/own-program.js';
 import { runFindings } from '../findings/run-findings.js';
 import type { CaseResult, Finding } from '../reporters/result.js';
-import { excerpt } from '../text/excerpt.js';
-import { visible } from '../text/visible.js';
-import { wordings } from '../wording/wordings.js';
 import { gradeWords } from './grade-words.js';
 import { mistakeText } from './mistake-text.js';
 

@@ -1,6 +1,6 @@
+import type { CatalogueEntry } from '../../course/lesson-list.js';
+import type { Chapter } from '../../course/lesson-order.js';
 import { LANGUAGES, type Language, type LocalText, toOneLine } from '../../model/text.js';
-import type { CatalogueEntry } from '../course/lesson-list.js';
-import type { Chapter } from '../course/lesson-order.js';
 import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
 const labels = {

@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 import type { Language } from '../../model/text.js';
-import { visible } from '../text/visible.js';
+import { visible } from '../../text/visible.js';
 
 /** Makes a text safe as the content of an element or of a quoted attribute. */
 export function escapeHtml(text: string): string {

@@ -1,7 +1,7 @@
 import type { Language } from '../../model/text.js';
+import type { picture } from '../../wording/en/picture.js';
+import { type Wording, wordings } from '../../wording/wordings.js';
 import { Formatter } from '../story/formatter.js';
-import type { picture } from '../wording/en/picture.js';
-import { type Wording, wordings } from '../wording/wordings.js';
 
 /** Kafka's own name for a partition, such as `tickets.v1-1`, looks like a typo to a student. */
 export function spellPartitions(names: string, spell: (topic: string, partition: string) => string): string {

@@ -1,8 +1,8 @@
 import type { LocalText } from '../../model/text.js';
+import { picture as en } from '../../wording/en/picture.js';
+import { picture as ru } from '../../wording/ru/picture.js';
 import { toSentence } from '../predict/answer.js';
 import type { Formatter } from '../story/formatter.js';
-import { picture as en } from '../wording/en/picture.js';
-import { picture as ru } from '../wording/ru/picture.js';
 import { PictureFormatter } from './formatter.js';
 
 export type PictureWords = typeof en;

@@ -3,7 +3,7 @@ import { faultTexts } from '../../model/fault.js';
 import type { LocalText } from '../../model/text.js';
 import type { OperationDone } from '../../trace/event.js';
 import type { Message } from '../../trace/picture.js';
-import { faultText } from '../show/fault-text.js';
+import { faultText } from '../listing/fault-text.js';
 import type { Formatter } from '../story/formatter.js';
 import { causeOf, errorText, isImmediateSuccess, operationName } from '../story/operation.js';
 import { sqlText } from '../story/sql.js';

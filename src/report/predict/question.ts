@@ -8,20 +8,7 @@ import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
-
-/** The kinds of generated quiz question, in order of priority. */
-export const QUESTION_KINDS = [
-  'client',
-  'server',
-  'waits',
-  'count',
-  'rows',
-  'records',
-  'outcome',
-  'try-inbox',
-  'offset',
-] as const;
-export type QuestionKind = (typeof QUESTION_KINDS)[number];
+import { QUESTION_KINDS, type QuestionKind } from '../../wording/question-kinds.js';
 
 /** A question whose answer is in the trace. */
 export interface Question {

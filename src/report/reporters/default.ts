@@ -1,14 +1,14 @@
 import { limits } from '../../base/limits.js';
+import type { CaseStatus } from '../../suite/case-status.js';
+import { differenceLine, hanging, paragraph } from '../../text/layout.js';
+import { type Paint, paintFor } from '../../text/paint.js';
+import { visible } from '../../text/visible.js';
+import type { Wording } from '../../wording/wordings.js';
 import type { DiagnosticLayout } from '../errors/diagnostics.js';
 import { type Cause, groupByCause } from '../findings/causes.js';
 import type { TextOptions } from '../story/formatter.js';
-import { differenceLine, hanging, paragraph } from '../text/layout.js';
-import { type Paint, paintFor } from '../text/paint.js';
-import { visible } from '../text/visible.js';
-import type { Wording } from '../wording/wordings.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from './reporter.js';
 import type { CaseResult, Finding } from './result.js';
-import type { CaseStatus } from './status.js';
 
 export const signs: Readonly<Record<CaseStatus, string>> = {
   passed: '✓',

@@ -1,6 +1,6 @@
+import { visibleLines } from '../../text/visible.js';
+import type { Wording } from '../../wording/wordings.js';
 import { type Cause, causeText, groupByCause, postgresFirst } from '../findings/causes.js';
-import { visibleLines } from '../text/visible.js';
-import type { Wording } from '../wording/wordings.js';
 import type { SuiteReporter } from './reporter.js';
 import type { CaseResult, Finding } from './result.js';
 

@@ -1,4 +1,4 @@
-import { escapedJson } from '../text/escaped-json.js';
+import { escapedJson } from '../../text/escaped-json.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
 
 /** Prints one JSON object at the end. Increase `version` when an existing key changes or is removed. */

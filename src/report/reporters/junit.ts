@@ -1,5 +1,5 @@
-import { escapeXml } from '../text/xml.js';
-import type { Wording } from '../wording/wordings.js';
+import { escapeXml } from '../../text/xml.js';
+import type { Wording } from '../../wording/wordings.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
 import type { CaseResult } from './result.js';
 

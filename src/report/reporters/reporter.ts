@@ -1,5 +1,5 @@
+import { CASE_STATUSES, type CaseStatus } from '../../suite/case-status.js';
 import type { CaseResult } from './result.js';
-import { CASE_STATUSES, type CaseStatus } from './status.js';
 
 /** Reports a suite as it runs. Each method returns the next text to print. */
 export interface SuiteReporter {

@@ -1,5 +1,5 @@
-import { escapedJson } from '../text/escaped-json.js';
-import type { Wording } from '../wording/wordings.js';
+import { escapedJson } from '../../text/escaped-json.js';
+import type { Wording } from '../../wording/wordings.js';
 import type { SuiteReporter } from './reporter.js';
 
 /** TAP version 14 (https://testanything.org/tap-version-14-specification.html), with findings in YAML blocks. */

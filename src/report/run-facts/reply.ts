@@ -3,9 +3,9 @@ import { isSqlOperation } from '../../model/names.js';
 import { recordName } from '../../model/record.js';
 import { rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
+import { visible } from '../../text/visible.js';
 import type { OperationDone } from '../../trace/event.js';
 import type { ReportWords } from '../stored-words/words.js';
-import { visible } from '../text/visible.js';
 
 export interface Reply {
   readonly reply: string;

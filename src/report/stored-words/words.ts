@@ -6,12 +6,12 @@
  * More stored texts live elsewhere and must not change either:
  * - the `storedHeading` of each step word, in `src/scenario/steps`
  * - the `serverHas.en` of each operation, in `src/model/operations.ts`
- * - the warnings and error notes of `runScenario`, which comments in `src/report/wording/en` mark
+ * - the warnings and error notes of `runScenario`, which comments in `src/wording/en` mark
  *
- * Improve the other texts in `src/report/wording` instead.
+ * Improve the other texts in `src/wording` instead.
  */
-import type { EndWording, SubjectWording } from '../wording/en/end.js';
-import type { Wording } from '../wording/wordings.js';
+import type { EndWording, SubjectWording } from '../../wording/en/end.js';
+import type { Wording } from '../../wording/wordings.js';
 
 /** The texts of a JSON trace: evidence and problems. */
 export type TraceWords = Pick<

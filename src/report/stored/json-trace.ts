@@ -5,6 +5,7 @@ import type { LogRecord } from '../../model/record.js';
 import type { Row, TableInfo } from '../../model/sql.js';
 import type { Language } from '../../model/text.js';
 import { overallVerdict } from '../../suite/play.js';
+import { escapedJson } from '../../text/escaped-json.js';
 import type {
   BranchDocument,
   ChangesDocument,
@@ -19,16 +20,15 @@ import type { OperationDone } from '../../trace/event.js';
 import { parkedRecords } from '../../trace/parked-records.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { wordings } from '../../wording/wordings.js';
 import { programSummaries, runsOwnProgram } from '../findings/own-program.js';
 import { problemsOf } from '../findings/problems.js';
+import { faultText } from '../listing/fault-text.js';
 import { pictureOf } from '../picture/picture.js';
 import type { Report } from '../report.js';
-import { faultText } from '../show/fault-text.js';
 import { traceEn } from '../stored-words/trace-en.js';
 import { traceRu } from '../stored-words/trace-ru.js';
 import type { TraceWords } from '../stored-words/words.js';
-import { escapedJson } from '../text/escaped-json.js';
-import { wordings } from '../wording/wordings.js';
 
 const traceWords: Readonly<Record<Language, TraceWords>> = { en: traceEn, ru: traceRu };
 

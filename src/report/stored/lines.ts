@@ -1,6 +1,6 @@
 /** Layout helpers for snapshots. They never wrap, so a changed word changes only one line. */
-import { padEnd, widthOf } from '../text/layout.js';
-import { visible } from '../text/visible.js';
+import { padEnd, widthOf } from '../../text/layout.js';
+import { visible } from '../../text/visible.js';
 
 /** Escapes a text, collapses repeated spaces and drops a leading one. */
 export function collapseSpaces(text: string): string {

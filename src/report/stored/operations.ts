@@ -1,14 +1,14 @@
 import { limits } from '../../base/limits.js';
 import { recordName } from '../../model/record.js';
 import { rowCountOf } from '../../model/sql.js';
+import { padEnd } from '../../text/layout.js';
+import { visible } from '../../text/visible.js';
 import type { OperationDone, RecordConcluded, StepBegan } from '../../trace/event.js';
 import { statementFrame } from '../errors/statement-frame.js';
+import { faultText } from '../listing/fault-text.js';
 import { replyOf } from '../run-facts/reply.js';
 import type { CheckpointStatus } from '../run-facts/step-facts.js';
-import { faultText } from '../show/fault-text.js';
 import { storedWords as wording } from '../stored-words/en.js';
-import { padEnd } from '../text/layout.js';
-import { visible } from '../text/visible.js';
 import { cell, collapseSpaces, renderTable } from './lines.js';
 
 const nameColumn = 5;

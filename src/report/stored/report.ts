@@ -6,6 +6,8 @@ import { recordName } from '../../model/record.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { SuiteCase } from '../../suite/cases.js';
 import { overallVerdict } from '../../suite/play.js';
+import { padEnd, widthOf } from '../../text/layout.js';
+import { shellWord } from '../../text/visible.js';
 import { parkedRecords } from '../../trace/parked-records.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
@@ -15,8 +17,6 @@ import { hasExpectationsFor, runningVariants } from '../run-facts/running-varian
 import { StepCollector } from '../run-facts/step-collector.js';
 import { storedWords as wording } from '../stored-words/en.js';
 import { storedSummary } from '../stored-words/summaries.js';
-import { padEnd, widthOf } from '../text/layout.js';
-import { shellWord } from '../text/visible.js';
 import { differenceLine, line } from './lines.js';
 import { stepLines } from './step.js';
 

@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { grid } from '../text/table.js';
-import { visible } from '../text/visible.js';
+import { grid } from '../../text/table.js';
+import { visible } from '../../text/visible.js';
 import { differingEnds } from './branch-ends.js';
 import type { Formatter } from './formatter.js';
 

@@ -3,7 +3,7 @@ import type { Language } from '../../model/text.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { stepWord } from '../../scenario/steps/registry.js';
 import type { StepEvents } from '../../trace/steps.js';
-import type { Wording } from '../wording/wordings.js';
+import type { Wording } from '../../wording/wordings.js';
 
 /** The first line of a report. */
 export function scenarioHeading({ id, title }: Scenario, language: Language): string {

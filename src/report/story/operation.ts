@@ -4,14 +4,14 @@ import { isSqlOperation, KAFKA_OPERATIONS } from '../../model/names.js';
 import { type Row, rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
+import { wrap } from '../../text/layout.js';
+import { visible } from '../../text/visible.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { statementFrame } from '../errors/statement-frame.js';
 import { sessionLabel } from '../findings/own-program.js';
 import { fetchObstacleOf } from '../run-facts/step-facts.js';
-import { wrap } from '../text/layout.js';
-import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
 import { conditionNames } from './sql.js';
 

@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js';
+import { differenceLine, packItems } from '../../text/layout.js';
 import type { OperationDone, RecordConcluded, TraceEvent } from '../../trace/event.js';
 import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { RecordAppended } from '../../trace/store-event.js';
@@ -18,7 +19,6 @@ import {
   positionText,
   unitsToShow,
 } from '../run-facts/step-facts.js';
-import { differenceLine, packItems } from '../text/layout.js';
 import { type Formatter, indent } from './formatter.js';
 import {
   abnormalOperationLines,

@@ -1,13 +1,13 @@
 import { isApplied } from '../../model/names.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import { headingFetch } from '../../scenario/steps/world/run.js';
+import { widthOf } from '../../text/layout.js';
+import { visible } from '../../text/visible.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { fetchObstacleOf } from '../run-facts/step-facts.js';
-import { widthOf } from '../text/layout.js';
-import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
 import { stepHeading } from './heading.js';
 import { isImmediateSuccess, partitionNote, replyText } from './operation.js';

@@ -1,6 +1,9 @@
 import { limits } from '../../base/limits.js';
 import { isoInstant } from '../../base/time.js';
 import type { TableInfo } from '../../model/sql.js';
+import { packItems } from '../../text/layout.js';
+import { fits, type GridRow, grid } from '../../text/table.js';
+import { visible } from '../../text/visible.js';
 import type { StepEnded, TraceEvent } from '../../trace/event.js';
 import { isRebalancing } from '../../trace/group-event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
@@ -19,9 +22,6 @@ import {
   type StoreRow,
   tableRows,
 } from '../run-facts/store-rows.js';
-import { packItems } from '../text/layout.js';
-import { fits, type GridRow, grid } from '../text/table.js';
-import { visible } from '../text/visible.js';
 import { type Formatter, indent } from './formatter.js';
 import { type NamedTable, namedTables } from './tables.js';
 

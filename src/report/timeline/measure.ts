@@ -1,5 +1,5 @@
 import { toOneLine } from '../../model/text.js';
-import { visible } from '../text/visible.js';
+import { visible } from '../../text/visible.js';
 
 /** A generous estimate in pixels, at a font size of 12. Real font metrics would differ between machines. */
 export function textWidth(text: string): number {

@@ -35,7 +35,10 @@ test("a run prints the same, whatever the environment says about the user's own 
     const { code, out, err } = await cli(['run', 'duplicate-900', ...local], { env: { ...env, ...own } });
     expect([code, err, left()]).toEqual([0, '', []]);
     expect(out.replace(/on PostgreSQL .*\n/, '')).toBe(
-      readFileSync('test/transcripts/duplicate-900.en.txt', 'utf8').replace(/^ +inbox-sim .*/gm, '$& --postgres local'),
+      readFileSync('test/report/transcripts/duplicate-900.en.txt', 'utf8').replace(
+        /^ +inbox-sim .*/gm,
+        '$& --postgres local',
+      ),
     );
   }));
 

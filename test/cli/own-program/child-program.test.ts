@@ -9,7 +9,7 @@ import { programEnvironment, recordLine } from '../../../src/cli/own-program/con
 import { WatchedHost } from '../../../src/cli/own-program/watched-host.js';
 import type { HostSession, SqlHost } from '../../../src/model/own-program.js';
 import { programFailureText } from '../../../src/report/findings/own-program.js';
-import { wordings } from '../../../src/report/wording/wordings.js';
+import { wordings } from '../../../src/wording/wordings.js';
 
 const record = { topic: 't', partition: 1, offset: 0, key: 'k', value: '{}' };
 const host: SqlHost = { database: 'history', connect: () => expect.unreachable() };

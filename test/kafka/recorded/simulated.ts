@@ -1,6 +1,6 @@
 import type { Run } from '../../../src/engine/run.js';
 import { exceptionOf } from '../../../src/kafka/errors.js';
-import type { DatabaseServer } from '../../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { traceDocument } from '../../../src/report/stored/json-trace.js';
 import { loadScenario } from '../../../src/scenario/load.js';
 import { playScenario } from '../../../src/suite/play.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Session } from '../../../src/postgres/ports.js';
+import type { Session } from '../../../src/postgres/database.js';
 import { done, failed, inserted } from '../../support/answers.js';
 import type { ServerOf } from '../conformance-suite.js';
 import { anySchema, historySession, sessionOver } from './history-schema.js';

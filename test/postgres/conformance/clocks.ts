@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Session } from '../../../src/postgres/ports.js';
+import type { Session } from '../../../src/postgres/database.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 import { brief } from './driver-support.js';

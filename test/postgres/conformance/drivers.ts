@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Answer } from '../../../src/postgres/database.js';
 import { shapeOf } from '../../../src/postgres/driver/driver-reply.js';
-import type { Answer } from '../../../src/postgres/ports.js';
 import type { ServerOf } from '../conformance-suite.js';
 import { brief, expectAnswers, twoDrivers } from './driver-support.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/base/assert.js';
-import type { Answer, Session, SessionResult } from '../../../src/postgres/ports.js';
+import type { Answer, Session, SessionResult } from '../../../src/postgres/database.js';
 import { refusedByName } from '../../support/answers.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 

@@ -1,4 +1,4 @@
-import type { DatabaseServer, Session } from '../../../src/postgres/ports.js';
+import type { DatabaseServer, Session } from '../../../src/postgres/database.js';
 
 /** The tables of the History consumer. */
 export const historySchema = `

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Database, Replica, Session } from '../../../src/postgres/ports.js';
+import type { Database, Replica, Session } from '../../../src/postgres/database.js';
 import { done, failed, inserted } from '../../support/answers.js';
 import type { ServerOf } from '../conformance-suite.js';
 

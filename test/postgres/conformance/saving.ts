@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { EngineRefusal, type TableRows } from '../../../src/postgres/ports.js';
+import { EngineRefusal, type TableRows } from '../../../src/postgres/database.js';
 import { done, inserted } from '../../support/answers.js';
 import { describeWhere, itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';

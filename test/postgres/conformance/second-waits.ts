@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Database, Session } from '../../../src/postgres/ports.js';
+import type { Database, Session } from '../../../src/postgres/database.js';
 import { blocked } from '../../support/answers.js';
 import type { ServerOf } from '../conformance-suite.js';
 

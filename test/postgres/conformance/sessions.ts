@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRefusal, type Session } from '../../../src/postgres/ports.js';
+import { EngineRefusal, type Session } from '../../../src/postgres/database.js';
 import { done, failed, inserted, refusedByName } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Session } from '../../../src/postgres/ports.js';
+import type { Session } from '../../../src/postgres/database.js';
 import type { ServerOf } from '../conformance-suite.js';
 
 const schema = `CREATE FUNCTION log_in(tenant text) RETURNS text

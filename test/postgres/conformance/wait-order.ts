@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Bug } from '../../../src/base/assert.js';
-import type { Database, Session } from '../../../src/postgres/ports.js';
+import type { Database, Session } from '../../../src/postgres/database.js';
 import { blocked, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';

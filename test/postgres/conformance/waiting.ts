@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Session, SessionResult } from '../../../src/postgres/ports.js';
+import type { Session, SessionResult } from '../../../src/postgres/database.js';
 import { blocked, deleted, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from '../conformance-suite.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeHost } from '../../../src/platform/node/host.js';
-import type { DatabaseServer } from '../../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 import { openServer } from '../../support/server.js';

@@ -7,7 +7,7 @@ import {
   type ResumedStatement,
   type Session,
   type SessionResult,
-} from '../../../src/postgres/ports.js';
+} from '../../../src/postgres/database.js';
 import type { Schedule } from './schedule.js';
 import { begin, schema } from './schema.js';
 

@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { nodeHost } from '../../../src/platform/node/host.js';
-import type { Database, DatabaseServer, Session } from '../../../src/postgres/ports.js';
+import type { Database, DatabaseServer, Session } from '../../../src/postgres/database.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 

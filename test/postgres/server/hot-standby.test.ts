@@ -1,6 +1,6 @@
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { DatabaseServer, Session } from '../../../src/postgres/ports.js';
+import type { DatabaseServer, Session } from '../../../src/postgres/database.js';
 import { type OwnServer, startStandby } from '../../support/embedded-server.js';
 import { openServer } from '../../support/server.js';
 

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { EngineRefusal, type Session } from '../../../src/postgres/ports.js';
+import { EngineRefusal, type Session } from '../../../src/postgres/database.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
 import { blocked, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
 import { openSharedServer } from '../../support/embedded-server.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { nodeHost } from '../../../src/platform/node/host.js';
-import { type Database, LimitExceeded, type Session } from '../../../src/postgres/ports.js';
+import { type Database, LimitExceeded, type Session } from '../../../src/postgres/database.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
 import type { EngineLimits } from '../../../src/postgres/watchdog.js';

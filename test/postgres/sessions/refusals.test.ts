@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import type { EngineRefusal, Session } from '../../../src/postgres/database.js';
 import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
-import type { EngineRefusal, Session } from '../../../src/postgres/ports.js';
 import { done, failed, inserted } from '../../support/answers.js';
 import { openServer } from '../../support/server.js';
 

@@ -1,7 +1,7 @@
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../../src/app/explore-defaults.js';
-import type { DatabaseServer } from '../../../src/postgres/ports.js';
+import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../src/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../src/report/explore/markdown.js';
 import { renderExploration } from '../../../src/report/explore/text.js';

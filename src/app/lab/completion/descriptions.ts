@@ -1,6 +1,6 @@
+import { allMeanings } from '../../../explain/meanings.js';
+import type { Term } from '../../../explain/term.js';
 import type { Language } from '../../../model/text.js';
-import { allMeanings } from '../../../report/explain/meanings.js';
-import type { Term } from '../../../report/explain/term.js';
 
 const termsByLanguage: Partial<Record<Language, ReadonlyMap<string, readonly Term[]>>> = {};
 

@@ -5,7 +5,7 @@ import { readScenario } from '../../../app/scenario-files.js';
 import { words } from '../../../app/words.js';
 import { present } from '../../../base/assert.js';
 import { StartUpRefusal } from '../../../engine/own-program/driver-sessions.js';
-import { StepRefused } from '../../../engine/player.js';
+import { StepRefused } from '../../../engine/step-player.js';
 import { faultOf } from '../../../explore/free-run/move.js';
 import { encodeReplayToken } from '../../../explore/replay.js';
 import { type GradeOptions, gradeLesson } from '../../../grade/grade.js';
@@ -14,7 +14,7 @@ import { isAsWritten, scheduleOf, type Variation } from '../../../grade/variatio
 import { FAULT_KINDS, type Fault } from '../../../model/fault.js';
 import type { Operation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
-import type { DatabaseServer } from '../../../postgres/ports.js';
+import type { DatabaseServer } from '../../../postgres/database.js';
 import { gradeReporter } from '../../../report/grade/grade-reporter.js';
 import { type LessonResult, toLessonResult } from '../../../report/grade/lesson-result.js';
 import { worstStatus } from '../../../report/reporters/reporter.js';

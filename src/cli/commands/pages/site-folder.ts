@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
 import type { Content, Site } from '../../../report/html/site.js';
-import { visible } from '../../../report/text/visible.js';
+import { visible } from '../../../text/visible.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { isReadOnly } from '../../files/protection.js';
 import { fileOutput, withWriteError } from '../../output.js';

@@ -3,7 +3,7 @@ import { catalogue } from '../../../app/catalogue.js';
 import { bundledCourseSite } from '../../../app/course-site.js';
 import { currentLanguage, words } from '../../../app/words.js';
 import { indexAddress } from '../../../report/html/site.js';
-import { visible } from '../../../report/text/visible.js';
+import { visible } from '../../../text/visible.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
 import type { ForceFlag } from '../../files/named-output.js';

@@ -1,11 +1,11 @@
 import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
-import type { PlayFailure } from '../../../explore/stepping/by-hand.js';
 import type { Diagnostic } from '../../../model/diagnostic.js';
 import type { Language } from '../../../model/text.js';
 import { maxSendsInUnit } from '../../../scenario/max-sends.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
+import type { PlayFailure } from '../../../stepping/by-hand.js';
 import { processVerbs, sqlKeywords, type Verb, verbs } from './typed-step.js';
 
 type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };

@@ -2,7 +2,7 @@ import type { Run } from '../../../engine/run.js';
 import { feedbackLines, type QuizQuestion, quizOf } from '../../../report/predict/quiz.js';
 import { block } from '../../../report/story/formatter.js';
 import type { Story } from '../../../report/story/story.js';
-import { visible } from '../../../report/text/visible.js';
+import { visible } from '../../../text/visible.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { WorldState } from '../../../trace/world-state.js';
 import { exitCodes } from '../../exit-codes.js';

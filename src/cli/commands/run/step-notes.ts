@@ -1,14 +1,14 @@
 import { words } from '../../../app/words.js';
-import type { ManualRun } from '../../../explore/stepping/by-hand.js';
-import type { Stop } from '../../../explore/stepping/stops.js';
 import { isSqlOperation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
-import { faultText } from '../../../report/show/fault-text.js';
-import { wordings } from '../../../report/wording/wordings.js';
+import { faultText } from '../../../report/listing/fault-text.js';
 import type { OperationOccurrence } from '../../../scenario/generate/schedule.js';
 import type { Step } from '../../../scenario/scenario.js';
+import type { ManualRun } from '../../../stepping/by-hand.js';
+import type { Stop } from '../../../stepping/stops.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { eventsOf, stepsOf } from '../../../trace/steps.js';
+import { wordings } from '../../../wording/wordings.js';
 
 /** One line for each fault of the step that has not fired before `stop`. */
 export function armedFaults({ faults }: Step, { done }: Stop): string[] {

@@ -3,6 +3,14 @@ import { words } from '../../../app/words.js';
 import { assert, present } from '../../../base/assert.js';
 import { faultOf } from '../../../explore/free-run/move.js';
 import { branchOf } from '../../../explore/free-run/setup.js';
+import { faultTexts } from '../../../model/fault.js';
+import type { Language } from '../../../model/text.js';
+import type { DatabaseServer } from '../../../postgres/database.js';
+import { stepText } from '../../../report/listing/step-text.js';
+import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
+import { ownProgramsOf } from '../../../scenario/own-programs.js';
+import type { BranchSpec, Scenario, Step } from '../../../scenario/scenario.js';
 import {
   guestStep,
   insertBefore,
@@ -14,17 +22,9 @@ import {
   stepsUpTo,
   withFault,
   withoutNarration,
-} from '../../../explore/stepping/by-hand.js';
-import { type Stop, stopsOf } from '../../../explore/stepping/stops.js';
-import { faultTexts } from '../../../model/fault.js';
-import type { Language } from '../../../model/text.js';
-import type { DatabaseServer } from '../../../postgres/ports.js';
-import { stepText } from '../../../report/show/step-text.js';
-import { visible } from '../../../report/text/visible.js';
-import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
-import { ownProgramsOf } from '../../../scenario/own-programs.js';
-import type { BranchSpec, Scenario, Step } from '../../../scenario/scenario.js';
+} from '../../../stepping/by-hand.js';
+import { type Stop, stopsOf } from '../../../stepping/stops.js';
+import { visible } from '../../../text/visible.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { writeStderr } from '../../stderr.js';
 import type { Choice, Prompter } from '../../terminal/prompter.js';

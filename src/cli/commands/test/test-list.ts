@@ -1,6 +1,6 @@
 import type { Language } from '../../../model/text.js';
-import { escapedJson } from '../../../report/text/escaped-json.js';
-import { padEnd, widthOf } from '../../../report/text/layout.js';
+import { escapedJson } from '../../../text/escaped-json.js';
+import { padEnd, widthOf } from '../../../text/layout.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';

@@ -1,7 +1,7 @@
 // Which request and which gap the panel offers on a screen.
 
 import type { Choices, Gap, Target } from '../../../app/lab/choices.js';
-import { type Edit, pointKey } from '../../../explore/stepping/edit.js';
+import { type Edit, pointKey } from '../../../stepping/edit.js';
 import type { Picture } from '../../../trace/picture.js';
 import type { Screen } from '../../player/screens.js';
 

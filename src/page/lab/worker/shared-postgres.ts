@@ -1,6 +1,6 @@
 import type { PostgresEngine } from '../../../app/engine.js';
+import { type Database, LimitExceeded } from '../../../postgres/database.js';
 import { PgliteServer } from '../../../postgres/pglite/pglite-server.js';
-import { type Database, LimitExceeded } from '../../../postgres/ports.js';
 import { extensionBundles, splitExtensions } from '../../../postgres/sql/extensions.js';
 import type { EngineLimits } from '../../../postgres/watchdog.js';
 import { Countdown } from './countdown.js';

@@ -1,0 +1,55 @@
+import type { Language } from '../model/text.js';
+import { TERM_KINDS } from '../wording/term-kinds.js';
+import { grammarTerms } from './grammar-terms.js';
+import { programValueTerms } from './program-terms.js';
+import { settingTerms } from './setting-terms.js';
+import type { Term } from './term.js';
+import { explainWordings, findTerms, knownNames, normalizeName, termsIn } from './terms.js';
+
+/** Everything that `explain` knows: the glossary of `termsIn`, and the words of the scenario language. */
+export function allMeanings(language: Language): readonly Term[] {
+  const terms = [
+    ...termsIn(language),
+    ...grammarTerms(explainWordings[language]),
+    ...programValueTerms(language),
+    ...settingTerms(language),
+  ];
+  return mergePlaces(terms).sort((first, second) => TERM_KINDS.indexOf(first.kind) - TERM_KINDS.indexOf(second.kind));
+}
+
+/** All meanings of a word. Terms that have it only as an alias come last. */
+export function findMeanings(input: string, language: Language): readonly Term[] {
+  // A key that is copied from a file may come with its colon.
+  const wanted = normalizeName(input).replace(/:$/, '');
+  const all = allMeanings(language);
+  const inGlossary = findTerms(wanted, language);
+  return [
+    ...new Set([
+      ...all.filter(({ name }) => normalizeName(name) === wanted),
+      ...all.filter((term) => inGlossary.some(({ kind, name }) => kind === term.kind && name === term.name)),
+    ]),
+  ];
+}
+
+/** The names to suggest for a mistyped word. */
+export function suggestedNames(language: Language): readonly string[] {
+  const names = [...knownNames(language), ...allMeanings(language).map(({ name }) => name)];
+  return [...new Map(names.map((name) => [normalizeName(name), name])).values()];
+}
+
+/** Joins terms that differ only in their places. A term without paragraphs adds its places to an earlier one. */
+function mergePlaces(terms: readonly Term[]): Term[] {
+  const merged = new Map<string, Term>();
+  const firstTexts = new Map<string, string>();
+  for (const term of terms) {
+    const word = `${term.kind} ${term.name}`;
+    const text = term.paragraphs[0] ?? firstTexts.get(word) ?? '';
+    if (!firstTexts.has(word)) firstTexts.set(word, text);
+    const earlier = merged.get(`${word} ${text}`) ?? term;
+    merged.set(`${word} ${text}`, {
+      ...earlier,
+      places: [...new Set([earlier, term].flatMap(({ places }) => places ?? []))],
+    });
+  }
+  return [...merged.values()];
+}

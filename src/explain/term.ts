@@ -1,0 +1,31 @@
+import type { TermKind } from '../wording/term-kinds.js';
+
+/** An entry that `explain` can print. */
+export interface Term {
+  readonly kind: TermKind;
+  /** What the user types; one name may belong to terms of several kinds. */
+  readonly name: string;
+  /** The name in the output language. */
+  readonly displayName: string;
+  /** Extra search names, in both languages. */
+  readonly otherNames: readonly string[];
+  readonly paragraphs: readonly string[];
+  /** Where a scenario may have this word, as paths of keys. */
+  readonly places?: readonly string[];
+  /** An example of the mistake. */
+  readonly wrong: string | null;
+  /** A correct example in YAML. */
+  readonly right: string | null;
+  /** The id of the lesson that demonstrates the term. */
+  readonly shownBy: string | null;
+}
+
+/** A term without aliases, examples or a lesson. */
+export function plainTerm(
+  kind: TermKind,
+  name: string,
+  paragraphs: readonly string[],
+  places: readonly string[] = [],
+): Term {
+  return { kind, name, displayName: name, otherNames: [], paragraphs, places, wrong: null, right: null, shownBy: null };
+}

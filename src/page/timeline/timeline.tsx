@@ -1,0 +1,148 @@
+import { useMemo } from 'preact/hooks';
+import type { Language } from '../../model/text.js';
+import { HEADER, type Layout, layOut } from '../../report/timeline/layout.js';
+import { sectionOf } from '../../report/timeline/section.js';
+import { SAMPLE, type Shape, sampleOf } from '../../report/timeline/shapes.js';
+import { signWords } from '../../report/timeline/words.js';
+import { visible } from '../../text/visible.js';
+import type { Picture } from '../../trace/picture.js';
+import { useScroller } from './use-scroller.js';
+import './timeline.css';
+
+const labels = {
+  en: { timeline: 'Timeline', start: 'Start', legend: 'Legend', step: 'Step' },
+  ru: { timeline: 'Шкала времени', start: 'Начало', legend: 'Обозначения', step: 'Шаг' },
+};
+
+interface TimelineProps {
+  readonly picture: Picture;
+  /** The number of moments played; 0 is the start. */
+  readonly at: number;
+  /** Later moments are not drawn, because they would give the answers away. */
+  readonly reached: number;
+  readonly lang: Language;
+  readonly onSelect: (at: number) => void;
+}
+
+export function Timeline({ picture, at: wanted, reached, lang, onSelect }: TimelineProps) {
+  const layout = useMemo(() => layOut(picture, lang), [picture, lang]);
+  const { width, height, columns } = layout;
+  const at = Math.min(wanted, picture.moments.length);
+  const drawn = Math.max(at, reached);
+  const { scroller, left, right, onScroll, holdStill } = useScroller(columns[at]);
+  const describe = (index: number) => {
+    const moment = picture.moments[index - 1];
+    if (!moment) return labels[lang].start;
+    return `${labels[lang].step} ${moment.step}${index <= drawn ? `: ${moment.text[lang]}` : ''}`;
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const target = targetOfKey(event.key, at, layout);
+    if (target === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    holdStill();
+    if (columns[target]) onSelect(target);
+  };
+  const onClick = ({ target }: MouseEvent) => {
+    const index = (target as Element).getAttribute('data-moment');
+    holdStill();
+    if (index !== null) onSelect(Number(index));
+  };
+  return (
+    <div class="time">
+      <LaneNames layout={layout} />
+      <div
+        class="time-scroller"
+        ref={scroller}
+        role="slider"
+        tabIndex={0}
+        aria-label={labels[lang].timeline}
+        aria-valuemin={0}
+        aria-valuemax={picture.moments.length}
+        aria-valuenow={at}
+        aria-valuetext={describe(at)}
+        {...{ onScroll, onKeyDown, onClick }}
+      >
+        <svg width={width} height={height} aria-hidden="true">
+          {columns
+            .filter((column) => column.right > left && column.left < right)
+            .map((column) => (
+              <rect
+                key={column.at}
+                class={column.at === at ? 'time-column time-current' : 'time-column'}
+                data-moment={column.at}
+                x={column.left + 1}
+                y={HEADER}
+                width={column.right - column.left - 2}
+                height={height - HEADER - 2}
+                rx={8}
+              >
+                <title>{describe(column.at)}</title>
+              </rect>
+            ))}
+          <Shapes shapes={sectionOf(layout, left, Math.min(right, width), drawn)} />
+        </svg>
+      </div>
+      <Legend layout={layout} drawn={drawn} lang={lang} />
+    </div>
+  );
+}
+
+/** The keys of a slider. Page Up and Page Down move by a whole step. */
+function targetOfKey(key: string, at: number, { columns, brackets }: Layout): number | undefined {
+  const end = columns.length - 1;
+  const targets: Record<string, number> = {
+    ArrowLeft: at - 1,
+    ArrowDown: at - 1,
+    ArrowRight: at + 1,
+    ArrowUp: at + 1,
+    PageDown: brackets.findLast(({ first }) => first.at < at)?.first.at ?? 0,
+    PageUp: brackets.find(({ first }) => first.at > at)?.first.at ?? end,
+    Home: 0,
+    End: end,
+  };
+  return targets[key];
+}
+
+function LaneNames({ layout }: { readonly layout: Layout }) {
+  return (
+    <div class="time-names">
+      {layout.lanes.map(({ name, detail, y }) => (
+        <div key={y} style={{ marginTop: `${y - 10}px` }} title={`${name} ${detail}`}>
+          <b>{visible(name)}</b>
+          <span>{visible(detail)}</span>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** Signs that are still to come keep their room, so that the page does not jump. */
+function Legend({ layout, drawn, lang }: { readonly layout: Layout; readonly drawn: number; readonly lang: Language }) {
+  return (
+    <ul class="time-legend" aria-label={labels[lang].legend}>
+      {layout.legend
+        .toSorted((one, other) => one.at - other.at)
+        .map(({ sign, at }) => (
+          <li key={sign} class={at > drawn ? 'time-later' : undefined}>
+            <svg {...SAMPLE} aria-hidden="true">
+              <Shapes shapes={sampleOf(sign)} />
+            </svg>
+            {signWords[sign][lang]}
+          </li>
+        ))}
+    </ul>
+  );
+}
+
+function Shapes({ shapes }: { readonly shapes: readonly Shape[] }) {
+  return (
+    <g class="time-shapes">
+      {shapes.map(({ tag: Tag, tone, attributes, text }) => (
+        <Tag {...attributes} style={{ color: `var(--${tone})` }}>
+          {text}
+        </Tag>
+      ))}
+    </g>
+  );
+}

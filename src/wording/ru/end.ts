@@ -1,0 +1,24 @@
+import { notExercisedSentences } from '../../invariants/registry.js';
+import type * as en from '../en/end.js';
+
+export const subjects = {
+  offset: (group, partition) => `offset группы ${group} в ${partition}`,
+  lag: (group, partition) => `lag группы ${group} в ${partition}`,
+  lsn: (database) => `LSN базы ${database}`,
+  members: (group) => `участники группы ${group}`,
+  violatesFor: (variant) => `violates для варианта ${variant}`,
+} satisfies typeof en.subjects;
+
+export const end = {
+  unmetInStep: (branch, step, line, problem) =>
+    `${branch === null ? '' : `ветка ${branch}, `}шаг ${step}, строка ${line}: ${problem}`,
+  evidenceCut: (shown, omitted) => `показано нарушений: ${shown}, не показано: ${omitted}`,
+  furtherEvidence: (count) => `... ещё ${count}`,
+  notExercised: notExercisedSentences('ru'),
+  playedOn: (server) => `на ${server} (--postgres)`,
+  stillBlocked: (names) => `всё ещё ждёт блокировку: ${names}`,
+  queryNeverRan: 'Его запрос ни разу не выполнялся.',
+  howToExercise: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',
+  aborted: (step) => `Запуск остановлен ${step === null ? 'после шагов' : `на шаге ${step}`}; ничего не проверено.`,
+  inBranch: (branch, problem) => `ветка ${branch}: ${problem}`,
+} satisfies typeof en.end;

@@ -1,0 +1,172 @@
+import { evidenceSentences } from '../../invariants/registry.js';
+import { describeOperation } from '../../programs/operations.js';
+import type { en } from '../en/report.js';
+import { comparison } from './comparison.js';
+import { end, subjects } from './end.js';
+import { exploration } from './exploration.js';
+import { failure } from './failure.js';
+import { prediction } from './prediction.js';
+import { programReport } from './program-report.js';
+import { step } from './step.js';
+import { story } from './story.js';
+import { suite } from './suite.js';
+
+export const ru = {
+  variant: 'вариант',
+  wrongOnPurpose: 'с намеренной ошибкой',
+  branch: (name, number, of) => `Ветка ${number} из ${of}: ${name}`,
+  question: (text) => `Вопрос: ${text}`,
+  end: 'итог',
+  noRows: 'строк нет',
+  nothingCommitted: 'в логе пусто и offset не закоммичен',
+  furtherCharacters: (count) => `… (ещё символов: ${count})`,
+  furtherPartitions: (count) => `... ещё партиций: ${count}`,
+  rowsAbove: (count) => `... выше ещё ${count}`,
+  furtherItems: (count) => `... ещё ${count}`,
+  uncommitted: (session) => `не закоммичено, видно только сессии ${session}:`,
+
+  step,
+  story,
+  programReport,
+
+  background: {
+    queued: (place) => `в очереди для ${place}; брокер о записи ещё не знает`,
+    effect: (effect, event) => `${effect}${event === null ? '' : ` для ${event}`}: сделано, вне баз данных`,
+    group: (group, state, generation, members) => `группа ${group}: ${state}, generation ${generation}, ${members}`,
+    noMembers: 'участников нет',
+    removed: (member, group, why) =>
+      `${member} больше не в группе ${group}: ${
+        {
+          left: 'его клиент отправил LeaveGroup',
+          'session-timeout': 'нет heartbeat за session.timeout.ms',
+          'rebalance-timeout': 'не вступил снова вовремя',
+          'sync-timeout': 'не получил назначение вовремя',
+          fenced: 'его group.instance.id занял другой участник',
+        }[why]
+      }`,
+    membershipLost: (process, group, cause) => {
+      if (cause === 'ILLEGAL_GENERATION')
+        return `${process} узнаёт, что у группы ${group} новое generation: нужно вступать заново`;
+      if (cause === 'max.poll.interval.ms')
+        return `${process} не вызвал poll за max.poll.interval.ms; клиент сам выводит его из группы ${group}`;
+      return `${process} узнаёт, что он больше не в группе ${group}: ${cause}`;
+    },
+    assigned: (process, partitions) =>
+      partitions === '' ? `${process} не получает ни одной партиции` : `${process} получает ${partitions}`,
+    partitionsReleased: (process, cause) =>
+      cause === 'lost' ? `${process} потерял свои партиции` : `${process} отдаёт свои партиции`,
+    logStart: (partition, from, offset, cause) =>
+      `${partition}: ${offset - from === 1 ? `запись ${from} удалена` : `записи с ${from} по ${offset - 1} удалены`} (${
+        { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
+          cause
+        ]
+      }); лог начинается с ${offset}`,
+    truncated: (partition, offset) => `${partition}: у нового лидера нет ничего, начиная с offset ${offset}`,
+    expired: (group, partition, offset) =>
+      `группа ${group}: закоммиченный offset ${offset} в ${partition} истёк и удалён (offsets.retention.minutes)`,
+    committed: (process, partition, offset) => `клиент ${process} в фоне коммитит offset ${offset} в ${partition}`,
+    commitRefused: (process, code, exception) => `коммит от ${process} отклонён: ${code} (${exception})`,
+    sessionEnded: (session, timeout) =>
+      `сервер завершил сессию ${session}${timeout ? ` (${timeout})` : ''}, клиент об этом ещё не знает`,
+    brokerDown: 'брокер недоступен',
+  },
+  ledger: 'эффекты вне баз данных',
+
+  reply: {
+    noReply: 'ответа нет',
+    crashed: 'упал',
+    notSent: 'не отправлен',
+    inFlight: 'в пути',
+    error: (code) => `ошибка ${code}`,
+    acked: 'ack',
+    changes: (count) => `прочитано транзакций — ${count}`,
+    confirmed: (position) => `позиция ${position}`,
+    offset: (offset) => `offset ${offset}`,
+    nothingNew: 'новых нет',
+    late: 'дошло с опозданием',
+    blocked: (by) => `ждёт (${by})`,
+  },
+  note: {
+    markerNew: 'маркер новый, ещё не закоммичен',
+    markerKnown: 'строка не вернулась: маркер уже есть',
+    sessionGone: 'сессии больше нет',
+    clientAndServer: (server) => `клиент ничего не знает; на сервере: ${server}`,
+    died: (server) => `процесс упал; на сервере: ${server}`,
+    serverHas: (operation, done) => (done ? describeOperation(operation).serverHas.ru : 'ничего'),
+    fault: (text) => `сбой: ${text}`,
+    pending: 'до сервера ещё не дошло',
+    rolledBackInstead: 'ответ был ROLLBACK: транзакция уже была прервана',
+    unseenError: 'приложение ошибки не видит',
+  },
+  outcome: 'результат',
+  checkpointPasses: (offset) => `программа всё равно пропускает запись и коммитит offset ${offset}`,
+  furtherUnits: (count, outcomes) => `... ещё записей: ${count} (${outcomes})`,
+  furtherOperations: (count) => `... ещё операций: ${count}`,
+
+  verdict: { holds: 'соблюдён', violated: 'нарушен', 'not-exercised': 'не проверялся' },
+  notClaimed: 'для этого варианта не заявлен',
+  notExpected: 'этого не ожидалось',
+  expectedViolationMissing: 'ожидалось нарушение, но его нет',
+  atStep: (step) => (step === 0 ? '' : ` (шаг ${step})`),
+  evidence: evidenceSentences('ru'),
+
+  run: {
+    'as-announced': 'Всё прошло, как описано в сценарии.',
+    'not-as-announced': 'Запуск разошёлся со сценарием.',
+    inconclusive: 'Вывод сделать нельзя.',
+  },
+  unmetInRebalance: (group, expected, owners) =>
+    `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
+  unmetRows: (line, subject) => `строка ${line}: ${subject} (- ожидалось, + получено):`,
+  line: (line, what) => `строка ${line}: ${what}`,
+  subjects,
+  unexpectedError: (found) => `ошибки не ожидалось, получено ${found}`,
+  unmet: (subject, expected, found) => `${subject}: ожидалось ${expected}, получено ${found}`,
+  unfired: (line, step, operation, kind, occurrence) =>
+    `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
+  skippedStep: (line, step, why) =>
+    why === 'never-came'
+      ? `строка ${line}: шаг ${step} не дошёл до операции из "until"`
+      : why === 'transaction-open'
+        ? `строка ${line}: шаг ${step}: свои инварианты сценария не проверены, потому что была открыта транзакция`
+        : why === 'item-in-transaction' || why === 'no-column'
+          ? `строка ${line}: то, что пишет или читает шаг ${step}, проверить не удалось`
+          : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он не кончился бы никогда' : 'пропущен'}`,
+  nothingJudged: 'проверять нечего: добавьте "invariants", "end" или "expect"',
+  stoppedStep: (line, step, why) =>
+    line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,
+  noExpectationsFor: (variant) =>
+    `Для варианта ${variant} в сценарии нет ожиданий, поэтому взяты ожидания основного варианта.`,
+  atEnd: end,
+  suite,
+  comparison,
+  exploration,
+  prediction,
+  failure,
+  script: {
+    databases: 'базы данных',
+    builtIn: (schema) => `встроенная схема ${schema}`,
+    inlineSql: 'SQL сценария',
+    runsFile: 'выполняется',
+    replicaOf: (primary) => `реплика базы ${primary}`,
+    row: 'строка',
+    topics: 'топики',
+    partitions: (count) => `партиций: ${count}`,
+    broker: 'брокер',
+    events: 'события',
+    tombstone: 'без значения (tombstone)',
+    groups: 'группы',
+    processes: 'процессы',
+    knobs: 'настройки программ (ключи процесса; * — по умолчанию)',
+    actors: 'акторы',
+    record: 'запись',
+    subscribes: 'subscribe',
+    customInvariants: 'свои инварианты',
+    steps: 'шаги',
+    committed: 'закоммичено',
+    expect: 'ожидается',
+    invariants: 'инварианты',
+    violated: 'должен быть нарушен',
+    end: 'в конце',
+  },
+} satisfies typeof en;

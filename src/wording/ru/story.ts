@@ -1,0 +1,126 @@
+import { describeOperation } from '../../programs/operations.js';
+import type * as en from '../en/story.js';
+import { pluralize } from './pluralize.js';
+
+const rows = (count: number) => pluralize(count, 'строка', 'строки', 'строк');
+const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');
+
+export const story = {
+  topic: (name) => `топик ${name}`,
+  database: (name) => `база ${name}`,
+  replica: (name) => `реплика ${name}`,
+  variant: (processes, name, isCorrect, summary) =>
+    `${processes}: вариант ${name}${isCorrect ? '' : ', с намеренной ошибкой'}: ${summary}`,
+
+  recordAt: (event, place) => (event === null ? place : `${event} (${place})`),
+  inPartition: (partition) => `в партиции ${partition}`,
+  record: (log, offset) => `offset ${offset} в ${log}`,
+  inLog: (log) => `в ${log}`,
+  repeats: (offset, isSame) =>
+    `event_id тот же, что на offset ${offset}, ${isSame ? 'и payload тот же' : 'но payload другой'}`,
+  rows: (count) => (count === 0 ? 'строк нет' : rows(count)),
+  nothingChanged: '0 строк изменено',
+  markerNew: 'true: событие новое',
+  markerKnown: 'false: уже было',
+  outcome: { applied: 'обработано', 'already-applied': 'уже обработано', unknown: 'unknown', rejected: 'отклонено' },
+  rejects: (process, reason) => `${process} отклоняет запись${reason ? `: ${reason}` : ''}`,
+  missingIds: (topic, place, example) =>
+    `Ни у одной записи ${topic} нет id события в ${place}. Укажите у топика, где он лежит, например "event-id: ${example}".`,
+  maybeParked: (event, topic, group) =>
+    `${event} есть и в ${topic}. Если это DLQ группы ${group}, напишите у неё "dead-letter: ${topic}".`,
+  parked: (group, record, copy) => `Группа ${group} отложила ${record} в DLQ: ${copy}.`,
+  returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
+  errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
+  programError: (message) => `свою собственную ошибку: "${message}"`,
+  offsetStays: (isUnknown) =>
+    isUnknown
+      ? 'COMMIT не подтверждён, поэтому offset на месте и запись может прийти снова'
+      : 'закоммиченный offset остаётся на месте',
+
+  timedOut: 'у клиента сработал таймаут, соединение живо',
+  deliveryTimedOut: 'истёк таймаут доставки',
+  failed: {
+    ok: 'не вышло',
+    error: 'ошибка',
+    'no-reply': 'ответа нет',
+    crashed: 'упал',
+    'not-sent': 'не отправлено',
+    waiting: 'ждёт',
+  },
+  notReplicated: 'ack не пришёл, потому что запись не дошла до реплики',
+  connectionGone: 'соединения уже нет',
+  notSent: (operation, why) => `${operation} не отправлен: ${why}`,
+  waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,
+  resumes: (operation) => `${operation} больше не ждёт`,
+  endsLate: (operation) => `${operation} наконец доходит`,
+  client: {
+    knowsNothing: 'клиент ничего не знает',
+    dead: (actor) => `${actor} упал`,
+    timesOut: 'клиент после ретраев получил TimeoutException',
+    waits: 'у клиента пока нет ответа',
+    noError: 'клиент ошибки не видит',
+    gets: (exception) => `клиент получил ${exception ?? 'ошибку'}`,
+  },
+  broker: 'брокер',
+  server: {
+    name: 'сервер',
+    done: (server, operation) => `${server} ${describeOperation(operation).done.ru}`,
+    offset: (server, offset) => `${server} сохранил offset ${offset}`,
+    nothing: (server) => `${server} запроса не получил`,
+    refused: (server) => `${server} запрос не выполнил`,
+    pending: (server) => `${server} запроса ещё не получил`,
+    blocked: (server) => `${server} всё ещё ждёт блокировку`,
+  },
+
+  emptyEach: (variable) => `не выполнено: в «${variable}» пусто`,
+  furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
+  updated: (columns) => `изменилось: ${columns}`,
+  unchanged: 'без изменений',
+  tables: 'таблицы',
+  groups: 'группы консьюмеров',
+  size: (table, count) => `${table} ${rows(count)}`,
+  logSize: (log, count) => `${log} ${records(count)}`,
+  effects: (count) => pluralize(count, 'эффект', 'эффекта', 'эффектов'),
+  inKafka: (count) => `${records(count)} в Kafka`,
+  committed: (offset) => (offset === null ? 'offset не закоммичен' : `группа на offset ${offset}`),
+  ledgerColumns: ['эффект', 'событие', 'кто'],
+  initialKafka: 'Kafka до первого шага',
+  rebalancing: (group) => `в группе ${group} ещё идёт ребаланс`,
+  awaitsGap: (relay, seq) => `${relay} ждёт недостающий seq ${seq}, пока не истечёт gap-timeout`,
+  awaitsReplication: (record) => `запись с ${record} ещё не дошла до реплики`,
+  groupAt: (group, offset) => `группа ${group} ${offset === null ? 'без offset' : `на offset ${offset}`}`,
+  lags: (replica, commits) => `${replica} отстаёт на ${pluralize(commits, 'коммит', 'коммита', 'коммитов')}`,
+  openTransaction: (session, tables) =>
+    `у ${session} всё ещё открыта транзакция${tables === '' ? '' : `; не закоммичено: ${tables}`}`,
+
+  answer: (text) => `Ответ: ${text}`,
+  sharedSteps: (count) => `${count === 1 ? 'Шаг 1 тот же' : `Шаги 1–${count} те же`}, что в предыдущей ветке.`,
+  allBranches: 'Все ветки',
+  branchColumns: ['ветка', 'в конце', 'инварианты'],
+  hold: 'ок',
+  branchVerdict: { 'not-as-announced': 'не по сценарию', inconclusive: 'не проверено', refused: 'не выполнена' },
+  branchStopped: (step) => `Эта ветка остановлена ${step === null ? 'после шагов' : `на шаге ${step}`} и не проверена.`,
+  whatYouSaw: 'Итог',
+  violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
+  comparedColumns: (name, compared) => `${name} сравнил колонки: ${compared}.`,
+  skippedColumns: (skipped) => `Пропущены, потому что их нет в источнике: ${skipped}.`,
+  holdingNames: (names, count) => (count === 1 ? `Инвариант ${names} соблюдён.` : `Инварианты ${names} соблюдены.`),
+  holdingCount: (count, isAll) => `${isAll ? 'Все' : 'Остальные'} инварианты соблюдены (${count}).`,
+  notExercised: (names) => `Не проверялось: ${names}.`,
+  expectedToHold: (name) => `${name}: должен соблюдаться, но нарушен.`,
+  expectedViolated: (name) => `${name}: ожидалось нарушение, но его нет.`,
+  tryNext: 'Что попробовать дальше',
+  suggestions: {
+    compare: (name, isCorrect, summary) => `${isCorrect ? 'правильный' : 'ошибочный'} вариант ${name} ${summary}`,
+    twin: (isNext) => `${isNext ? 'следующий урок, парный к этому' : 'парный урок'}: сравните их`,
+    next: 'следующий урок',
+    newScenario: 'это последний урок; напишите свой сценарий',
+    step: 'пройти по одной операции',
+  },
+  pager: {
+    keys: 'Пробел дальше · b назад · a всё · q выйти',
+    playing: (step) => `идёт шаг ${step} …`,
+  },
+  unknownBranch: (wanted, known) =>
+    `ветки "${wanted}" нет; ${known === '' ? 'в этом сценарии нет веток' : `выберите ${known} или all`}`,
+} satisfies typeof en.story;

@@ -1,0 +1,20 @@
+/** In the order in which `explain` lists them. */
+export const TERM_KINDS = [
+  'word',
+  'identifier',
+  'outcome',
+  'program',
+  'knob',
+  'variant',
+  'step',
+  'operation',
+  'key',
+  'value',
+  'setting',
+  'fault',
+  'invariant',
+  'diagnostic',
+  'warning',
+  'refusal',
+] as const;
+export type TermKind = (typeof TERM_KINDS)[number];

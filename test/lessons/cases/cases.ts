@@ -1,0 +1,23 @@
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { traceDocument } from '../../../src/report/stored/json-trace.js';
+import { renderSnapshot } from '../../../src/report/stored/snapshot.js';
+import { overallVerdict } from '../../../src/suite/play.js';
+import { expectPicturesToFit } from '../../support/picture.js';
+import { played } from '../../support/played.js';
+import { openServer } from '../../support/server.js';
+import { realFailures } from '../../support/suite.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+test.each(realFailures())('$name', async (suiteCase) => {
+  const { name, scenario, variant } = suiteCase;
+  const runs = await played(scenario, variant, server, { withPicture: true });
+  expectPicturesToFit(traceDocument({ scenario, runs, options: { target: name, variant, lang: 'en' } }));
+  expect(overallVerdict(runs)).toBe('as-announced');
+  // test/releases compares the snapshots of its own copies.
+  if (name.startsWith('case-')) return;
+  const snapshot = fileURLToPath(new URL(`__snapshots__/${name}.txt`, import.meta.url));
+  await expect(renderSnapshot(suiteCase, runs)).toMatchFileSnapshot(snapshot);
+});

@@ -1,0 +1,109 @@
+import { type Run, runBranch } from '../../../src/engine/run.js';
+import type { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.js';
+import type { Program, ProgramVariant } from '../../../src/programs/program.js';
+import { programs } from '../../../src/programs/registry.js';
+import type { Scenario } from '../../../src/scenario/scenario.js';
+
+/** Which invariants are violated, by the place: the scenario, and its branch if it has any. */
+export type Violations = ReadonlyMap<string, readonly string[]>;
+
+/** One program: who of its variants is caught where. */
+export interface ProgramMatrix {
+  readonly program: Program;
+  /**
+   * What is violated with the program's default variant, which is correct: by another program of the scenario, or because
+   * the lesson is about something else than a program. It speaks against no variant.
+   */
+  readonly beside: Violations;
+  /** What is violated besides, by the name of the variant. */
+  readonly caught: ReadonlyMap<string, Violations>;
+}
+
+/** Told of every run, with the program and the place. */
+export type Played = (run: Run, program: Program, place: string) => void;
+
+/** Plays every scenario with each variant of the programs that it has. */
+export async function playVariants(
+  scenarios: readonly Scenario[],
+  servers: CachingServerPool,
+  played: Played,
+): Promise<ProgramMatrix[]> {
+  const violated = new Map<string, Map<string, readonly string[]>>();
+  const of = ({ name }: Program, variant: string) => {
+    const key = `${name} ${variant}`;
+    const known = violated.get(key) ?? new Map<string, readonly string[]>();
+    violated.set(key, known);
+    return known;
+  };
+  for (const scenario of scenarios) {
+    const having = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
+    for (const program of having) {
+      for (const { name: variant } of program.variants) {
+        for (const branch of scenario.branches) {
+          const place = [scenario.id, branch.name].filter(Boolean).join(' · ');
+          const run = await runBranch(scenario, branch, servers.of(scenario, variant), { variant });
+          played(run, program, place);
+          const names = run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+          if (names.length > 0) of(program, variant).set(place, names);
+        }
+      }
+    }
+  }
+  return programs.map((program) => {
+    const beside = of(program, program.defaultVariant);
+    const caught = program.variants.map(({ name }) => {
+      const all = [...of(program, name)];
+      return [name, new Map(all.flatMap(([place, names]) => without(place, names, beside)))] as const;
+    });
+    return { program, beside, caught: new Map(caught) };
+  });
+}
+
+function without(
+  place: string,
+  names: readonly string[],
+  beside: Violations,
+): (readonly [string, readonly string[]])[] {
+  const left = names.filter((name) => !beside.get(place)?.includes(name));
+  return left.length > 0 ? [[place, left]] : [];
+}
+
+/** What correct variants come to that somebody's hand has done, and no program could mend. */
+export const byHand: Readonly<Record<string, string>> = {
+  'relay cdc': 'cdc-relay · slot-recreated',
+};
+
+const intro = `# Which scenario catches which variant
+
+Every variant of every program, played in every bundled scenario that has the program: which invariants are violated, beyond
+those that are violated there with a correct program too. \`npm run mutants\` writes this page, and the tests compare it.
+`;
+
+/** The matrix as a page. */
+export function pageOf(matrix: readonly ProgramMatrix[]): string {
+  return [intro, ...matrix.map(sectionOf)].join('\n');
+}
+
+function sectionOf({ program, beside, caught }: ProgramMatrix): string {
+  const wrong = program.variants.filter(({ correct }) => !correct);
+  const right = program.variants.filter(({ correct }) => correct).map(({ name }) => rightText(program, name));
+  return [
+    `## ${program.name}\n`,
+    `Correct, and caught nowhere: ${right.join(', ')}.\n`,
+    ...wrong.map((variant) => variantText(variant, caught.get(variant.name) ?? new Map())),
+    ...(beside.size > 0 ? [`Violated with a correct \`${program.name}\` too:\n\n${listOf(beside)}`] : []),
+  ].join('\n');
+}
+
+function rightText(program: Program, name: string): string {
+  const place = byHand[`${program.name} ${name}`];
+  return `\`${name}\`${place ? ` (but for ${place}, which is an operator's doing)` : ''}`;
+}
+
+function variantText({ name, summary }: ProgramVariant, violated: Violations): string {
+  return `### ${name}\n\n${summary.en}\n\n${listOf(violated)}`;
+}
+
+function listOf(violated: Violations): string {
+  return [...violated].map(([place, names]) => `- ${place}: ${names.join(', ')}\n`).join('');
+}

@@ -1,0 +1,19 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { DatabaseServer } from '../../../src/postgres/database.js';
+import { runFindings } from '../../../src/report/findings/run-findings.js';
+import { overallVerdict, playScenario } from '../../../src/suite/play.js';
+import { wordings } from '../../../src/wording/wordings.js';
+import { openSharedServer } from '../../support/embedded-server.js';
+import { casesIn } from '../../support/suite.js';
+
+let server: DatabaseServer;
+beforeAll(async () => {
+  server = await openSharedServer();
+});
+afterAll(() => server.close());
+
+/** The halves of the cases that only a server can run: levels above READ COMMITTED, and what a statement does not see that has waited. */
+test.each(casesIn(new URL('./', import.meta.url)))('$name', async ({ scenario }) => {
+  const runs = await playScenario(scenario, server);
+  expect([overallVerdict(runs), runFindings(runs, wordings.en)]).toEqual(['as-announced', []]);
+});

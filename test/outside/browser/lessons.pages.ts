@@ -1,0 +1,24 @@
+import { statSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { course } from '../../../src/course/lesson-order.js';
+import { phone, useBrowser, wide } from './browser.js';
+import { traceOf, writePage } from './files.js';
+import { Player } from './player.js';
+
+const open = useBrowser();
+const lessons = process.env.INBOX_SIM_LESSONS?.split(',') ?? course.flatMap(({ scenarios }) => scenarios);
+
+for (const [index, lesson] of lessons.entries()) {
+  it(`${index + 1}/${lessons.length} ${lesson}`, async () => {
+    const [address, trace] = [await writePage([lesson]), await traceOf([lesson])];
+    expect.soft(statSync(new URL(address)).size).toBeLessThanOrEqual(300_000);
+    const page = await open(address, { viewport: wide });
+    const player = new Player(page);
+    await player.playThrough(trace);
+    // Russian has the longer words, so it gets the narrow screen.
+    await page.setViewportSize(phone);
+    await player.chooseLanguage('ru');
+    if (trace.branches.length > 0) await player.chooseBranch(0);
+    await player.playThrough(trace);
+  });
+}

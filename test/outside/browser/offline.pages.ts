@@ -1,0 +1,126 @@
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { useBrowser } from './browser.js';
+import { serve, startHost, startOpen, tempFolder } from './files.js';
+import { loseReply, writeSmallSite } from './small-site.js';
+
+const open = useBrowser();
+const lesson = 'duplicate-900.html';
+const foreignPage = '<!doctype html><link rel="icon" href="data:,"><title>Mine</title>';
+const slowly = { timeout: 120_000 };
+
+const cacheNames = (page: Page) => page.evaluate(() => caches.keys());
+const workers = (page: Page) =>
+  page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ active }) => active?.scriptURL));
+
+async function loaded(page: Page): Promise<Page> {
+  await page.locator('html[data-stored] [data-status=ready]').waitFor({ state: 'attached', ...slowly });
+  return page;
+}
+
+const visit = (address: string) => open(address, { serviceWorkers: 'allow' });
+
+it('takes the assets from the cache next time, and has every lesson and panel offline', async () => {
+  const host = await startHost(await writeSmallSite(tempFolder()));
+  const page = await loaded(await visit(`${host.address}two-events-901.html`));
+  host.requests.length = 0;
+  await page.reload();
+  await loaded(page);
+  expect(new Set(host.requests)).toEqual(new Set(['two-events-901.html', 'inbox-sim-offline.js']));
+
+  host.isDown = true;
+  await page.goto(host.address);
+  await page.getByRole('link', { name: 'Cause a failure yourself' }).click();
+  await page.locator('.break').waitFor();
+  await page.reload();
+  expect(await loseReply(page)).toBe('holds');
+  await page.locator('[data-panel=write]').click();
+  await page.locator('.cm-content').waitFor();
+  await page.goto(`${host.address}${lesson}?embed`);
+  await page.locator('.lab .place').waitFor();
+});
+
+it('shows a new release at once, forgets the old one, and makes way for another program', async () => {
+  const folder = await writeSmallSite(tempFolder());
+  writeFileSync(join(folder, 'mine.html'), foreignPage);
+  const address = await serve(folder);
+  const page = await loaded(await visit(address + lesson));
+  await page.evaluate('caches.open("mine")');
+  expect((await page.goto(`${address}mine.html`))?.fromServiceWorker()).toBe(false);
+
+  await writeSmallSite(folder, 2, 'ru');
+  await page.goto(address + lesson);
+  expect(await page.locator('html').getAttribute('lang')).toBe('ru');
+  await loaded(page);
+  await expect.poll(() => cacheNames(page)).toEqual(['mine', `inbox-sim ${address} assets/lab-2/`]);
+
+  rmSync(join(folder, 'inbox-sim-offline.js'));
+  writeFileSync(join(folder, 'index.html'), foreignPage);
+  await page.goto(address);
+  expect(await page.title()).toBe('Mine');
+  await expect.poll(() => workers(page)).toEqual([]);
+  expect(await cacheNames(page)).toEqual(['mine']);
+});
+
+it('still works offline if the reader has seen only the index of a new release', async () => {
+  const folder = await writeSmallSite(tempFolder());
+  const host = await startHost(folder);
+  const page = await loaded(await visit(host.address + lesson));
+  await writeSmallSite(folder, 2, 'ru');
+  await page.goto(host.address);
+  await page.evaluate('navigator.serviceWorker.ready.then((each) => void each.update())');
+  await expect.poll(() => cacheNames(page), slowly).toEqual([`inbox-sim ${host.address} assets/lab-2/`]);
+  host.isDown = true;
+  await page.goto(host.address + lesson);
+  expect(await (await loaded(page)).locator('html').getAttribute('lang')).toBe('ru');
+});
+
+it('shows the stored page while the host is overloaded or silent', async () => {
+  const host = await startHost(await writeSmallSite(tempFolder()));
+  const page = await loaded(await visit(host.address + lesson));
+  for (const trouble of [{ errorStatus: 429 }, { errorStatus: 503 }, { isSilent: true }]) {
+    Object.assign(host, trouble);
+    expect((await page.goto(host.address))?.status()).toBe(200);
+  }
+});
+
+it('stores an embedded page only once its reader uses the laboratory', async () => {
+  const page = await visit(`${await serve(await writeSmallSite(tempFolder()))}${lesson}?embed`);
+  await page.locator('[data-action=next]').click();
+  await page.waitForLoadState('networkidle');
+  expect(await workers(page)).toEqual([]);
+  await page.locator('[data-panel=break]').click();
+  expect(await cacheNames(await loaded(page))).toHaveLength(1);
+});
+
+it('keeps the service worker of the surrounding website', async () => {
+  const folder = await writeSmallSite(tempFolder());
+  writeFileSync(join(folder, 'mine.html'), foreignPage);
+  writeFileSync(join(folder, 'mine.js'), '');
+  const address = await serve(folder);
+  const page = await visit(`${address}mine.html`);
+  await page.evaluate('navigator.serviceWorker.register("mine.js")');
+  await page.goto(address + lesson);
+  await page.locator('[data-status=ready]').waitFor({ state: 'attached', ...slowly });
+  expect(await workers(page)).toEqual([`${address}mine.js`]);
+});
+
+it('shows the scenario of the latest `open` on a port, and plays it with its files after Ctrl-C', async () => {
+  const first = await startOpen(['duplicate-900', '--variant', 'no-inbox', '--port', '0']);
+  const page = await loaded(await visit(first.address));
+  const firstTitle = await page.title();
+  await first.stop();
+  const second = await startOpen(['test/lessons/cases/c01-claim-first.yaml', '--port', new URL(first.address).port]);
+  await page.goto('about:blank');
+  await page.goto(second.address);
+  const title = await (await loaded(page)).title();
+  expect(title).not.toBe(firstTitle);
+  await second.stop();
+  await page.reload();
+  await page.locator('[data-panel=break]').click();
+  expect(await page.title()).toBe(title);
+  await loseReply(page);
+  expect(await page.locator('.break-changes li').textContent()).toBe('C1 · commit-offset: the reply is lost');
+});

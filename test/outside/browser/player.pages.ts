@@ -1,0 +1,67 @@
+import { writeFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { renderHtml } from '../../../src/report/html/page.js';
+import { useBrowser } from './browser.js';
+import { serve, tempFolder, traceOf, writePage } from './files.js';
+import { Player } from './player.js';
+
+const open = useBrowser();
+const lesson = ['commit-lost-in-network', '--variant', 'inbox', '--variant', 'unknown-advances'];
+const hash = (page: Page) => page.evaluate('location.hash');
+
+it('stops a jump at a question, hides the result, and then judges the answer', async () => {
+  const page = await open(await writePage(lesson));
+  await page.locator('[data-moment="6"]').click();
+  expect(await hash(page)).toBe('#at=6a');
+  expect(await page.locator('main').textContent()).not.toMatch(/same error|is executed|committed or not/);
+  await page.keyboard.press('9');
+  await page.keyboard.press('1');
+  expect(await page.locator('[aria-live] [data-result=wrong]').textContent()).toMatch(
+    /was sent.*may or may not.*same error/,
+  );
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('3');
+  await page.locator('[data-result=right]').waitFor();
+});
+
+it('leads from the end to a comparison, and keeps it in the address', async () => {
+  const page = await open(await writePage(lesson));
+  await page.keyboard.press('End');
+  await page.getByRole('button', { name: 'Compare with unknown-advances' }).click();
+  await page.getByLabel('Run B').getByRole('combobox').selectOption('inbox');
+  await page.getByRole('button', { name: 'Go to the first difference' }).click();
+  await new Player(page).chooseLanguage('ru');
+  expect(await hash(page)).toBe('#at=9&run=unknown-advances&vs=inbox&lang=ru');
+  await page.reload();
+  expect(await page.locator('.narration').allTextContents()).toEqual([
+    expect.stringContaining('коммитит offset 1'),
+    'Это действие есть только в другом прогоне.',
+  ]);
+  expect(await page.locator('html').getAttribute('lang')).toBe('ru');
+  await page.evaluate('location.hash = "at=999&run=%&vs=gone&lang=de"');
+  await page.getByText('Press Start').waitFor();
+});
+
+it('links to a lesson of the course, and gives the command for a run that the page lacks', async () => {
+  const folder = tempFolder();
+  const lessons = [{ id: 'commit-never-arrived', title: { en: 'Twin', ru: 'Пара' }, address: 'twin.html' }];
+  const traces = [await traceOf(['commit-lost-in-network'])];
+  writeFileSync(`${folder}/index.html`, renderHtml({ traces, lang: 'ru', course: { index: 'all.html', lessons } }));
+  const page = await open(`${await serve(folder)}#at=end`);
+  expect(await page.getByRole('link', { name: 'Пара' }).getAttribute('href')).toBe('twin.html#lang=ru');
+  await page.getByText('inbox-sim compare commit-lost-in-network inbox unknown-advances').waitFor();
+});
+
+it.each(['en', 'ru'])('fits a simple lesson into 1280x800 without a jump, in %s', async (lang) => {
+  const page = await open(await writePage([...lesson, '--lang', lang]), { viewport: { width: 1280, height: 800 } });
+  const bottoms = new Set<number>();
+  while ((await new Player(page).part('end').count()) === 0) {
+    bottoms.add(
+      await page.locator('.time [role=slider]').evaluate((timeline) => timeline.getBoundingClientRect().bottom),
+    );
+    await page.keyboard.press('ArrowRight');
+  }
+  expect([...bottoms]).toHaveLength(1);
+  expect(Math.max(...bottoms)).toBeLessThanOrEqual(800);
+});

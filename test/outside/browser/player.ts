@@ -1,0 +1,87 @@
+// Operates the player. Only this file and `state.ts` know its markup.
+
+import type { FrameLocator, Page } from 'playwright-core';
+import { expect } from 'vitest';
+import type { TraceDocument } from '../../../src/trace/document.js';
+import { picturesOf } from '../../../src/trace/pictures.js';
+import { finalState, shownState } from './state.js';
+
+const selectors = {
+  place: '.place',
+  next: '[data-action=next]',
+  back: '[data-action=back]',
+  compare: '[data-action=compare]',
+  answers: '[data-answer]',
+  end: '[data-end]',
+  difference: '[data-differs=true]',
+};
+
+export class Player {
+  constructor(readonly root: Page | FrameLocator) {}
+
+  part(name: keyof typeof selectors) {
+    return this.root.locator(selectors[name]);
+  }
+
+  /** A column of the timeline. */
+  moment(at: number) {
+    return this.root.locator(`[data-moment="${at}"]`);
+  }
+
+  /** How many moments have been played. */
+  async at(): Promise<number> {
+    return Number(await this.part('place').first().getAttribute('data-at'));
+  }
+
+  async chooseLanguage(lang: string): Promise<void> {
+    await this.root.locator(`button[lang=${lang}]`).click();
+  }
+
+  async chooseBranch(index: number): Promise<void> {
+    await this.root.locator('select[name=branch]').selectOption({ index });
+  }
+
+  /** Goes forward until `goal` appears, and picks the first answer of each quiz. Runs inside the page for speed. */
+  walkTo(goal: keyof typeof selectors) {
+    return this.root.locator('html').evaluate(
+      async (html, { goal, place, answers, next }) => {
+        const screens: { at: number; sideways: number; text: string }[] = [];
+        while (screens.length < 2000) {
+          screens.push({
+            at: Number(html.querySelector(place)?.getAttribute('data-at')),
+            sideways: html.scrollWidth - html.clientWidth,
+            text: html.querySelector('#app')?.textContent ?? '',
+          });
+          if (html.querySelector(goal)) return screens;
+          (html.querySelector<HTMLElement>(`${answers}:enabled`) ?? html.querySelector<HTMLElement>(next))?.click();
+          await new Promise((resolve) => setTimeout(resolve));
+        }
+        throw new Error(`${goal} never appeared; the player is at moment ${screens.at(-1)?.at}`);
+      },
+      { ...selectors, goal: selectors[goal] },
+    );
+  }
+
+  /** Plays every moment of every branch, compares each last state with the trace, and returns all text shown. */
+  async playThrough(trace: TraceDocument): Promise<string> {
+    const pictures = picturesOf(trace);
+    const texts: string[] = [];
+    for (const [index, { branch, final }] of [trace, ...trace.branches].entries()) {
+      if (index > 0) await this.chooseBranch(index);
+      await this.root.locator('body').press('Home');
+      const screens = await this.walkTo('end');
+      const name = branch ?? trace.scenario.id;
+      const moments = pictures[index]?.moments.map((_, at) => at + 1) ?? [];
+      expect.soft([...new Set(screens.map(({ at }) => at))], `${name}: moments`).toEqual([0, ...moments]);
+      const tooWide = screens
+        .filter(({ sideways }) => sideways > 0)
+        .map(({ at, sideways }) => `${sideways}px at ${at}`);
+      expect.soft(tooWide.join(', '), `${name}: sideways scroll`).toBe('');
+      expect.soft(await shownState(this.part('place')), `${name}: last state`).toEqual(finalState(final));
+      texts.push(...screens.map(({ text }) => text));
+    }
+    const text = texts.join('\n');
+    expect.soft(text.match(/.{0,30}(undefined|NaN|\[object Object]).{0,30}/)?.[0]).toBeUndefined();
+    return text;
+  }
+}

@@ -1,0 +1,112 @@
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { searchLabels } from '../../../src/page/lab/search/labels.js';
+import { packRun, unpackRun } from '../../../src/page/lab/state/link.js';
+import { cli } from '../../support/cli.js';
+import { historyWorld } from '../../support/explore.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
+import { serveLab } from './files.js';
+
+const open = useBrowser();
+
+const press = (page: Page, name: string) => page.locator('.search').getByRole('button', { name }).click();
+/** The first result waits for PostgreSQL to start. */
+const see = (page: Page, text: string | RegExp) =>
+  page.locator('.search').getByText(text).waitFor({ timeout: 120_000 });
+const textOf = (page: Page) => page.locator('.search').textContent();
+const addressOf = (page: Page) => new URLSearchParams(new URL(page.url()).hash.slice(1));
+
+async function startLongSearch(page: Page): Promise<void> {
+  await press(page, 'Options');
+  await page.getByLabel('Faults in one schedule').selectOption('3');
+  await page.getByLabel('Copies of each').selectOption('3');
+  await page.locator('.search-start').click();
+  await see(page, /^Schedules played: [1-9]\d/);
+}
+
+it('finds what the command finds, shows it as a run with a link, and returns', async () => {
+  const page = await open(`${await serveLab('commit-lost-in-network')}#panel=search`);
+  await press(page, 'Find a way to break it');
+  await see(page, 'It holds');
+  await press(page, 'Try a variant with a bug');
+  await see(page, 'It breaks');
+  const searchedRun = addressOf(page).get('run');
+  const { out } = await cli(['explore', 'commit-lost-in-network', '--variant', 'unknown-advances', '--format', 'json']);
+  const { schedules, states, played, misses, counterexample } = JSON.parse(out);
+  await press(page, 'Show it on the picture');
+  await page.getByText('Found by the search').waitFor();
+  expect(await textOf(page)).toContain(
+    `Complete. Schedules: ${schedules.toLocaleString('en')}; states: ${states}; schedules played: ${played}; queries: ${misses}.`,
+  );
+  expect((await unpackRun(addressOf(page).get('own') ?? '')).source).toEqual({ text: counterexample.scenario });
+  expect(await axeFindings(page)).toEqual([]);
+  const link = page.url();
+  await press(page, 'Back to the scenario');
+  await see(page, 'Show it on the picture');
+  expect([addressOf(page).get('run'), addressOf(page).get('own')]).toEqual([searchedRun, null]);
+  await page.goBack();
+  await see(page, 'Back to the scenario');
+  await (await open(link)).getByRole('heading', { name: 'How unknown-advances breaks' }).waitFor();
+});
+
+it('stops with a partial result: on Stop, when the panel closes, and for another run', async () => {
+  const page = await open(`${await serveLab('duplicate-900')}#panel=search`);
+  const closeAndOpen = async () => {
+    await page.getByRole('button', { name: 'Close' }).click();
+    await page.locator('button[data-panel=search]').click();
+  };
+  const switchVariant = async () => {
+    await page.getByLabel('Variant').first().selectOption('no-rollback');
+    await see(page, 'another scenario, variant or branch');
+  };
+  for (const interrupt of [() => press(page, 'Stop'), closeAndOpen, switchVariant]) {
+    await startLongSearch(page);
+    await interrupt();
+    await see(page, 'The search was stopped.');
+    expect(await textOf(page)).toMatch(/At most 3 faults.*Not complete/s);
+  }
+});
+
+it('stops inside a runaway statement, and can search again', async () => {
+  // Only a schedule in which B goes first never ends.
+  const text = `id: mine
+databases: { d: { schema: CREATE TABLE t (id int) } }
+actors: { A: { database: d }, B: { database: d } }
+steps:
+  - A: INSERT INTO t VALUES (1)
+  - B: DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM t) LOOP END LOOP; END $$`;
+  const own = await packRun({ source: { text }, variant: null, branch: null, edits: [] });
+  const page = await open(`${await serveLab('duplicate-900')}#panel=search&own=${own}`);
+  await press(page, 'Find a way to break it');
+  await page.locator('[data-status=busy]').waitFor();
+  await press(page, 'Stop');
+  await see(page, searchLabels.en.noResult);
+  await press(page, 'Search again');
+  await see(page, 'a statement took longer than 15s');
+});
+
+it('searches a text from a link, and marks it as such again on the way back', async () => {
+  const own = await packRun({ source: { text: historyWorld([0]) }, variant: 'no-inbox', branch: null, edits: [] });
+  const page = await open(`${await serveLab('duplicate-900')}#panel=search&own=${own}`);
+  await press(page, 'Find a way to break it');
+  await press(page, 'Show it on the picture');
+  await press(page, 'Back to the scenario');
+  await page.getByText('Text from a link').waitFor();
+  expect(await textOf(page)).toMatch(/^Search again.*small · no-inbox/);
+});
+
+it('fits a dark phone in Russian', async () => {
+  const address = `${await serveLab('split-transaction-bug')}#panel=search&lang=ru`;
+  const page = await open(address, { viewport: phone, colorScheme: 'dark' });
+  await press(page, 'Найти, как сломать');
+  await see(page, 'Как сломать быстрее всего');
+  await press(page, 'Настройки');
+  expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
+});
+
+it('says why a scenario cannot be explored', async () => {
+  const page = await open(`${await serveLab('sticky-replica')}#panel=search`);
+  await press(page, 'Find a way to break it');
+  await see(page, 'cannot be explored');
+  expect(await textOf(page)).toContain('its database near is a replica');
+});

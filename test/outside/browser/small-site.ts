@@ -1,0 +1,30 @@
+import type { Page } from 'playwright-core';
+import { catalogue } from '../../../src/app/catalogue.js';
+import { labAssets } from '../../../src/cli/commands/pages/lab-assets.js';
+import { writeSite } from '../../../src/cli/commands/pages/site-folder.js';
+import type { Language } from '../../../src/model/text.js';
+import { courseSite } from '../../../src/report/html/site.js';
+import { courseFiles, traceOf } from './files.js';
+
+/** Writes a site of two lessons. Another `release` gives the laboratory's folder another name. */
+export async function writeSmallSite(folder: string, release = 1, lang: Language = 'en'): Promise<string> {
+  const real = labAssets();
+  const files = new Map([...real.files.keys()].map((name) => [name, courseFiles().get(real.folder + name)!]));
+  const site = courseSite(
+    catalogue().filter(({ id }) => id === 'duplicate-900' || id === 'two-events-901'),
+    { lang, assets: { folder: `assets/lab-${release}/`, files }, storesAllLessons: true },
+    async (lesson) => ({ traces: [await traceOf([lesson])], source: { lesson }, variants: [], asWritten: true }),
+  );
+  await writeSite(site, folder, {}, () => {});
+  return folder;
+}
+
+/** Chooses a fault in the open Break panel, and waits for the verdict on the changed run. */
+export async function loseReply(page: Page): Promise<string | null> {
+  await page
+    .locator('.break')
+    .getByRole('button', { name: 'The reply is lost', exact: true })
+    .click({ timeout: 120_000 });
+  await page.locator('.break-changes').waitFor();
+  return page.locator('.break [data-result]').getAttribute('data-result');
+}

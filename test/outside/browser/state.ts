@@ -1,0 +1,45 @@
+// The stored state as lines, once from the trace and once from the page, so that a failure is a readable diff.
+
+import type { Locator } from 'playwright-core';
+import type { FinalDocument } from '../../../src/trace/document.js';
+
+export function finalState({ tables, log, groups, ledger }: FinalDocument): string[] {
+  const each = <T>(byName: Readonly<Record<string, T>>, lines: (name: string, value: T) => string[]) =>
+    Object.entries(byName).flatMap(([name, value]) => lines(name, value));
+  return [
+    ...each(tables, (database, byName) =>
+      each(byName, (table, rows) =>
+        rows.map((row) => `row ${database} ${table} ${JSON.stringify(Object.values(row))}`),
+      ),
+    ),
+    ...each(log, (topic, partitions) =>
+      each(partitions, (partition, records) => records.map(({ offset }) => `record ${topic} ${partition} ${offset}`)),
+    ),
+    ...each(groups, (group, topics) =>
+      each(topics, (topic, partitions) =>
+        each(partitions, (partition, { committed }) =>
+          committed === null ? [] : [`committed ${topic} ${partition} ${group} ${committed}`],
+        ),
+      ),
+    ),
+    ...ledger.map(({ effect, event }) => `effect ${effect} ${event ?? ''}`),
+  ].sort();
+}
+
+/** Unfolds long tables and logs first. */
+export async function shownState(place: Locator): Promise<string[]> {
+  const folded = place.locator('button[data-show-all][aria-expanded=false]');
+  while ((await folded.count()) > 0) await folded.first().click();
+  return place.evaluate((root) => {
+    const lines = (kind: string, selector: string, keys: string[]) =>
+      [...root.querySelectorAll(selector)].map((element) =>
+        [kind, ...keys.map((key) => element.closest(`[data-${key}]`)?.getAttribute(`data-${key}`))].join(' '),
+      );
+    return [
+      ...lines('row', '[data-row]', ['database', 'table', 'row']),
+      ...lines('record', '[data-record]', ['topic', 'partition', 'record']),
+      ...lines('committed', '[data-pin=committed]', ['topic', 'partition', 'owner', 'offset']),
+      ...lines('effect', '[data-effect]', ['effect', 'event']),
+    ].sort();
+  });
+}

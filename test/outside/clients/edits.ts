@@ -1,0 +1,72 @@
+import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
+import type { MistakeKind } from '../../../src/grade/mistakes.js';
+
+/** A small change that puts a typical mistake into an example. */
+export interface Edit {
+  readonly mistake: MistakeKind;
+  readonly language: ExampleName;
+  readonly file: string;
+  readonly from: string;
+  readonly to: string;
+}
+
+export const edits: readonly Edit[] = [
+  {
+    mistake: 'two-transactions',
+    language: 'java',
+    file: 'src/main/java/History.java',
+    from: 'saveHistory(db, event);',
+    to: 'db.commit(); saveHistory(db, event);',
+  },
+  {
+    mistake: 'select-then-insert',
+    language: 'python',
+    file: 'main.py',
+    from: `if conn.execute(TRY_INBOX, [event["event_id"]]).fetchone() is None:
+            return "already-applied"`,
+    to: `if conn.execute("SELECT 1 FROM inbox WHERE event_id = %s", [event["event_id"]]).fetchone():
+            return "already-applied"
+        conn.execute("INSERT INTO inbox(event_id) VALUES (%s)", [event["event_id"]])`,
+  },
+  {
+    mistake: 'offset-as-key',
+    language: 'typescript',
+    file: 'main.ts',
+    from: 'return value;',
+    to: 'return { ...value, event_id: String(JSON.parse(line).offset) };',
+  },
+  {
+    mistake: 'ticket-as-key',
+    language: 'go',
+    file: 'process.go',
+    from: 'TryInbox(ctx, event.EventID)',
+    to: 'TryInbox(ctx, event.TicketID)',
+  },
+  {
+    mistake: 'swallowed-error',
+    language: 'go',
+    file: 'repository.go',
+    from: 'return err == nil, err',
+    to: 'return err == nil, nil',
+  },
+  {
+    mistake: 'no-rows-is-error',
+    language: 'go',
+    file: 'repository.go',
+    from: 'return false, nil',
+    to: 'return false, err',
+  },
+  {
+    mistake: 'applied-after-failed-commit',
+    language: 'go',
+    file: 'process.go',
+    from: 'if err := repo.Commit(); err != nil {\n\t\treturn OutcomeUnknown, err\n\t}',
+    to: 'repo.Commit()',
+  },
+];
+
+export function applyEdit(source: string, { from, to, file }: Edit): string {
+  const pieces = source.split(from);
+  if (pieces.length !== 2) throw new Error(`${file} must contain this exactly once: ${from}`);
+  return pieces.join(to);
+}

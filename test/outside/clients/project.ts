@@ -1,0 +1,44 @@
+import { spawn } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
+import { type Ended, ended, program } from '../../support/cli.js';
+import { applyEdit, type Edit } from './edits.js';
+
+/** An example as a user has it after typing the commands that `inbox-sim new` prints. */
+export interface Project {
+  readonly cwd: string;
+  /** The command that starts the program. */
+  readonly start: string;
+}
+
+/** Toolchains need the user's environment, but not what `npm run` adds about this package. */
+const env = { ...process.env, INIT_CWD: undefined, npm_config_local_prefix: undefined };
+
+export function inboxSim(cwd: string, ...args: string[]): Promise<Ended> {
+  return program([...args, '--lang', 'en'], { cwd, env });
+}
+
+/** Reuses a finished project in `cwd`. */
+export async function buildProject(cwd: string, language: ExampleName, edit?: Edit): Promise<Project> {
+  const startFile = join(cwd, 'start-command');
+  if (existsSync(startFile)) return { cwd, start: readFileSync(startFile, 'utf8') };
+  rmSync(cwd, { recursive: true, force: true });
+  mkdirSync(cwd, { recursive: true });
+  const printed = outputOf('inbox-sim new', await inboxSim(cwd, 'new', '--template', language));
+  if (edit) {
+    const path = join(cwd, 'history', edit.file);
+    writeFileSync(path, applyEdit(readFileSync(path, 'utf8'), edit));
+  }
+  for (const command of printed.match(/(?<=^ {2}).+/gm)!.slice(0, -1)) {
+    outputOf(command, await ended(spawn(command, { cwd, env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })));
+  }
+  const start = /inbox-sim check '(.+)'/.exec(printed)![1]!;
+  writeFileSync(startFile, start);
+  return { cwd, start };
+}
+
+function outputOf(command: string, { code, out, err }: Ended): string {
+  if (code !== 0) throw new Error(`"${command}" exited with ${code}:\n${out}${err}`);
+  return out;
+}

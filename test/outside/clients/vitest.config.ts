@@ -1,0 +1,12 @@
+import { availableParallelism } from 'node:os';
+import { mergeConfig } from 'vitest/config';
+import base from '../../vitest.config.js';
+
+export default mergeConfig(base, {
+  test: {
+    include: ['test/outside/clients/examples.clients.ts'],
+    maxConcurrency: availableParallelism(),
+    // One lesson under every fault starts the JVM over a thousand times.
+    testTimeout: 120 * 60_000,
+  },
+});

@@ -1,0 +1,15 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { ranks } from '../tidy/rules.js';
+import { readText, root } from './pages.js';
+
+test.each(['CONTRIBUTING.md', 'docs/architecture.md'])('the paths in %s exist', (page) => {
+  const paths = readText(page).match(/(?<=`)(?:src|test|docs|scenarios)\/[\w./-]+(?=`)/g);
+  expect(paths?.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});
+
+test('the documented ranks are the enforced ones', () => {
+  const rows = [...readText('docs/architecture.md').matchAll(/^\| (\d+) +\| `src\/(.+?)`/gm)];
+  expect(Object.fromEntries(rows.map(([, rank, folder]) => [folder, Number(rank)]))).toEqual(ranks);
+});

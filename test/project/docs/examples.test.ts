@@ -1,0 +1,83 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { cli, inFolder } from '../../support/cli.js';
+import { sharedServer } from '../../support/embedded-server.js';
+import { smallWorld } from '../../support/play.js';
+import { codeBlocks, commandsOf, readText, translations } from './pages.js';
+
+async function expectToRun(command: string, cwd: string): Promise<void> {
+  const args = command.replace(/^(?:CI=true |npx )?inbox-sim /, '').split(' ');
+  if (args.includes('--postgres')) args[args.indexOf('--postgres') + 1] = (await sharedServer()).url;
+  const env = command.startsWith('CI=true ') ? { CI: 'true' } : {};
+  const input = /--predict|--answers/.test(command) ? '1\n1\n' : '';
+  const { code, err } = await cli(args, { cwd, env, input });
+  expect({ code, err }, command).toEqual(expectedEndOf(args));
+}
+
+function expectedEndOf(args: readonly string[]): { code: number; err: unknown } {
+  const interactive = args.find((arg) => arg === '--watch' || arg === '--step');
+  if (interactive) return { code: 2, err: `inbox-sim: ${interactive} needs a terminal\n` };
+  return { code: 0, err: args.includes('--save') ? expect.stringMatching(/^Saved as /) : '' };
+}
+
+function writeSuite(folder: string): void {
+  const scenario = smallWorld('  - publisher: {produce: e1}\n    expect: {offsets: {g: {t: {0: 0}}}}');
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'small.yaml'), scenario.replace('id: small', 'id: outbox'));
+}
+
+const pagesWithCommands = translations.map(({ en }) => en).filter((path) => commandsOf(readText(path)).length > 0);
+
+// A page has up to a dozen commands, which take long on a slow machine.
+test.each(pagesWithCommands)('the commands in %s run', { timeout: 300_000 }, async (path) => {
+  await inFolder(async (folder) => {
+    writeSuite(join(folder, 'lessons'));
+    for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
+  });
+});
+
+test('the command in the GitHub workflow runs', async () => {
+  const [yaml = ''] = codeBlocks(readText('docs/ci.md'), 'yaml');
+  const workflow = parse(yaml) as { jobs: { scenarios: { steps: { run?: string }[] } } };
+  const commands = workflow.jobs.scenarios.steps.flatMap(({ run }) => (run?.startsWith('npx inbox-sim ') ? [run] : []));
+  expect(commands).toHaveLength(1);
+  await inFolder(async (folder) => {
+    writeSuite(join(folder, 'scenarios'));
+    for (const command of commands) await expectToRun(command, folder);
+  });
+});
+
+/** Each block of output, with the last command that the page names before it. */
+const excerpts = translations
+  .flatMap(({ en, ru }) => [en, ru])
+  .flatMap((path) => {
+    const page = readText(path);
+    return codeBlocks(page, 'text').map((output) => {
+      const commands = page.slice(0, page.indexOf(output)).match(/(?<=`inbox-sim )[^`]+/g);
+      return { path, command: commands?.at(-1) ?? '', output };
+    });
+  });
+
+test('the pages have excerpts', () => {
+  expect(excerpts).toHaveLength(8);
+});
+
+test.each(excerpts)('$path shows the output of $command', async ({ command, output }) => {
+  expect((await cli(command.split(' '))).out).toContain(output);
+});
+
+test('the sandbox accepts the example lines', async () => {
+  const [input = ''] = codeBlocks(readText('docs/by-hand.md'), '');
+  const { code, out, err } = await cli(['play'], { input });
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  expect(out.match(/^\d+(?= )/gm)).toEqual(['1', '2', '3', '4', '5']);
+});
+
+test('the vitest example is the file that the package test runs', () => {
+  expect(codeBlocks(readText('docs/library.md'), 'ts')).toEqual([
+    readText('test/project/example/scenarios.test.ts'),
+    readText('test/project/example/vitest.config.ts'),
+  ]);
+});

@@ -1,0 +1,77 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { INVARIANTS } from '../../../src/model/names.js';
+import {
+  codeBlocks,
+  commandsOf,
+  englishPathOf,
+  headingsOf,
+  listPages,
+  proseOf,
+  readRelativeLinks,
+  readText,
+  root,
+  translations,
+} from './pages.js';
+
+test.each([
+  ['README.md', 6000],
+  ['README.ru.md', 11_000],
+])('%s has at most %i bytes', (path, bytes) => {
+  expect(Buffer.byteLength(readText(path))).toBeLessThanOrEqual(bytes);
+});
+
+test('the README begins with the two commands for a fresh clone', () => {
+  expect(
+    readText('README.md')
+      .match(/(?<=^```\w*\n)\S.*/gm)
+      ?.slice(0, 2),
+  ).toEqual(['npm install && npx inbox-sim run duplicate-900', 'npm install && npm test']);
+});
+
+test.each([
+  ['README.md', 'docs'],
+  ['README.ru.md', 'docs/ru'],
+])('%s links to every page in %s', (readme, folder) => {
+  const linked = readRelativeLinks(readme).map(({ file }) => file);
+  expect(listPages(folder).filter((page) => !linked.includes(page))).toEqual([]);
+});
+
+/** The anchor that GitHub gives a heading. */
+function anchorOf(heading: string): string {
+  return heading
+    .replace(/^#+ /, '')
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
+}
+
+test.each(['.', 'docs', 'docs/ru', 'scenarios'].flatMap(listPages))('the links in %s resolve', (path) => {
+  const broken = readRelativeLinks(path).filter(({ file, anchor }) => {
+    if (!existsSync(join(root, file))) return true;
+    return anchor !== undefined && !headingsOf(readText(file)).map(anchorOf).includes(anchor);
+  });
+  expect(broken).toEqual([]);
+});
+
+/** The parts of a page that a translation must keep. */
+function readOutline(path: string) {
+  const page = readText(path);
+  return {
+    headingLevels: headingsOf(page).map((heading) => heading.indexOf(' ')),
+    tableRows: page.match(/^\|/gm)?.length,
+    commands: commandsOf(page),
+    examples: ['', 'yaml', 'ts'].flatMap((language) => codeBlocks(page, language)),
+    names: new Set(proseOf(page).match(/`(?:--[a-z-]+|[a-z]+(?:-[a-z]+)+|\d+)`/g)),
+    links: readRelativeLinks(path).map(({ file }) => englishPathOf(file)),
+  };
+}
+
+test.each(translations)('$ru has the same sections, examples and links as $en', ({ en, ru }) => {
+  expect(readOutline(ru)).toEqual(readOutline(en));
+});
+
+test('the table of invariants is complete', () => {
+  expect(readText('docs/invariants.md').match(/(?<=^\| `)[a-z-]+/gm)).toEqual([...INVARIANTS]);
+});

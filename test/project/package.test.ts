@@ -1,0 +1,222 @@
+import { spawn } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { publint } from 'publint';
+import { formatMessage } from 'publint/utils';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { examples, goModuleFiles } from '../../src/cli/commands/new/examples.js';
+import { cli, type Ended, ended } from '../support/cli.js';
+import { importsOf } from './tidy/imports.js';
+import { isPackage, packageOf } from './tidy/rules.js';
+import { readSources } from './tidy/source.js';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-package-'));
+
+/** Runs a command as somebody who knows nothing of the tests around it. */
+function run(command: string, args: readonly string[], cwd: string): Promise<Ended> {
+  const env = Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(VITEST|TEST$|NODE_ENV$)/.test(name)),
+  );
+  return ended(spawn(command, args, { cwd, env: { ...env, CI: 'true' }, stdio: ['ignore', 'pipe', 'pipe'] }));
+}
+
+/** The same with a command of this repository's development. */
+function tool(name: string, args: readonly string[], cwd: string): Promise<Ended> {
+  return run(join(root, 'node_modules/.bin', name), args, cwd);
+}
+
+function manifest(folder: string): Manifest {
+  return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
+}
+
+interface Manifest {
+  readonly version: string;
+  readonly dependencies: Readonly<Record<string, string>>;
+  readonly devDependencies: Readonly<Record<string, string>>;
+}
+
+const example = join(root, 'test/project/example');
+/** A copy of the example, in which the packed package has been installed. */
+const project = join(folder, 'example');
+
+async function install(): Promise<void> {
+  cpSync(example, project, { recursive: true });
+  const devDependencies = { 'inbox-sim': `file:${tarball}` };
+  writeFileSync(join(project, 'package.json'), JSON.stringify({ ...manifest(example), devDependencies }));
+  const installed = await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline'], project);
+  expect(installed.code, installed.err).toBe(0);
+  // Vitest and its many packages are installed here already.
+  symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
+  symlinkSync('../vitest/vitest.mjs', join(project, 'node_modules/.bin/vitest'));
+}
+
+let tarball: string;
+let files: string[];
+beforeAll(async () => {
+  // What is packed has been built already; building it again would take it away from other tests.
+  const packed = await run('npm', ['pack', '--ignore-scripts', '--json', '--pack-destination', folder], root);
+  expect(packed.code, packed.err).toBe(0);
+  tarball = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
+  const [{ files: listed }] = JSON.parse(packed.out) as [{ files: { path: string }[] }];
+  files = listed.map(({ path }) => path);
+  await install();
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+describe('the packed package', () => {
+  test('declares its entry and nothing that does not belong to it', () => {
+    const declared = files.filter((path) => path.endsWith('.d.ts')).map(dirname);
+    expect([...new Set(declared)].sort()).toEqual(['dist', 'dist/base', 'dist/model', 'dist/trace']);
+    expect(files.filter((path) => /\.map$|^(test|src)\//.test(path))).toEqual([]);
+  });
+
+  test('includes every page of the docs', () => {
+    const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.md'))
+      .map((name) => `docs/${name}`);
+    expect(pages).not.toEqual([]);
+    expect(files).toEqual(expect.arrayContaining(pages));
+  });
+
+  test('includes the files of the examples and no build output', () => {
+    const sources = Object.entries(examples).flatMap(([name, example]) =>
+      [...example.files, ...(name === 'go' ? goModuleFiles : [])].map((file) => `examples/${name}/${file}`),
+    );
+    expect(files.filter((path) => path.startsWith('examples/')).sort()).toEqual(sources.sort());
+  });
+
+  test('includes only the bundles of the page, with their licences, and no build script', () => {
+    expect(files.filter((path) => /^dist\/(page\/|app\/lab\/|build[./])/.test(path)).sort()).toEqual(
+      ['course.css', 'course.js', 'player.css', 'player.js'].map((name) => `dist/page/${name}`),
+    );
+    const licence = readFileSync(join(root, 'node_modules/preact/LICENSE'), 'utf8').trim();
+    expect(readFileSync(join(project, 'node_modules/inbox-sim/dist/page/player.js'), 'utf8')).toContain(licence);
+  });
+
+  test('includes the laboratory, but no file or code of PGlite', () => {
+    const lab = files.filter((path) => path.startsWith('dist/lab/'));
+    expect(lab).toContain('dist/lab/assets/postgres.js');
+    expect(files.filter((path) => /\.(?:wasm|data|gz|cjs)$/.test(path))).toEqual([]);
+    const hasEmscripten = (path: string) => readFileSync(join(root, path)).includes('__start_em_asm');
+    const original = 'node_modules/@electric-sql/pglite/dist/index.cjs';
+    expect([...lab, original].filter(hasEmscripten)).toEqual([original]);
+  });
+
+  test('declares every package that it imports', () => {
+    // The project below has packages of its own, among which an undeclared one could be found by chance.
+    const imports = readSources(join(root, 'src'))
+      .filter(({ path }) => !/^(page\/|build\/|build\.ts$)/.test(path))
+      .flatMap(importsOf);
+    const packages = imports.filter(isPackage);
+    const { dependencies } = manifest(root);
+    expect(packages.map(packageOf).filter((name) => !(name in dependencies))).toEqual([]);
+  });
+
+  test('passes publint without a suggestion', async () => {
+    const bytes = new Uint8Array(readFileSync(tarball));
+    const { messages, pkg } = await publint({ pack: { tarball: bytes.buffer }, strict: true });
+    expect(messages.map((message) => formatMessage(message, pkg, { color: false }))).toEqual([]);
+  });
+
+  test('passes arethetypeswrong as the package of ES modules that it is', async () => {
+    const { code, out, err } = await tool('attw', [tarball, '--profile', 'esm-only', '--no-color'], folder);
+    expect(code, out + err).toBe(0);
+  });
+});
+
+describe('in a project', () => {
+  test('the command works', async () => {
+    // That PostgreSQL starts there is shown by the example below.
+    const { code, out, err } = await run('npm', ['exec', '--', 'inbox-sim', 'show', 'duplicate-900'], project);
+    expect({ code, out, err }).toEqual({ code: 0, out: (await cli(['show', 'duplicate-900'])).out, err: '' });
+  });
+
+  test('the schemas are where the package says', async () => {
+    const schema = readFileSync(join(project, 'node_modules/inbox-sim/dist/trace.schema.json'), 'utf8');
+    expect((JSON.parse(schema) as { title: string }).title).toBe('A run of inbox-sim');
+    // The first line of a new scenario leads an editor to the schema of the very package.
+    const made = await run('node_modules/.bin/inbox-sim', ['new', 'own', '--template', 'program'], project);
+    expect({ code: made.code, err: made.err }).toEqual({ code: 0, err: '' });
+    const [first] = readFileSync(join(project, 'own.yaml'), 'utf8').split('\n');
+    expect(first).toBe('# yaml-language-server: $schema=./node_modules/inbox-sim/dist/scenario.schema.json');
+    const exported = fileURLToPath(import.meta.resolve('inbox-sim/scenario.schema.json'));
+    expect(exported).toBe(join(root, 'dist/scenario.schema.json'));
+  });
+
+  test.each([
+    ['nodenext', 'nodenext'],
+    ['preserve', 'bundler'],
+  ])('the types hold in a strict program: module %s, resolution %s', async (module, moduleResolution) => {
+    const folder = join(project, 'types');
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'program.mts'), program);
+    const compilerOptions = {
+      ...{ module, moduleResolution, target: 'es2022', strict: true, exactOptionalPropertyTypes: true },
+      ...{ skipLibCheck: false, noEmit: true, types: [] },
+    };
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['program.mts'] }));
+    const { code, out, err } = await tool('tsc', ['-p', '.'], folder);
+    expect({ code, out, err }).toEqual({ code: 0, out: '', err: '' });
+  });
+});
+
+/** What somebody may write, and what the compiler must refuse. */
+const program = `
+import { runScenario, ScenarioError, type ScenarioOptions, type ScenarioResult, type TraceDocument } from 'inbox-sim';
+
+export async function use(variant?: string): Promise<readonly string[]> {
+  const options: ScenarioOptions = { variant, statementTimeout: 1, scenarioTimeout: 2, memoryLimit: 256, maxRows: 4 };
+  const result: ScenarioResult = await runScenario(new URL('./own.yaml', import.meta.url), options);
+  const verdict: 'as-announced' | 'not-as-announced' | 'inconclusive' = result.verdict;
+  const trace: TraceDocument = result.trace;
+  const answered = trace.steps.flatMap(({ operations }) => operations.map(({ client, server }) => client + server));
+  // @ts-expect-error: nothing of a result can be changed.
+  result.text = '';
+  // @ts-expect-error: it is no option.
+  await runScenario('duplicate-900', { variants: 'inbox' });
+  return [verdict, result.id, result.variant ?? '', result.text, result.notes, ...result.problems, ...answered];
+}
+
+export function told(error: unknown): string {
+  return error instanceof ScenarioError ? error.message : '';
+}
+`;
+
+describe('the example', () => {
+  test('asks for the versions that this repository has', () => {
+    const { version, devDependencies } = manifest(root);
+    expect(manifest(example).devDependencies).toEqual({ 'inbox-sim': `^${version}`, vitest: devDependencies.vitest });
+  });
+
+  test('passes with the command, from the packed package', async () => {
+    const { code, out, err } = await run('npm', ['run', '--silent', 'scenarios'], project);
+    expect({ code, out, err }).toEqual({
+      code: 0,
+      out: '✓ ack-lost\n✓ delivered-twice\n✓ delivered-twice.no-inbox\n\n3 cases: 3 passed\n',
+      err: '',
+    });
+  });
+
+  test('passes with vitest, from the packed package', async () => {
+    const args = ['test', '--silent', '--', '--reporter=json', '--test-timeout=60000'];
+    const { code, out, err } = await run('npm', args, project);
+    expect(code, out + err).toBe(0);
+    const { numPassedTests, numTotalTests, snapshot } = JSON.parse(out) as Report;
+    const { matched, unchecked, total } = snapshot;
+    expect({ numPassedTests, numTotalTests, snapshots: { matched, unchecked, total } }).toEqual({
+      numPassedTests: 3,
+      numTotalTests: 3,
+      snapshots: { matched: 2, unchecked: 0, total: 2 },
+    });
+  });
+});
+
+/** What the JSON reporter of vitest says. */
+interface Report {
+  readonly numPassedTests: number;
+  readonly numTotalTests: number;
+  readonly snapshot: { readonly matched: number; readonly unchecked: number; readonly total: number };
+}

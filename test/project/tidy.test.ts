@@ -1,0 +1,169 @@
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { importsOf } from './tidy/imports.js';
+import { barrelRule, determinismRule, nameRule, packageRule, type Rule, rankRule } from './tidy/rules.js';
+import { readSources, sourceOf } from './tidy/source.js';
+
+const sources = readSources(fileURLToPath(new URL('../../src', import.meta.url)));
+
+const rules: readonly (readonly [name: string, rule: Rule])[] = [
+  ['imports go to lower ranks only', rankRule],
+  ['the core is deterministic', determinismRule],
+  ['packages stay in their folders', packageRule],
+  ['nothing only passes on', barrelRule],
+  ['names are kebab-case', nameRule],
+];
+
+/** An import as our formatter leaves it, on a line that is no comment. */
+const plainImport = /^(?!\s*[*/]).*(?:(?: from|^import) '[^']+';$|\bimport\('[^']+'\))/gm;
+
+/** What `rule` finds in made-up files, given as path and text. */
+function found(rule: Rule, files: Readonly<Record<string, string>>): string[] {
+  return rule(Object.entries(files).map(([path, text]) => sourceOf(path, text)));
+}
+
+describe('the sources', () => {
+  it('are all read', () => {
+    const paths = sources.map(({ path }) => path);
+    expect(
+      paths.filter((path) =>
+        ['base/assert.ts', 'build.ts', 'page/main.tsx', 'postgres/pglite/worker.ts'].includes(path),
+      ),
+    ).toEqual(['base/assert.ts', 'build.ts', 'page/main.tsx', 'postgres/pglite/worker.ts']);
+  });
+
+  it('import only files that exist, which shows that the scanner reads what is written', () => {
+    const paths = new Set(sources.map(({ path }) => path.replace(/\.tsx$/, '.ts')));
+    const isStyle = (file: string) =>
+      file.endsWith('.css') && existsSync(new URL(`../../src/${file}`, import.meta.url));
+    const files = sources.flatMap((source) => importsOf(source).flatMap(({ file }) => file ?? []));
+    expect(files.filter((file) => !paths.has(file) && !isStyle(file))).toEqual([]);
+  });
+
+  it('have every import found that a plain search finds', () => {
+    const plain = sources.map(({ text }) => [...text.matchAll(plainImport)].length);
+    expect(sources.map((source) => importsOf(source).length)).toEqual(plain);
+  });
+
+  it.each(rules)('%s', (_name, rule) => {
+    expect(rule(sources)).toEqual([]);
+  });
+});
+
+describe('the rank rule', () => {
+  it('allows the own folder, lower ranks and packages', () => {
+    const files = {
+      'kafka/a.ts': "import { b } from './b.js'; import { c } from '../model/c.js'; import 'yaml';",
+      'programs/history/a.ts': "import { b } from '../ports.js'; import { c } from '../../kafka/c.js';",
+      'index.ts': "import { a } from './app/a.js';",
+    };
+    expect(found(rankRule, files)).toEqual([]);
+  });
+
+  it('refuses a higher rank, a neighbour of the same rank and an unknown folder, for types too', () => {
+    const files = {
+      'base/a.ts': "import type { B } from '../model/b.js';",
+      'kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
+      'cli/a.ts': "import { b } from '../index.js';",
+      'index.ts': "import { a } from './cli/a.js';",
+      'app/a.ts': "import { a } from '../cli/a.js';",
+      'engine/a.ts': "const b = import('../helpers/b.js');",
+      'helpers/b.ts': '',
+    };
+    const instead = 'move what both need to a lower rank, or hand it in as an argument';
+    expect(found(rankRule, files)).toEqual([
+      `src/base/a.ts:1: base (rank 0) imports src/model/b.ts; ${instead}`,
+      `src/kafka/a.ts:2: kafka (rank 2) imports src/postgres/b.ts; ${instead}`,
+      `src/cli/a.ts:1: cli (rank 11) imports src/index.ts; ${instead}`,
+      `src/index.ts:1: index.ts (rank 11) imports src/cli/a.ts; ${instead}`,
+      `src/app/a.ts:1: app (rank 10) imports src/cli/a.ts; ${instead}`,
+      `src/engine/a.ts:1: engine (rank 5) imports src/helpers/b.ts; ${instead}`,
+      'src/helpers/b.ts: src/helpers has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts',
+    ]);
+  });
+});
+
+describe('the determinism rule', () => {
+  const clock = 'use the virtual clock, or the Host';
+  const choices = 'draw from the choices, so that a run can be replayed';
+
+  it.each([
+    ['const a = Date.now();', `Date.now; ${clock}`],
+    ['const a = new Date();', `new Date(); ${clock}`],
+    ['const a = new Date;', `new Date; ${clock}`],
+    ['Math.random();', `Math.random; ${choices}`],
+    ['crypto.randomUUID();', `randomUUID; ${choices}`],
+    ['const a = `${Math.random()}`;', `Math.random; ${choices}`],
+  ])('finds %s', (text, finding) => {
+    expect(found(determinismRule, { 'engine/a.ts': `\n${text}` })).toEqual([`src/engine/a.ts:2: ${finding}`]);
+  });
+
+  it('allows src/cli and src/build.ts everything', () => {
+    const text = 'use(Date.now(), Math.random());';
+    expect(found(determinismRule, { 'cli/main.ts': text, 'build.ts': text })).toEqual([]);
+  });
+
+  it('allows a given instant, strings and comments', () => {
+    const text = ['const a = new Date(instant).toISOString();', "const c = 'Date.now()'; // Math.random()"].join('\n');
+    expect(found(determinismRule, { 'engine/a.ts': text })).toEqual([]);
+  });
+});
+
+describe('the package rule', () => {
+  it('allows each package in its folders', () => {
+    const files = {
+      'postgres/a.ts': "import { PGlite } from '@electric-sql/pglite';",
+      'scenario/a.ts': "import 'yaml'; import 'node:path';",
+      'cli/a.ts': "import 'commander'; import 'chalk';",
+      'text/a.ts': "import 'chalk'; import 'cli-table3'; import 'string-width';",
+    };
+    expect(found(packageRule, files)).toEqual([]);
+  });
+
+  it('finds a package in another folder, by a path inside it too, and one that has no folder', () => {
+    const files = {
+      'engine/a.ts': "import { live } from '@electric-sql/pglite/live';",
+      'report/a.ts': "import type { Document } from 'yaml';",
+      'scenario/a.ts': "import 'chalk';",
+      'base/a.ts': "import 'fs';",
+    };
+    expect(found(packageRule, files)).toEqual([
+      'src/engine/a.ts:1: @electric-sql/pglite belongs to src/postgres; use what that folder offers',
+      'src/report/a.ts:1: yaml belongs to src/scenario; use what that folder offers',
+      'src/scenario/a.ts:1: chalk belongs to src/cli and src/text; use what that folder offers',
+      "src/base/a.ts:1: fs has no folder; write 'node:' before a module of Node, " +
+        'or say in test/project/tidy/rules.ts which folder may use the package',
+    ]);
+  });
+});
+
+describe('the other rules', () => {
+  it('find a file that only passes on, unless it is the entry of the package', () => {
+    const files = {
+      'kafka/all.ts':
+        "// Everything.\nexport * from './a.js';\nexport type { B } from './b.js';\nexport * as c from './c.js';",
+      'kafka/again.ts': "import { a } from './a.js';\nexport { a };",
+      'kafka/own.ts': "export { a } from './a.js';\nexport const b = 1;",
+      'index.ts': "export { a } from './kafka/a.js';",
+    };
+    const instead = 'it only passes on what other files export; import from those files, and remove it';
+    expect(found(barrelRule, files)).toEqual([`src/kafka/all.ts: ${instead}`, `src/kafka/again.ts: ${instead}`]);
+  });
+
+  it('find names that are not kebab-case', () => {
+    const files = {
+      'kafka/murmur2.ts': '',
+      'kafka/partitionLog.ts': '',
+      'Kafka/log.ts': '',
+      'kafka/a_b.ts': '',
+      'a/b-c.ts': '',
+    };
+    const instead = 'name files and folders in kebab-case: small letters and digits, words joined by "-"';
+    expect(found(nameRule, files)).toEqual([
+      `src/kafka/partitionLog.ts: ${instead}`,
+      `src/Kafka/log.ts: ${instead}`,
+      `src/kafka/a_b.ts: ${instead}`,
+    ]);
+  });
+});

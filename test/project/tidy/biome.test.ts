@@ -1,0 +1,59 @@
+// A wrong glob or option in biome.json turns a rule off silently. This lints sample files to show that each one fires.
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { inFolder } from '../../support/cli.js';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+
+type Sample = readonly [path: string, text: string, rule: string | null];
+
+const globals = [
+  'Buffer',
+  'console',
+  'process',
+  'globalThis',
+  'performance',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+];
+const usesNode = "import 'node:fs'; use(process.argv, Buffer, setTimeout);";
+
+const samples: readonly Sample[] = [
+  ['engine/a.ts', "import type { B } from './b.js'; export type A = B[];", 'noImportCycles'],
+  ['engine/b.ts', "import type { A } from './a.js'; export type B = A[];", 'noImportCycles'],
+  ['cli/c.ts', "export const d = import('./d.js');", 'noImportCycles'],
+  ['cli/d.ts', "import './c.js';", 'noImportCycles'],
+  ['engine/short.ts', 'a();\n'.repeat(300), null],
+  ['engine/long.ts', 'a();\n'.repeat(301), 'noExcessiveLinesPerFile'],
+  ['page/long.tsx', 'a(<b />);\n'.repeat(301), 'noExcessiveLinesPerFile'],
+  ['page/node.tsx', "import 'node:fs';", 'noRestrictedImports'],
+  ['cli/log.ts', 'console.log(1);', 'noConsole'],
+  ['index.ts', "import 'node:url';", 'noRestrictedImports'],
+  ['app/lazy.ts', "await import('node:fs/promises');", 'noRestrictedImports'],
+  ['app/type.ts', "import type { Stats } from 'node:fs'; export type S = Stats;", 'noRestrictedImports'],
+  ['app/bare.ts', "import 'fs';", 'useNodejsImportProtocol'],
+  ['app/direct.ts', "import '../platform/node/host.js';", 'noRestrictedImports'],
+  ...globals.map((name): Sample => [`engine/${name}.ts`, `use(${name});`, 'noRestrictedGlobals']),
+  ['engine/virtual.ts', 'for (const process of processes) process.alive = false;', null],
+  ['platform/node/host.ts', usesNode, null],
+  ['cli/main.ts', usesNode, null],
+  ['build.ts', usesNode, null],
+];
+
+test('Biome enforces the house rules', async () => {
+  const { stdout } = await inFolder(async (folder) => {
+    for (const name of ['biome.json', '.gitignore']) cpSync(join(root, name), join(folder, name));
+    for (const [path, text] of samples) {
+      mkdirSync(dirname(join(folder, 'src', path)), { recursive: true });
+      writeFileSync(join(folder, 'src', path), text);
+    }
+    const args = ['lint', '--reporter=github', '--max-diagnostics=none'];
+    return spawnSync(join(root, 'node_modules/.bin/biome'), args, { cwd: folder, encoding: 'utf8' });
+  });
+  const found = [...stdout.matchAll(/(\w+),file=[^,]*src\/([^,]+)/g)].map(([, rule, path]) => `${path}: ${rule}`);
+  expect(found.sort()).toEqual(samples.flatMap(([path, , rule]) => (rule ? [`${path}: ${rule}`] : [])).sort());
+});

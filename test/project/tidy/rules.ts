@@ -1,0 +1,155 @@
+import { type Import, importsOf } from './imports.js';
+import { lineOf, type Source } from './source.js';
+
+/** A house rule: what it finds in the sources, as sentences that name the place and say what to do instead. */
+export type Rule = (sources: readonly Source[]) => string[];
+
+/** The ranks of docs/architecture.md. A file in `src` itself counts as a folder of its own. */
+export const ranks: Readonly<Record<string, number>> = {
+  base: 0,
+  model: 1,
+  platform: 1,
+  trace: 2,
+  text: 2,
+  kafka: 2,
+  postgres: 2,
+  programs: 3,
+  invariants: 3,
+  wire: 3,
+  scenario: 4,
+  engine: 5,
+  explore: 6,
+  grade: 6,
+  suite: 6,
+  stepping: 7,
+  wording: 7,
+  course: 7,
+  report: 8,
+  explain: 9,
+  app: 10,
+  build: 10,
+  // The entry points have the same rank, so none can import another.
+  cli: 11,
+  page: 11,
+  'build.ts': 11,
+  'index.ts': 11,
+};
+
+function folderOf(path: string): string {
+  return path.split('/')[0] ?? path;
+}
+
+function place(source: Source, line: number): string {
+  return `src/${source.path}:${line}`;
+}
+
+/** A file imports only from its own folder or from a lower rank; `import type` is an import too. */
+export const rankRule: Rule = (sources) =>
+  sources.flatMap((source) => {
+    const own = folderOf(source.path);
+    const rank = ranks[own];
+    if (rank === undefined) {
+      return [
+        `src/${source.path}: src/${own} has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts`,
+      ];
+    }
+    return importsOf(source).flatMap(({ file, line }) => {
+      if (file === null || folderOf(file) === own || (ranks[folderOf(file)] ?? Infinity) < rank) return [];
+      return [
+        `${place(source, line)}: ${own} (rank ${rank}) imports src/${file}; ` +
+          'move what both need to a lower rank, or hand it in as an argument',
+      ];
+    });
+  });
+
+const useClock = 'use the virtual clock, or the Host';
+const useChoices = 'draw from the choices, so that a run can be replayed';
+
+const nondeterministic: readonly (readonly [pattern: RegExp, instead: string])[] = [
+  [/\bDate\s*\.\s*now\b/g, useClock],
+  [/\bnew\s+Date\s*(?:\(\s*\)|(?![\w\s(]))/g, useClock],
+  [/\bMath\s*\.\s*random\b/g, useChoices],
+  [/\b(?:randomUUID|randomBytes|randomInt|getRandomValues)\b/g, useChoices],
+];
+
+/** The core uses neither the real date nor randomness. Biome bans Node's modules and globals there. */
+export const determinismRule: Rule = (sources) =>
+  sources
+    .filter(({ path }) => !['cli', 'wire'].includes(folderOf(path)) && path !== 'build.ts')
+    .flatMap((source) =>
+      nondeterministic.flatMap(([pattern, instead]) =>
+        [...source.code.matchAll(pattern)].map(
+          (match) => `${place(source, lineOf(source, match.index))}: ${match[0].replaceAll(/\s+/g, ' ')}; ${instead}`,
+        ),
+      ),
+    );
+
+/** The only folders that know a package. What is not named here belongs nowhere yet. */
+const packages: Readonly<Record<string, readonly string[]>> = {
+  '@electric-sql/pglite': ['postgres'],
+  pg: ['postgres'],
+  yaml: ['scenario'],
+  'fastest-levenshtein': ['scenario', 'cli'],
+  commander: ['cli'],
+  chokidar: ['cli'],
+  tinyglobby: ['cli'],
+  '@inquirer/prompts': ['cli'],
+  chalk: ['cli', 'text'],
+  'cli-table3': ['text'],
+  'string-width': ['text'],
+  preact: ['page'],
+  '@codemirror/autocomplete': ['page'],
+  '@codemirror/commands': ['page'],
+  '@codemirror/lang-yaml': ['page'],
+  '@codemirror/language': ['page'],
+  '@codemirror/lint': ['page'],
+  '@codemirror/state': ['page'],
+  '@codemirror/view': ['page'],
+  '@lezer/highlight': ['page'],
+  '@noble/hashes': ['page'],
+  fflate: ['page'],
+  esbuild: ['build'],
+};
+
+export function isPackage({ file, specifier }: Import): boolean {
+  return file === null && !specifier.startsWith('node:') && specifier !== '#platform';
+}
+
+export function packageOf({ specifier }: Import): string {
+  return specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');
+}
+
+export const packageRule: Rule = (sources) =>
+  sources.flatMap((source) =>
+    importsOf(source).flatMap((found) => {
+      if (!isPackage(found)) return [];
+      const name = packageOf(found);
+      const folders = packages[name];
+      if (folders?.includes(folderOf(source.path))) return [];
+      return [
+        folders
+          ? `${place(source, found.line)}: ${name} belongs to src/${folders.join(' and src/')}; use what that folder offers`
+          : `${place(source, found.line)}: ${name} has no folder; write 'node:' before a module of Node, ` +
+            'or say in test/project/tidy/rules.ts which folder may use the package',
+      ];
+    }),
+  );
+
+/** Only the package entry may consist of re-exports. Biome's noBarrelFile would miss re-exported types. */
+export const barrelRule: Rule = (sources) =>
+  sources.flatMap((source) => {
+    if (source.path === 'index.ts') return [];
+    const passedOn = /\bexport\s+(?:type\s+)?(?:\{[^}]*\}|\*(?:\s+as\s+\w+)?)(?:\s*from\s*(['"]) *\1)?\s*;?/g;
+    const imported = /\bimport\b[^'"`;()]*?\bfrom\s*(['"]) *\1\s*;?/g;
+    const rest = source.code.replace(passedOn, '').replace(imported, '').trim();
+    if (rest !== '' || source.code.trim() === '') return [];
+    return [`src/${source.path}: it only passes on what other files export; import from those files, and remove it`];
+  });
+
+/** Biome's useFilenamingConvention would miss the names of folders. */
+export const nameRule: Rule = (sources) =>
+  sources
+    .filter(({ path }) => !/^(?:[a-z0-9]+(?:-[a-z0-9]+)*\/)*[a-z0-9]+(?:-[a-z0-9]+)*\.(?:d\.ts|tsx?)$/.test(path))
+    .map(
+      ({ path }) => `src/${path}: name files and folders in kebab-case: small letters and digits, words joined by "-"`,
+    );
