@@ -6,11 +6,11 @@ import { Bug } from './base/assert.js';
 import { writeBundles } from './build/bundles.js';
 import { catalogueEntry } from './course/catalogue-entry.js';
 import type { CatalogueEntry } from './course/lesson-list.js';
+import { traceSchema } from './document/document-schema.js';
 import { archiveMetadataPath, archivePath, createArchive } from './postgres/pglite/archive.js';
 import { renderDiagnostics } from './report/errors/diagnostics.js';
 import { loadScenario } from './scenario/load.js';
 import { scenarioSchema } from './scenario/schema.js';
-import { traceSchema } from './trace/document-schema.js';
 
 const root = new URL('../', import.meta.url);
 

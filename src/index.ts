@@ -7,14 +7,13 @@ import { playLoaded, renderNotes } from './app/play.js';
 import { readScenario } from './app/scenario-files.js';
 import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';
+import type { DocumentVerdict, TraceDocument } from './document/document.js';
 import { SharedServer } from './postgres/pglite/shared-server.js';
 import { evidenceNotes } from './report/findings/evidence-notes.js';
 import { nearest } from './scenario/yaml/nearest.js';
 import { caseOf, caseOfVariant } from './suite/cases.js';
 import { visible, visibleLines } from './text/visible.js';
-import type { DocumentVerdict, TraceDocument } from './trace/document.js';
 
-export type { InvariantVerdict, Outcome } from './model/names.js';
 export type {
   BranchDocument,
   ChangesDocument,
@@ -33,9 +32,10 @@ export type {
   RowDocument,
   StepDocument,
   TraceDocument,
-} from './trace/document.js';
+} from './document/document.js';
+export type { InvariantVerdict, Outcome } from './model/names.js';
+export type { Picture } from './picture/picture.js';
 export type { ClientView, ServerView } from './trace/event.js';
-export type { Picture } from './trace/picture.js';
 
 /** The limits are those of `inbox-sim run`. A run that exceeds one is `inconclusive`. */
 export interface ScenarioOptions {

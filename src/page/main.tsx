@@ -1,7 +1,7 @@
 import './theme.css';
 import { render } from 'preact';
-import { unpackJson } from '../trace/packed-json.js';
-import type { PageData } from '../trace/page-data.js';
+import { unpackJson } from '../document/packed-json.js';
+import type { PageData } from '../document/page-data.js';
 import { Player } from './player/player.js';
 
 const data = unpackJson(JSON.parse(document.getElementById('data')?.textContent ?? '')) as PageData;

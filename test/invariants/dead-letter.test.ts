@@ -1,12 +1,12 @@
 import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../src/app/explore-defaults.js';
+import { traceSchema } from '../../src/document/document-schema.js';
 import { violatedInvariants } from '../../src/report/explore/summary.js';
 import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderSnapshot } from '../../src/report/stored/snapshot.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { caseOf } from '../../src/suite/cases.js';
-import { traceSchema } from '../../src/trace/document-schema.js';
 import { explored } from '../support/explore.js';
 import { operationLines, outcomes, play, scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';

@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { Ajv } from 'ajv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { traceSchema } from '../../src/document/document-schema.js';
 import type { Run } from '../../src/engine/run.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderSnapshot } from '../../src/report/stored/snapshot.js';
 import { renderText } from '../../src/report/story/render.js';
 import { overallVerdict } from '../../src/suite/play.js';
-import { traceSchema } from '../../src/trace/document-schema.js';
 import { isWider } from '../support/line-width.js';
 import { expectPicturesToFit } from '../support/picture.js';
 import { played } from '../support/played.js';

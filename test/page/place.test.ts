@@ -4,8 +4,8 @@ import { roomOf, windowStart } from '../../src/page/diagram/room.js';
 import { firstHalf, parallel, routeOf } from '../../src/page/diagram/route.js';
 import { describeColumns, fitColumns } from '../../src/page/diagram/table-columns.js';
 import { linesOf, windowOf } from '../../src/page/diagram/table-lines.js';
-import type { Change, Message, Picture, PictureRowChange } from '../../src/trace/picture.js';
-import { sceneAt, tableOf } from '../../src/trace/scene.js';
+import type { Change, Message, Picture, PictureRowChange } from '../../src/picture/picture.js';
+import { sceneAt, tableOf } from '../../src/picture/scene.js';
 
 const text = { en: '', ru: '' };
 const log = { topic: 'orders', partition: 0 };

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { align, sharedLength } from '../../src/page/player/align.js';
 import { jumpTarget, partingOf, screensOf } from '../../src/page/player/screens.js';
-import type { Moment } from '../../src/trace/picture.js';
+import type { Moment } from '../../src/picture/picture.js';
 
 const both = (text: string) => ({ en: text, ru: text });
 

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { TraceDocument } from '../../src/document/document.js';
 import { eventIdOf } from '../../src/model/event-id.js';
 import { type GapMemory, rowsBeforeGap } from '../../src/programs/relay/gaps.js';
-import type { TraceDocument } from '../../src/trace/document.js';
 import { cli, type Ended, inFolder } from '../support/cli.js';
 
 function scenario(knobs: string, steps: readonly string[], otherKnobs?: string): string {

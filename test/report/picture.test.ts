@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
 import { present } from '../../src/base/assert.js';
+import { readTraceDocument } from '../../src/document/read-document.js';
+import { activeCast } from '../../src/picture/cast.js';
+import type { Picture } from '../../src/picture/picture.js';
+import { sceneAt } from '../../src/picture/scene.js';
 import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { playScenario } from '../../src/suite/play.js';
-import type { Picture } from '../../src/trace/picture.js';
-import { activeCast } from '../../src/trace/picture-cast.js';
-import { readTraceDocument } from '../../src/trace/read-document.js';
-import { sceneAt } from '../../src/trace/scene.js';
 import { bundledText } from '../support/bundled.js';
 import { expectPicturesToFit } from '../support/picture.js';
 import { play, scenarioOf, smallWorld } from '../support/play.js';

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { traceSchema } from '../../src/document/document-schema.js';
 import type { OwnProgram } from '../../src/model/own-program.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
@@ -8,7 +9,6 @@ import { traceDocument } from '../../src/report/stored/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
 import { withOwnPrograms } from '../../src/scenario/own-programs.js';
 import { playScenario } from '../../src/suite/play.js';
-import { traceSchema } from '../../src/trace/document-schema.js';
 import { bundledText } from '../support/bundled.js';
 import { compactJson } from '../support/compact-json.js';
 import { fakeProgram } from '../support/fake-program.js';

@@ -1,7 +1,7 @@
 import { Ajv } from 'ajv';
 import { expect, test, vi } from 'vitest';
+import { traceSchema } from '../../src/document/document-schema.js';
 import { scenarioSchema } from '../../src/scenario/schema.js';
-import { traceSchema } from '../../src/trace/document-schema.js';
 
 test.each([
   ['scenario', scenarioSchema()],

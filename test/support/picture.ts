@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { present } from '../../src/base/assert.js';
-import type { FinalDocument, TraceDocument } from '../../src/trace/document.js';
-import type { Picture } from '../../src/trace/picture.js';
-import { sceneAt } from '../../src/trace/scene.js';
+import type { FinalDocument, TraceDocument } from '../../src/document/document.js';
+import type { Picture } from '../../src/picture/picture.js';
+import { sceneAt } from '../../src/picture/scene.js';
 
 /** Checks each branch's picture against the rest of the trace. */
 export function expectPicturesToFit(document: TraceDocument): void {

@@ -2,12 +2,12 @@
 
 import type { FaultKind } from '../../model/fault.js';
 import type { LocalText } from '../../model/text.js';
+import type { Picture } from '../../picture/picture.js';
 import { operationName } from '../../report/story/operation.js';
 import { possibleFaults } from '../../stepping/by-hand.js';
 import { type Action, type Point, pointKey } from '../../stepping/edit.js';
 import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../stepping/edited-run.js';
 import type { OperationDone } from '../../trace/event.js';
-import type { Picture } from '../../trace/picture.js';
 import { describeEdit, whyLeftOut } from './edit-texts.js';
 import { type EditVerdict, namesOf, scriptNotes, verdictOf } from './edited-picture.js';
 import type { PlayedSpec } from './played-spec.js';

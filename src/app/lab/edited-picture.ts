@@ -3,11 +3,11 @@
 import { present } from '../../base/assert.js';
 import type { Run } from '../../engine/run.js';
 import type { LocalText } from '../../model/text.js';
+import type { Picture } from '../../picture/picture.js';
 import { failureNotes } from '../../report/picture/event-texts.js';
 import { sentences } from '../../report/picture/local-text.js';
 import { pictureOf } from '../../report/picture/picture.js';
 import { type EditedRun, isChanged } from '../../stepping/edited-run.js';
-import type { Picture } from '../../trace/picture.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
 import { editText, type editWords } from './edit-texts.js';
 import { isStopped, type PlayedSpec } from './played-spec.js';

@@ -1,11 +1,11 @@
 import { scenarioStart } from '../../base/time.js';
 import type { SqlValue } from '../../model/sql.js';
+import type { Picture } from '../../picture/picture.js';
 import { EngineBroken } from '../../postgres/database.js';
 import { limitText } from '../../report/errors/failures.js';
 import { queryAt } from '../../stepping/query-at.js';
 import { visible } from '../../text/visible.js';
 import type { TraceEvent } from '../../trace/event.js';
-import type { Picture } from '../../trace/picture.js';
 import { wordings } from '../../wording/wordings.js';
 import { whyNotPlayed } from '../error-texts.js';
 import { UsageError } from '../errors.js';

@@ -1,4 +1,4 @@
-import type { CastMember, Moment } from '../../trace/picture.js';
+import type { CastMember, Moment } from '../../picture/picture.js';
 import { clientFact, type Fact, Slot, serverFact } from './slot.js';
 import { Broker, Database, Ledger } from './stores.js';
 import { titleOf, type View } from './view.js';

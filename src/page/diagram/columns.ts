@@ -1,5 +1,5 @@
-import type { CastMember, Picture } from '../../trace/picture.js';
-import { activeCast, replicationOf } from '../../trace/picture-cast.js';
+import { activeCast, replicationOf } from '../../picture/cast.js';
+import type { CastMember, Picture } from '../../picture/picture.js';
 
 /**
  * Arranges the cast in at most five columns: the producers' servers, producers, Kafka, consumers, their servers.

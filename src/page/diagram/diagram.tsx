@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'preact/hooks';
 import type { Language } from '../../model/text.js';
-import type { Picture } from '../../trace/picture.js';
-import { sceneAt } from '../../trace/scene.js';
+import type { Picture } from '../../picture/picture.js';
+import { sceneAt } from '../../picture/scene.js';
 import { Card } from './card.js';
 import { columnsOf, needsLane } from './columns.js';
 import { Exchange, Request } from './exchange.js';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
+import { replicationOf } from '../../picture/cast.js';
 import { durationText } from '../../report/picture/duration.js';
-import { replicationOf } from '../../trace/picture-cast.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';
 import { Steady, scrollable } from './parts.js';

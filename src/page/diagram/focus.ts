@@ -1,4 +1,4 @@
-import type { Change, Moment } from '../../trace/picture.js';
+import type { Change, Moment } from '../../picture/picture.js';
 
 function serverOf(change: Change): string | undefined {
   if ('database' in change) return `db:${change.database}`;

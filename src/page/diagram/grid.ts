@@ -1,4 +1,4 @@
-import type { CastMember } from '../../trace/picture.js';
+import type { CastMember } from '../../picture/picture.js';
 import { logWidth, type Room } from './room.js';
 import { describeColumns, signWidth, tellingWidth } from './table-columns.js';
 

@@ -1,4 +1,4 @@
-import type { Message } from '../../trace/picture.js';
+import type { Message } from '../../picture/picture.js';
 import type { Labels } from './labels.js';
 
 /** How far a request or a reply has come. */

@@ -1,8 +1,8 @@
 // Finds the most space that each table and log needs during the run. Cards reserve it, so that they never move.
 
 import type { Row } from '../../model/sql.js';
-import type { Picture } from '../../trace/picture.js';
-import { advance, type Scene, type ScenePartition, type SceneTable, sceneAt } from '../../trace/scene.js';
+import type { Picture } from '../../picture/picture.js';
+import { advance, type Scene, type ScenePartition, type SceneTable, sceneAt } from '../../picture/scene.js';
 import { shortenIds } from './short-id.js';
 import { heightOf, linesOf } from './table-lines.js';
 

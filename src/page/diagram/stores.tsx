@@ -1,7 +1,7 @@
 // The contents of the servers' cards.
 
-import type { CastMember } from '../../trace/picture.js';
-import type { Scene } from '../../trace/scene.js';
+import type { CastMember } from '../../picture/picture.js';
+import type { Scene } from '../../picture/scene.js';
 import { emptyTableRoom } from './room.js';
 import { Table } from './table.js';
 import { heightOf, type Line, linesOf } from './table-lines.js';

@@ -1,5 +1,5 @@
 import type { Row } from '../../model/sql.js';
-import { isSameRow, type Scene, type SceneTable } from '../../trace/scene.js';
+import { isSameRow, type Scene, type SceneTable } from '../../picture/scene.js';
 
 export interface Line {
   readonly values: Row;

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Pin, ScenePartition } from '../../trace/scene.js';
+import type { Pin, ScenePartition } from '../../picture/scene.js';
 import { ShowAll, scrollable } from './parts.js';
 import { cellsOf, logWidth, windowStart } from './room.js';
 import { shortenIds } from './short-id.js';

@@ -1,6 +1,6 @@
 import type { Language } from '../../model/text.js';
-import type { CastMember, Moment, Picture } from '../../trace/picture.js';
-import type { Scene } from '../../trace/scene.js';
+import type { CastMember, Moment, Picture } from '../../picture/picture.js';
+import type { Scene } from '../../picture/scene.js';
 import type { Labels } from './labels.js';
 import type { Room } from './room.js';
 

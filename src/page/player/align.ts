@@ -1,4 +1,4 @@
-import type { Moment } from '../../trace/picture.js';
+import type { Moment } from '../../picture/picture.js';
 
 /** Longer runs are paired moment by moment, because the table of scores would stall the page. */
 const MAX_SCORES = 1_000_000;

@@ -1,4 +1,4 @@
-import type { PictureEnd } from '../../trace/picture.js';
+import type { PictureEnd } from '../../picture/picture.js';
 import { branchesOf, branchName, type Run, variantsOf } from './runs.js';
 import type { Playback } from './use-playback.js';
 import './end.css';

@@ -1,7 +1,7 @@
 import './player.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { PageData } from '../../trace/page-data.js';
+import type { PageData } from '../../document/page-data.js';
 import { Diagram } from '../diagram/diagram.js';
 import { Timeline } from '../timeline/timeline.js';
 import { Header } from './header.js';

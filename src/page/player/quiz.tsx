@@ -1,4 +1,4 @@
-import type { PictureQuestion } from '../../trace/picture.js';
+import type { PictureQuestion } from '../../picture/picture.js';
 import { questionKey } from './screens.js';
 import type { Playback } from './use-playback.js';
 import './quiz.css';

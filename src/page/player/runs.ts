@@ -1,7 +1,7 @@
+import type { TraceDocument } from '../../document/document.js';
+import { picturesOf } from '../../document/pictures.js';
 import type { Language } from '../../model/text.js';
-import type { TraceDocument } from '../../trace/document.js';
-import type { Picture } from '../../trace/picture.js';
-import { picturesOf } from '../../trace/pictures.js';
+import type { Picture } from '../../picture/picture.js';
 import { labels } from './labels.js';
 
 /** One branch of one variant. A name is empty if the scenario has no branches or no variants. */

@@ -1,4 +1,4 @@
-import type { Moment, PictureQuestion } from '../../trace/picture.js';
+import type { Moment, PictureQuestion } from '../../picture/picture.js';
 import { align, sharedPairs } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
+import type { PageData } from '../../document/page-data.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
-import type { PageData } from '../../trace/page-data.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
 import type { Run } from './runs.js';

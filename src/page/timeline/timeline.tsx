@@ -1,11 +1,11 @@
 import { useMemo } from 'preact/hooks';
 import type { Language } from '../../model/text.js';
+import type { Picture } from '../../picture/picture.js';
 import { HEADER, type Layout, layOut } from '../../report/timeline/layout.js';
 import { sectionOf } from '../../report/timeline/section.js';
 import { SAMPLE, type Shape, sampleOf } from '../../report/timeline/shapes.js';
 import { signWords } from '../../report/timeline/words.js';
 import { visible } from '../../text/visible.js';
-import type { Picture } from '../../trace/picture.js';
 import { useScroller } from './use-scroller.js';
 import './timeline.css';
 

@@ -1,6 +1,6 @@
+import type { StepDocument } from '../../document/document.js';
 import type { InvariantVerdict } from '../../model/names.js';
 import { escapedJson } from '../../text/escaped-json.js';
-import type { StepDocument } from '../../trace/document.js';
 import { wordings } from '../../wording/wordings.js';
 import { stepDocument } from '../stored/json-trace.js';
 import type { Pair } from './alignment.js';

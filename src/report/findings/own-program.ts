@@ -1,11 +1,11 @@
 import { formatDuration } from '../../base/time.js';
+import type { BranchDocument } from '../../document/document.js';
 import type { Run } from '../../engine/run.js';
 import { mistakesOf } from '../../grade/mistakes.js';
 import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import { intendedAnswer } from '../../model/intended-answer.js';
 import { ownVariantName } from '../../model/own-program.js';
 import { toOneLine } from '../../model/text.js';
-import type { BranchDocument } from '../../trace/document.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { ProgramFailed, ProgramProblem } from '../../trace/program-event.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';

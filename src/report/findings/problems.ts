@@ -1,7 +1,7 @@
 /** Snapshots use this file too, so a change here can change stored output. */
 
+import type { ProblemDocument } from '../../document/document.js';
 import { hasChecks, type Run } from '../../engine/run.js';
-import type { ProblemDocument } from '../../trace/document.js';
 import type { Expectation, StepBegan, TraceEvent } from '../../trace/event.js';
 import { stopText } from '../errors/failures.js';
 import type { ShownCounts } from '../report.js';

@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
+import type { ProblemDocument } from '../../document/document.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { INVARIANTS } from '../../model/names.js';
 import { visibleLines } from '../../text/visible.js';
-import type { ProblemDocument } from '../../trace/document.js';
 import { eventsOf } from '../../trace/steps.js';
 import type { ShownCounts } from '../report.js';
 import type { ReportWords } from '../stored-words/words.js';

@@ -1,6 +1,6 @@
+import type { Change, Picture } from '../../picture/picture.js';
+import type { Scene, ScenePartition, SceneRow } from '../../picture/scene.js';
 import { visible } from '../../text/visible.js';
-import type { Change, Picture } from '../../trace/picture.js';
-import type { Scene, ScenePartition, SceneRow } from '../../trace/scene.js';
 import { plain, table } from './markdown-text.js';
 import type { FormatWords } from './words.js';
 

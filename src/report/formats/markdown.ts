@@ -1,7 +1,7 @@
 import { isSqlOperation } from '../../model/names.js';
 import type { Language, LocalText } from '../../model/text.js';
-import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../../trace/picture.js';
-import { advance, sceneAt } from '../../trace/scene.js';
+import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../../picture/picture.js';
+import { advance, sceneAt } from '../../picture/scene.js';
 import { stateBlocks } from './markdown-state.js';
 import { codeBlock, plain, table } from './markdown-text.js';
 import { repeatsHeading } from './repeats.js';

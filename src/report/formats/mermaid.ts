@@ -1,8 +1,8 @@
 import { type Language, toOneLine } from '../../model/text.js';
+import { replicationOf } from '../../picture/cast.js';
+import type { Message, Moment, Picture } from '../../picture/picture.js';
 import { wrap } from '../../text/layout.js';
 import { visible } from '../../text/visible.js';
-import type { Message, Moment, Picture } from '../../trace/picture.js';
-import { replicationOf } from '../../trace/picture-cast.js';
 import { hasAnswered, type Legs, legsOf } from '../timeline/legs.js';
 import { laneTitle, type Sign, signWords } from '../timeline/words.js';
 import { repeatsHeading } from './repeats.js';

@@ -1,6 +1,6 @@
 import { type Language, toOneLine } from '../../model/text.js';
+import type { Picture } from '../../picture/picture.js';
 import { escapeXml } from '../../text/xml.js';
-import type { Picture } from '../../trace/picture.js';
 import { type Layout, layOut } from '../timeline/layout.js';
 import { fitText, textWidth, wrapText } from '../timeline/measure.js';
 import { sectionOf } from '../timeline/section.js';

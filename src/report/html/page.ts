@@ -1,8 +1,8 @@
 import { platform } from '#platform';
+import { packJson } from '../../document/packed-json.js';
+import type { PageData } from '../../document/page-data.js';
+import { picturesOf } from '../../document/pictures.js';
 import { escapedJson } from '../../text/escaped-json.js';
-import { packJson } from '../../trace/packed-json.js';
-import type { PageData } from '../../trace/page-data.js';
-import { picturesOf } from '../../trace/pictures.js';
 import { htmlDocument, type PageCode, plainCode } from './markup.js';
 
 /** Reads a file that the build has bundled from `src/page`, by its path in `dist`. */

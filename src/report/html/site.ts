@@ -3,8 +3,8 @@
 import { platform } from '#platform';
 import type { CatalogueEntry } from '../../course/lesson-list.js';
 import { chaptersOf } from '../../course/lesson-order.js';
+import type { PageData } from '../../document/page-data.js';
 import type { Language } from '../../model/text.js';
-import type { PageData } from '../../trace/page-data.js';
 import { lessonAddress, renderCourseIndex } from './course-index.js';
 import { labCode, plainCode } from './markup.js';
 import { type OfflineFiles, serviceWorkerAddress } from './offline.js';

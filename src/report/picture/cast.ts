@@ -1,5 +1,5 @@
 import { KAFKA_OPERATIONS, type Operation } from '../../model/names.js';
-import type { CastMember, Moment } from '../../trace/picture.js';
+import type { CastMember, Moment } from '../../picture/picture.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 export const brokerId = ':kafka';

@@ -1,8 +1,8 @@
 import { scenarioStart } from '../../base/time.js';
 import type { RowChange } from '../../model/sql.js';
+import type { Change, PictureRowChange } from '../../picture/picture.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
-import type { Change, PictureRowChange } from '../../trace/picture.js';
 import type { TransactionChange } from '../../trace/session-history.js';
 import type { WorldState } from '../../trace/world-state.js';
 

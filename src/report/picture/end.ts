@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { INVARIANTS } from '../../model/names.js';
+import type { PictureEnd } from '../../picture/picture.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
-import type { PictureEnd } from '../../trace/picture.js';
 import { eventsOf } from '../../trace/steps.js';
 import { mistakeTexts } from '../findings/own-program.js';
 import { problemsOf } from '../findings/problems.js';

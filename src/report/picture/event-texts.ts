@@ -2,9 +2,9 @@
 
 import { recordName } from '../../model/record.js';
 import type { LocalText } from '../../model/text.js';
+import type { Moment } from '../../picture/picture.js';
 import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
 import { type GroupChanged, isRebalancing } from '../../trace/group-event.js';
-import type { Moment } from '../../trace/picture.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { stopText } from '../errors/failures.js';

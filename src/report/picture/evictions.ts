@@ -1,5 +1,5 @@
+import type { Change } from '../../picture/picture.js';
 import type { TraceEvent } from '../../trace/event.js';
-import type { Change } from '../../trace/picture.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 /** Follows the live consumers that are out of their group although their code never asked to leave. */

@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
 import { faultTexts } from '../../model/fault.js';
 import type { LocalText } from '../../model/text.js';
+import type { Message } from '../../picture/picture.js';
 import type { OperationDone } from '../../trace/event.js';
-import type { Message } from '../../trace/picture.js';
 import { faultText } from '../listing/fault-text.js';
 import type { Formatter } from '../story/formatter.js';
 import { causeOf, errorText, isImmediateSuccess, operationName } from '../story/operation.js';

@@ -1,8 +1,8 @@
 import type { Run } from '../../engine/run.js';
 import type { LocalText } from '../../model/text.js';
+import type { Moment, Picture } from '../../picture/picture.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
 import { ownVariants } from '../../scenario/variants.js';
-import type { Moment, Picture } from '../../trace/picture.js';
 import type { SessionHistory } from '../../trace/session-history.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';

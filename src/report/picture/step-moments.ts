@@ -1,6 +1,6 @@
 import type { LocalText } from '../../model/text.js';
+import type { Change, Moment } from '../../picture/picture.js';
 import type { OperationDone, ProcessChanged, TraceEvent } from '../../trace/event.js';
-import type { Change, Moment } from '../../trace/picture.js';
 import type { SessionHistory, TransactionChange } from '../../trace/session-history.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';

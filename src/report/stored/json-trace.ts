@@ -1,11 +1,4 @@
 import { limits } from '../../base/limits.js';
-import type { Run } from '../../engine/run.js';
-import { lsnText } from '../../model/lsn.js';
-import type { LogRecord } from '../../model/record.js';
-import type { Row, TableInfo } from '../../model/sql.js';
-import type { Language } from '../../model/text.js';
-import { overallVerdict } from '../../suite/play.js';
-import { escapedJson } from '../../text/escaped-json.js';
 import type {
   BranchDocument,
   ChangesDocument,
@@ -15,7 +8,14 @@ import type {
   RowDocument,
   StepDocument,
   TraceDocument,
-} from '../../trace/document.js';
+} from '../../document/document.js';
+import type { Run } from '../../engine/run.js';
+import { lsnText } from '../../model/lsn.js';
+import type { LogRecord } from '../../model/record.js';
+import type { Row, TableInfo } from '../../model/sql.js';
+import type { Language } from '../../model/text.js';
+import { overallVerdict } from '../../suite/play.js';
+import { escapedJson } from '../../text/escaped-json.js';
 import type { OperationDone } from '../../trace/event.js';
 import { parkedRecords } from '../../trace/parked-records.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';

@@ -1,8 +1,8 @@
 // The geometry of a timeline, for the page and for `--format svg`. Time runs to the right.
 
 import type { Language } from '../../model/text.js';
-import type { Message, Moment, Picture } from '../../trace/picture.js';
-import { activeCast, replicationOf } from '../../trace/picture-cast.js';
+import { activeCast, replicationOf } from '../../picture/cast.js';
+import type { Message, Moment, Picture } from '../../picture/picture.js';
 import { Canvas, type Column, LANE_GAP, type Span } from './canvas.js';
 import { drawChanges, laneKey } from './lifelines.js';
 import { fitText, textWidth } from './measure.js';

@@ -1,4 +1,4 @@
-import type { Message } from '../../trace/picture.js';
+import type { Message } from '../../picture/picture.js';
 
 /** What the request and the reply of an operation do in one moment; null if one does not move. */
 export interface Legs {

@@ -1,4 +1,4 @@
-import type { Change } from '../../trace/picture.js';
+import type { Change } from '../../picture/picture.js';
 import type { Canvas } from './canvas.js';
 import { LEG_WIDTH } from './messages.js';
 

@@ -1,4 +1,4 @@
-import type { Message } from '../../trace/picture.js';
+import type { Message } from '../../picture/picture.js';
 import { type Canvas, LANE_GAP } from './canvas.js';
 import { hasAnswered, legsOf } from './legs.js';
 import { line, type Point } from './shapes.js';

@@ -1,7 +1,7 @@
 // The page bundles these words, so they are not part of the large tables in ../wording.
 
 import type { Language, LocalText } from '../../model/text.js';
-import type { CastMember } from '../../trace/picture.js';
+import type { CastMember } from '../../picture/picture.js';
 
 /** In the order of the legend. */
 export const signWords = {

@@ -16,6 +16,8 @@ export const ranks: Readonly<Record<string, number>> = {
   programs: 3,
   invariants: 3,
   wire: 3,
+  picture: 3,
+  document: 4,
   scenario: 4,
   engine: 5,
   explore: 6,

@@ -1,11 +1,11 @@
 import { XMLValidator } from 'fast-xml-parser';
 import { describe, expect, it } from 'vitest';
 import type { Row } from '../../../src/model/sql.js';
+import type { Change } from '../../../src/picture/picture.js';
 import { renderMarkdown } from '../../../src/report/formats/markdown.js';
 import { codeBlock, plain } from '../../../src/report/formats/markdown-text.js';
 import { renderMermaid } from '../../../src/report/formats/mermaid.js';
 import { renderSvg } from '../../../src/report/formats/svg.js';
-import type { Change } from '../../../src/trace/picture.js';
 import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.js';
 
 const branches = [

@@ -1,4 +1,4 @@
-import type { Change, Message, Moment, ParticipantState, Picture } from '../../../src/trace/picture.js';
+import type { Change, Message, Moment, ParticipantState, Picture } from '../../../src/picture/picture.js';
 
 export const both = (text: string) => ({ en: text, ru: text });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Message, Moment } from '../../../src/picture/picture.js';
 import { renderMermaid } from '../../../src/report/formats/mermaid.js';
 import { layOut } from '../../../src/report/timeline/layout.js';
 import { sectionOf } from '../../../src/report/timeline/section.js';
-import type { Message, Moment } from '../../../src/trace/picture.js';
 import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.js';
 
 const layoutOf = (moments: readonly Moment[]) => layOut(pictureOf(moments), 'en');

@@ -1,13 +1,13 @@
 import { words } from '../../../app/words.js';
 import { present } from '../../../base/assert.js';
 import { limits } from '../../../base/limits.js';
+import { picturesOf } from '../../../document/pictures.js';
 import { renderMarkdown } from '../../../report/formats/markdown.js';
 import { renderMermaid } from '../../../report/formats/mermaid.js';
 import { renderSvg } from '../../../report/formats/svg.js';
 import { renderHtml } from '../../../report/html/page.js';
 import type { Report } from '../../../report/report.js';
 import { renderJson, traceDocument } from '../../../report/stored/json-trace.js';
-import { picturesOf } from '../../../trace/pictures.js';
 import { writeStderr } from '../../stderr.js';
 import type { RunFlags } from './run-flags.js';
 

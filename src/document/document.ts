@@ -1,6 +1,6 @@
 import type { InvariantVerdict, Outcome } from '../model/names.js';
-import type { ClientView, ServerView } from './event.js';
-import type { Picture } from './picture.js';
+import type { Picture } from '../picture/picture.js';
+import type { ClientView, ServerView } from '../trace/event.js';
 
 /**
  * The JSON output of a run. `version` increases when an existing property changes or is removed; new properties may

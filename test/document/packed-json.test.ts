@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { packJson, unpackJson } from '../../src/trace/packed-json.js';
+import { packJson, unpackJson } from '../../src/document/packed-json.js';
 
 test('any JSON value survives packing, with the order of its keys', () => {
   const survives = (value: unknown) =>

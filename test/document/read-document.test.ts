@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { limits } from '../../src/base/limits.js';
-import { readTraceDocument } from '../../src/trace/read-document.js';
+import { readTraceDocument } from '../../src/document/read-document.js';
 import { cli } from '../support/cli.js';
 
 const text = readFileSync('test/releases/229c51d/traces/lesson-duplicate-900.no-rollback.ru.json', 'utf8');

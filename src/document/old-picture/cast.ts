@@ -1,8 +1,8 @@
 // A trace without a picture does not list its participants and servers, so they are inferred from what happened.
 
-import { KAFKA_OPERATIONS } from '../model/names.js';
-import type { BranchDocument, OperationDocument } from './document.js';
-import type { CastMember } from './picture.js';
+import { KAFKA_OPERATIONS } from '../../model/names.js';
+import type { CastMember } from '../../picture/picture.js';
+import type { BranchDocument, OperationDocument } from '../document.js';
 
 /** Gets the statements of a participant if the trace does not show which of several databases it uses. */
 const someDatabase: CastMember = { kind: 'database', id: 'db:?', name: '?', replicaOf: null, tables: [] };

@@ -3,7 +3,7 @@
 import type { InvariantVerdict, Outcome } from '../model/names.js';
 import type { Row, RowChange, TableRole } from '../model/sql.js';
 import type { LocalText } from '../model/text.js';
-import type { ClientView, ServerView } from './event.js';
+import type { ClientView, ServerView } from '../trace/event.js';
 
 export interface Picture {
   readonly title: LocalText;

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.js';
-import type { FinalDocument, TraceDocument } from '../../src/trace/document.js';
-import { picturesOf } from '../../src/trace/pictures.js';
-import { readTraceDocument } from '../../src/trace/read-document.js';
-import { type Scene, sceneAt } from '../../src/trace/scene.js';
+import type { FinalDocument, TraceDocument } from '../../src/document/document.js';
+import { picturesOf } from '../../src/document/pictures.js';
+import { readTraceDocument } from '../../src/document/read-document.js';
+import { type Scene, sceneAt } from '../../src/picture/scene.js';
 
 const folder = 'test/releases/229c51d/traces';
 

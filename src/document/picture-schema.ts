@@ -19,7 +19,7 @@ function byKind(kinds: Readonly<Record<string, object>>): object {
   return { anyOf: Object.entries(kinds).map(([kind, properties]) => object({ kind: { const: kind }, ...properties })) };
 }
 
-/** The part of the trace's JSON Schema that describes {@link import('./picture.js').Picture}. */
+/** The part of the trace's JSON Schema that describes {@link import('../picture/picture.js').Picture}. */
 export const pictureDefinitions = {
   localText: object({ en: text, ru: text }),
   picture: object({

@@ -1,6 +1,6 @@
+import type { Picture } from '../picture/picture.js';
 import type { TraceDocument } from './document.js';
-import { oldPicture } from './old-picture.js';
-import type { Picture } from './picture.js';
+import { oldPicture } from './old-picture/moments.js';
 
 /** One picture for each branch. If an earlier release wrote the trace, the pictures are derived from its steps. */
 export function picturesOf(document: TraceDocument): Picture[] {

@@ -1,9 +1,9 @@
 // The sentences of a derived picture. A page needs them without the reports, so they are not in `src/wording`.
 
-import type { InvariantVerdict, Outcome } from '../model/names.js';
-import type { Language, LocalText } from '../model/text.js';
-import type { DocumentVerdict } from './document.js';
-import type { ClientView, ServerView } from './event.js';
+import type { InvariantVerdict, Outcome } from '../../model/names.js';
+import type { Language, LocalText } from '../../model/text.js';
+import type { ClientView, ServerView } from '../../trace/event.js';
+import type { DocumentVerdict } from '../document.js';
 
 export const inBoth = (text: (lang: Language) => string): LocalText => ({ en: text('en'), ru: text('ru') });
 export const verbatim = (text: string): LocalText => ({ en: text, ru: text });

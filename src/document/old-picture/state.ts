@@ -1,9 +1,9 @@
 // A trace without a picture has the final state and the changes of each step. Undoing them gives the initial state.
 
-import type { Row } from '../model/sql.js';
-import type { BranchDocument, ChangesDocument, RecordRefDocument } from './document.js';
-import type { Change } from './picture.js';
-import { isSameRow } from './scene.js';
+import type { Row } from '../../model/sql.js';
+import type { Change } from '../../picture/picture.js';
+import { isSameRow } from '../../picture/scene.js';
+import type { BranchDocument, ChangesDocument, RecordRefDocument } from '../document.js';
 
 export function oldInitial(branch: BranchDocument): Change[] {
   return [...initialRows(branch), ...initialLog(branch), ...initialOffsets(branch)];

@@ -1,9 +1,10 @@
 // Derives a picture from a trace that has none, such as one of release 229c51d.
 
-import { isSqlOperation } from '../model/names.js';
-import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from './document.js';
-import { type OldCast, oldCast } from './old-picture-cast.js';
-import { lostRecords, oldInitial, recordChange, rowChange } from './old-picture-state.js';
+import { isSqlOperation } from '../../model/names.js';
+import type { Change, Moment, ParticipantState, Picture, PictureEnd } from '../../picture/picture.js';
+import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from '../document.js';
+import { type OldCast, oldCast } from './cast.js';
+import { lostRecords, oldInitial, recordChange, rowChange } from './state.js';
 import {
   clientWords,
   inBoth,
@@ -13,8 +14,7 @@ import {
   serverWords,
   verbatim,
   verdictWords,
-} from './old-picture-words.js';
-import type { Change, Moment, ParticipantState, Picture, PictureEnd } from './picture.js';
+} from './words.js';
 
 const stateAfter = new Map<string, ParticipantState>([
   ['crash', 'crashed'],
