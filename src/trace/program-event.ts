@@ -23,8 +23,8 @@ export interface ProgramFailed {
   readonly log: readonly string[];
   /** PostgreSQL's message, if the program asked for a missing table and never began to handle a record. */
   readonly missingTable?: string;
-  /** How many of its connections are open and have served the handler. */
-  readonly usedConnections?: number;
+  /** How many records this start of the program has answered. */
+  readonly answers?: number;
 }
 
 /** The last lines that an own program logged before a crash, a restart or the end of the run. Never empty. */

@@ -60,6 +60,8 @@ const programs = {
   'a read at the start whose transaction stays open': () =>
     starting((context) => inOrder(['BEGIN', 'SELECT 1'])({ ...context, query: queryOn(() => context.host.connect()) })),
   'a poller': () => polling(['BEGIN', 'SELECT * FROM history_events FOR UPDATE SKIP LOCKED', 'COMMIT']),
+  'a metric with a value of the record': () =>
+    polling(['BEGIN READ ONLY', "SELECT count(*) FROM history_events WHERE to_status IN ('b', 'resolved')", 'COMMIT']),
   'a poller of a missing table': () => polling(['SELECT * FROM outbox']),
   'a clean-up of the inbox': () => polling(['BEGIN', "DELETE FROM inbox WHERE event_id = 'old'", 'COMMIT']),
 };

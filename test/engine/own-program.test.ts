@@ -250,7 +250,7 @@ test.each([
   const run = await playOwn(text, async (_, { query }) => {
     await query('SELECT 1 FROM processed_events WHERE event_id = $1', 'e1');
     await query("INSERT INTO processed_events VALUES ('e1', now())");
-    await query('UPDATE inventory SET reserved = 1');
+    await query("UPDATE inventory SET reserved = 1 WHERE product_id = 'k'");
     return 'applied';
   });
   expect(sqlLines(run).at(-1)).toBe(`${hit} no-reply/done 08006`);

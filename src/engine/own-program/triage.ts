@@ -2,27 +2,29 @@
 // the housekeeping of its driver. The decision rests on what a statement does, so it does not depend on timing.
 
 import type { SqlOperation } from '../../model/names.js';
-import type { DeliveredRecord } from '../../model/own-program.js';
+import type { DeliveredRecord, OwnProgram } from '../../model/own-program.js';
 import type { TableInfo } from '../../model/sql.js';
 import { isQuery } from '../../postgres/sql/statement.js';
 import type { Program } from '../../programs/program.js';
 import type { DriverRequest, Triaged } from './driver-call.js';
 import { type DriverConnection, newTransaction } from './driver-sessions.js';
 import { operationNameOf } from './operation-name.js';
-import { concernsRecord, recordValues } from './record-concern.js';
+import { concernsRecord, type RecordValues, recordValues } from './record-concern.js';
 
 type StatementRole = Triaged['role'];
+
+/** The programs that have sent SQL without a record to handle. A later start may not live long enough to show that again. */
+const workInBackground = new WeakSet<OwnProgram>();
 
 /** One for each start of a program. */
 export class Triage {
   /** False while the program may still be starting. */
   hasHandled = false;
-  /** Set once the program has sent SQL of its own accord, without a record to handle. */
-  #worksInBackground = false;
   #isBeginExpected = false;
-  #values: ReadonlySet<string> = new Set();
+  #values: RecordValues = { names: new Set(), all: new Set() };
 
   constructor(
+    readonly program: OwnProgram,
     readonly tables: () => readonly TableInfo[],
     readonly statements: Program['statements'],
   ) {}
@@ -43,7 +45,8 @@ export class Triage {
     if (role !== 'hidden') {
       this.hasHandled = true;
       this.#isBeginExpected = false;
-    } else if (isBetweenRecords && operation !== 'rollback' && operation !== 'commit') this.#worksInBackground = true;
+    } else if (isBetweenRecords && operation !== 'rollback' && operation !== 'commit')
+      workInBackground.add(this.program);
     return { operation, role };
   }
 
@@ -67,7 +70,7 @@ export class Triage {
   #isHandlersBegin({ isBetweenRecords }: DriverRequest, { usedBy, connection }: DriverConnection): boolean {
     // Only the handler's sessions get killed.
     if (connection.sessionEnded) return true;
-    const mayBeOther = this.#worksInBackground || isBetweenRecords || usedBy === 'other';
+    const mayBeOther = workInBackground.has(this.program) || isBetweenRecords || usedBy === 'other';
     return this.#isBeginExpected && !mayBeOther;
   }
 }

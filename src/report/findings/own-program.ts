@@ -32,13 +32,12 @@ export function isOptionalOperation(event: TraceEvent): boolean {
 
 /** Says why an own program cannot continue, and what to do about it. The caller escapes the text. */
 export function programFailureText(
-  failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'usedConnections'>,
+  failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'answers'>,
   { programReport: texts }: Words,
 ): string {
-  const { problem, log, missingTable, usedConnections = 0 } = failed;
-  // One record at a time needs one connection.
-  if (problem.kind === 'silent' && usedConnections > 1)
-    return texts.poolExhausted(formatDuration(problem.milliseconds), usedConnections);
+  const { problem, log, missingTable, answers = 0 } = failed;
+  // A program that has answered before knows how to flush.
+  if (problem.kind === 'silent' && answers > 0) return texts.fellSilent(formatDuration(problem.milliseconds));
   const givesUp = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
   const isKafka = log.some((line) => wantsBroker.test(line));
   const cause = isKafka ? texts.wantsBroker : missingTable && texts.missingTable(missingTable);

@@ -34,8 +34,8 @@ export const programReport = {
   killed: (signal: string) => `The program was killed by ${signal} and left a record unanswered.`,
   silent: (limit: string) =>
     `The program did not answer within ${limit}. Flush standard output after each answer, and do not wait for the end of the input. If it is just slow, raise --program-timeout.`,
-  poolExhausted: (limit: string, count: number) =>
-    `The program did not answer within ${limit}, and it holds ${count} connections. If it waits for its pool, return the connection on every path, also after a duplicate or an error. If it is just slow, raise --program-timeout.`,
+  fellSilent: (limit: string) =>
+    `The program answered earlier records, but not this one within ${limit}. Every path must print an answer and return its connection to the pool, also after a duplicate, an error or a failed ROLLBACK. If it is just slow, raise --program-timeout.`,
   garbage: (line: string) =>
     `The program printed "${line}" but no answer in time. ${answers} Then flush the output. If it is just slow, raise --program-timeout.`,
   nearMiss: (line: string, wanted: string) =>
