@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../../src/postgres/database.js';
 import { done, failed, inserted } from '../../support/answers.js';
-import type { ServerOf } from '../conformance-suite.js';
 import { anySchema, historySession, sessionOver } from './history-schema.js';
+import type { ServerOf } from './suite.js';
 
 const instant = Date.UTC(2027, 0, 31, 23, 59, 59, 250);
 

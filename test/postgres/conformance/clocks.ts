@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../../src/postgres/database.js';
 import { itWhere } from '../../support/where.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 import { brief } from './driver-support.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 const begun = Date.UTC(2027, 0, 31, 23, 59, 58, 750);
 const later = begun + 120_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { EngineRefusal } from '../../../src/postgres/database.js';
 import { done, failed, inserted, refusedByName } from '../../support/answers.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 const schema = 'CREATE TABLE outbox(event_id text PRIMARY KEY, v int)';
 

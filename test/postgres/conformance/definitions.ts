@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DefinitionFailed } from '../../../src/postgres/definition-failed.js';
-import type { ServerOf } from '../conformance-suite.js';
 import { sessionOver } from './history-schema.js';
+import type { ServerOf } from './suite.js';
 
 /** What a definition says that may hold much. */
 const large = `

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../../src/postgres/database.js';
 import { shapeOf } from '../../../src/postgres/driver/driver-reply.js';
-import type { ServerOf } from '../conformance-suite.js';
 import { brief, expectAnswers, twoDrivers } from './driver-support.js';
+import type { ServerOf } from './suite.js';
 
 const shape = ({ answer }: { answer: Answer }) => (answer.kind === 'done' ? shapeOf(answer.result) : brief({ answer }));
 const bytes = (hex: string) => Uint8Array.from(Buffer.from(hex, 'hex'));

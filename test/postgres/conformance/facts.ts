@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/base/assert.js';
 import type { Answer, Session, SessionResult } from '../../../src/postgres/database.js';
 import { refusedByName } from '../../support/answers.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE inbox(event_id text PRIMARY KEY);

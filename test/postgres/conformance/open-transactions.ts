@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Database, Session } from '../../../src/postgres/database.js';
 import { deleted, done, failed, inserted, updated } from '../../support/answers.js';
-import type { ServerOf } from '../conformance-suite.js';
 import { anySchema } from './history-schema.js';
+import type { ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE parent(id int PRIMARY KEY, note text);

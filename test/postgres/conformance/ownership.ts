@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { done, failed, inserted, refusedByName } from '../../support/answers.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE t(id int PRIMARY KEY);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Database, Replica, Session } from '../../../src/postgres/database.js';
 import { done, failed, inserted } from '../../support/answers.js';
-import type { ServerOf } from '../conformance-suite.js';
+import type { ServerOf } from './suite.js';
 
 const shop = `
   CREATE TYPE mood AS ENUM ('new', 'paid');

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { findServerOnlyWords } from '../../../src/postgres/sessions/refused-statements.js';
 import { done, failed, inserted } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 import { anySchema, historySchema, tryInbox } from './history-schema.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 /** Everything that a session may leave in a server, each with a question whose answer shows it. */
 const traces: readonly (readonly [

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { EngineRefusal, type TableRows } from '../../../src/postgres/database.js';
 import { done, inserted } from '../../support/answers.js';
 import { describeWhere, itWhere } from '../../support/where.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 import { anySchema } from './history-schema.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE parent(id text PRIMARY KEY, note text);

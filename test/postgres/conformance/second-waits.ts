@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Database, Session } from '../../../src/postgres/database.js';
 import { blocked } from '../../support/answers.js';
-import type { ServerOf } from '../conformance-suite.js';
+import type { ServerOf } from './suite.js';
 
 const schema = 'CREATE TABLE t(id serial, k int PRIMARY KEY, v text); INSERT INTO t(k, v) VALUES (0, 0)';
 

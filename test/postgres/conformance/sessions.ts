@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { EngineRefusal, type Session } from '../../../src/postgres/database.js';
 import { done, failed, inserted, refusedByName } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 import { historySchema, tryInbox } from './history-schema.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits): void {
   async function sessions(...names: string[]): Promise<Session[]> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { deleted, done, failed, inserted, truncated, updated } from '../../support/answers.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 import { sessionOver } from './history-schema.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 const partitioned = `
 CREATE TABLE e(at int, id int, v text, PRIMARY KEY (id, at)) PARTITION BY RANGE (at);

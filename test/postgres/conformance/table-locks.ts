@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../../src/postgres/database.js';
 import { blocked, done, failed, gone, inserted, releasing, truncated } from '../../support/answers.js';
-import type { ServerOf } from '../conformance-suite.js';
+import type { ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE t(id int PRIMARY KEY, v int);

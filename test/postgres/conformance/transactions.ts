@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { done, failed, inserted } from '../../support/answers.js';
-import type { ServerOf } from '../conformance-suite.js';
 import { event900, historySession, saveHistory, sessionOver, tryInbox } from './history-schema.js';
+import type { ServerOf } from './suite.js';
 
 export function describeTransactions(server: ServerOf): void {
   describe('a transaction', () => {

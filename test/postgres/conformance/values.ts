@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { deleted, done, inserted, updated } from '../../support/answers.js';
-import type { ServerOf } from '../conformance-suite.js';
+import type { ServerOf } from './suite.js';
 
 const awkward: readonly (string | null)[] = [
   null,

@@ -3,7 +3,7 @@ import { Bug } from '../../../src/base/assert.js';
 import type { Database, Session } from '../../../src/postgres/database.js';
 import { blocked, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE t(id int PRIMARY KEY, v int);

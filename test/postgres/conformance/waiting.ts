@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { Session, SessionResult } from '../../../src/postgres/database.js';
 import { blocked, deleted, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
-import type { EngineTraits, ServerOf } from '../conformance-suite.js';
 import { tryInbox } from './history-schema.js';
+import type { EngineTraits, ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE inbox(event_id text PRIMARY KEY);

@@ -1,5 +1,5 @@
 import { openSharedServer } from '../../support/embedded-server.js';
-import { describeConformance } from '../conformance-suite.js';
+import { describeConformance } from '../conformance/suite.js';
 
 describeConformance(
   'a server',

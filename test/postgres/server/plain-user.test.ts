@@ -6,8 +6,8 @@ import { blocked, done, failed, gone, inserted } from '../../support/answers.js'
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 import { describeChanges } from '../conformance/changes.js';
 import { describeReplicas } from '../conformance/replicas.js';
+import { describeConformance } from '../conformance/suite.js';
 import { describeWaitOrder } from '../conformance/wait-order.js';
-import { describeConformance } from '../conformance-suite.js';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {

@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { cli, type Ended, inFolder } from '../../../support/cli.js';
+import { SimulatedTerminal } from '../../../support/terminal.js';
+
+/** Runs a scenario with the lines of a pipe as answers. */
+function answered(lines: string, ...args: string[]): Promise<Ended> {
+  return cli(['run', 'commit-lost-in-network', '--predict', ...args], { input: lines });
+}
+
+describe('run --predict', () => {
+  test('asks, shows the step, and says why; the answers come from a pipe and go into a file', async () => {
+    await inFolder(async (folder) => {
+      const file = join(folder, 'answers.json');
+      const { code, out, err } = await answered('3\n2\n', '--answers', file, '--tables', 'none');
+      expect([code, err]).toEqual([0, '']);
+      await expect(out).toMatchFileSnapshot('predict.en.txt');
+      expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({
+        ...{ format: 'inbox-sim/answers', version: 1, scenario: { id: 'commit-lost-in-network' }, right: 1 },
+        answers: [
+          { step: 2, given: '3', right: '3' },
+          { step: 5, given: '2', right: '1' },
+        ],
+      });
+    });
+  });
+
+  test('in Russian, where nobody answers', async () => {
+    const { code, out } = await answered('', '--lang', 'ru', '--tables', 'none');
+    expect(code).toBe(0);
+    await expect(out).toMatchFileSnapshot('predict.ru.txt');
+  });
+
+  test('a line that is no answer is refused with those that are', async () => {
+    const { code, out, err } = await answered('everything\n1\n');
+    expect([code, err]).toEqual([0, 'inbox-sim: "everything" is none of the answers; they are 1, 2, 3\n']);
+    expect(out).toContain('Right answers: 1 of 2.');
+  });
+
+  test('a pipe that nobody writes to is not waited for', async () => {
+    const { code, out } = await cli(['run', 'duplicate-900', '--predict'], { input: null });
+    expect([code, out]).toEqual([0, expect.stringContaining('Right answers: 0 of 1.')]);
+  });
+
+  test('on a terminal an answer is chosen, and Ctrl-C and Ctrl-D end it with the score so far', async () => {
+    await inFolder(async (cwd) => {
+      const args = ['run', 'commit-lost-in-network', '--predict', '--tables', 'none'];
+      const terminal = new SimulatedTerminal(args, { cwd });
+      await terminal.shown(/What will History know\?[\s\S]*↑ ↓/);
+      terminal.press('\u001b[B\u001b[B\r');
+      await terminal.shown(/✓ Right\. A COMMIT that never[\s\S]*q quit/);
+      terminal.press('a');
+      await terminal.shown(/The same record comes again[\s\S]*↑ ↓/);
+      terminal.press('\u0003');
+      await terminal.shown(/Right answers: 1 of 1\./);
+      expect(await terminal.ended).toBe(130);
+      const other = new SimulatedTerminal(args, { cwd });
+      await other.shown(/↑ ↓/);
+      other.press('\u0004');
+      expect(await other.ended).toBe(3);
+    });
+  });
+});

@@ -1,0 +1,72 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { present } from '../../../src/base/assert.js';
+import { type Move, moveText } from '../../../src/explore/free-run/move.js';
+import { prepareSetup, startRun } from '../../../src/explore/free-run/setup.js';
+import { CachingServer } from '../../../src/explore/reply-cache/caching-server.js';
+import { Explorer } from '../../../src/explore/search/explorer.js';
+import type { GlobalState } from '../../../src/explore/search/global-state.js';
+import { finishAndJudge } from '../../../src/explore/search/judge.js';
+import type { SearchState } from '../../../src/explore/search/state-space.js';
+import { FAULT_KINDS } from '../../../src/model/fault.js';
+import type { DatabaseServer } from '../../../src/postgres/database.js';
+import { bundledText } from '../../support/bundled.js';
+import { scenarioOf } from '../../support/play.js';
+import { openServer } from '../../support/server.js';
+
+let server: DatabaseServer;
+beforeAll(() => {
+  server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
+});
+afterAll(() => server.close());
+
+/** Always the same numbers below `count`. */
+function numbers(): (count: number) => number {
+  let seed = 7;
+  return (count) => {
+    seed = (seed * 1_103_515_245 + 12_345) % 2_147_483_648;
+    return Math.floor((seed / 2_147_483_648) * count);
+  };
+}
+
+function numbersOf({ serverStateId: state, shared, locals: own, invariants: checks }: GlobalState) {
+  return { state, shared: shared.id, own: own.map(({ id }) => id), checks: checks.map(({ id }) => id) };
+}
+
+/** Most moves of an exploration are never made: what comes of them is known from others. Here they are made. */
+describe('what an exploration knows of a move is what comes of it', () => {
+  it.each([
+    ['duplicate-900', 'inbox', 2],
+    ['relay-marks-first', 'claim', 2],
+    ['stale-dashboard', null, 1],
+    ['retry-is-not-the-cure', 'charge-once', 1],
+    ['relay-meets-a-gap', null, 1],
+    ['inbox-forgets-first', null, 1],
+  ] as const)('%s with %s', async (id, variant, processes) => {
+    const source = bundledText(id);
+    const scenario = scenarioOf(source);
+    const branch = present(scenario.branches[0], 'branch').name;
+    const stage = prepareSetup({ source, scenario, branch, variant, processes });
+    const remembered = new CachingServer(server);
+    const explorer = await Explorer.open(stage, remembered, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 });
+    while (explorer.space.size < 800 && (await explorer.explore()));
+
+    const choose = numbers();
+    for (let way = 0; way < 25; way++) {
+      const run = await startRun(stage, remembered);
+      const moves: Move[] = [];
+      let state: SearchState = explorer.root;
+      for (;;) {
+        const edges = (state.edges ?? []).filter(({ to }) => to);
+        const edge = edges[choose(edges.length)];
+        if (!edge?.to) break;
+        await run.take(edge.move);
+        moves.push(edge.move);
+        state = edge.to;
+        const now = numbersOf(explorer.interner.capture(run));
+        expect(now, moves.map(moveText).join('; ')).toEqual(numbersOf(state.globalState));
+      }
+      if (state.edges?.length !== 0 || !state.violated) continue;
+      expect((await finishAndJudge(run)).violated, moves.map(moveText).join('; ')).toEqual(state.violated);
+    }
+  });
+});
