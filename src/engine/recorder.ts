@@ -1,8 +1,10 @@
+import type { CustomInvariantInfo } from '../invariants/custom-invariant.js';
+import type { DataInvariantSpec } from '../invariants/data/spec.js';
 import { InvariantMonitor } from '../invariants/registry.js';
 import type { EventIdPlaces } from '../model/event-id.js';
+import type { InvariantName } from '../model/names.js';
 import type { NewRecord } from '../model/record.js';
 import type { SqlValue } from '../model/sql.js';
-import type { BranchSpec } from '../scenario/scenario.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { SessionLog } from './session-log.js';
@@ -29,6 +31,12 @@ export interface Statement {
   readonly parameters: readonly SqlValue[];
 }
 
+interface Checks {
+  readonly invariants?: readonly InvariantName[];
+  readonly dataInvariants?: readonly DataInvariantSpec[];
+  readonly customInvariants?: readonly CustomInvariantInfo[];
+}
+
 /** Writes the trace and passes each event to the invariants at once. */
 export class Recorder {
   readonly events: TraceEvent[] = [];
@@ -41,11 +49,7 @@ export class Recorder {
   #lastOperation = 0;
 
   constructor(
-    {
-      invariants,
-      dataInvariants,
-      customInvariants,
-    }: Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'>,
+    { invariants = [], dataInvariants, customInvariants }: Checks = {},
     /** Called after the invariants have seen the event. */
     readonly onEvent: (event: TraceEvent, world: WorldState) => void = () => {},
     /** Called when a statement reaches its database. */

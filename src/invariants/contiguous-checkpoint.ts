@@ -44,6 +44,7 @@ export interface State {
 export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   name: 'contiguous-checkpoint',
   texts,
+  needs: ['positions', 'outcomes'],
   isViolationFinal: true,
   initial: () => ({ findings: newFindings(), prefixes: newDictionary(), resolved: newDictionary() }),
   step: (state, event, world) => {

@@ -71,6 +71,8 @@ export interface State {
 export const drained: BuiltInInvariant<State, Code> = {
   name: 'drained',
   texts,
+  // Outcomes only sharpen the evidence.
+  needs: [],
   initial: () => ({
     drained: false,
     resolved: newDictionary(),

@@ -22,6 +22,7 @@ type Code = keyof typeof texts.evidence;
 export const effectOnce: BuiltInInvariant<null, Code> = {
   name: 'effect-once',
   texts,
+  needs: [],
   isViolationFinal: true,
   initial: () => null,
   step: () => {},

@@ -27,6 +27,7 @@ type Code = keyof typeof texts.evidence;
 export const honestOutcome: BuiltInInvariant<Findings<Code>, Code> = {
   name: 'honest-outcome',
   texts,
+  needs: ['outcomes'],
   isViolationFinal: true,
   initial: newFindings,
   step: (findings, event, world) => {

@@ -1,6 +1,6 @@
 import type { InvariantVerdict } from '../model/names.js';
 import type { LocalText } from '../model/text.js';
-import type { TraceEvent } from '../trace/event.js';
+import type { Observation, TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 
 export type EvidenceArgs = Readonly<Record<string, string>>;
@@ -43,6 +43,8 @@ export type Interest = 'nothing' | 'event' | 'rows' | 'logs' | 'everything';
 export interface Invariant<State, Code extends string> {
   /** A built-in name, or the name of a scenario's custom invariant. */
   readonly name: string;
+  /** What the trace must show about the clients. If it cannot, the invariant is not exercised. Default: nothing. */
+  readonly needs?: readonly Observation[];
   /** The invariant applies only to program variants that list it in `claims`. */
   readonly requiresClaim?: true;
   /** No later event can undo a violation, so a run that stops early still reports it. */
@@ -61,6 +63,7 @@ export interface Invariant<State, Code extends string> {
 }
 
 export interface BuiltInInvariant<State, Code extends string> extends Invariant<State, Code> {
+  readonly needs: readonly Observation[];
   readonly texts: InvariantTexts<Code>;
 }
 

@@ -44,6 +44,7 @@ export interface State {
 export const keyOrder: BuiltInInvariant<State, Code> = {
   name: 'key-order',
   texts,
+  needs: ['outcomes'],
   initial: () => ({
     findings: newFindings(),
     ranks: newDictionary(),

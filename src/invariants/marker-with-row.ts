@@ -31,6 +31,7 @@ type Code = keyof typeof texts.evidence;
 export const markerWithRow: BuiltInInvariant<null, Code> = {
   name: 'marker-with-row',
   texts,
+  needs: [],
   initial: () => null,
   step: () => {},
   interest: () => 'nothing',

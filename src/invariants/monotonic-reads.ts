@@ -45,6 +45,7 @@ export interface State {
 export const monotonicReads: BuiltInInvariant<State, Code> = {
   name: 'monotonic-reads',
   texts,
+  needs: ['operations'],
   initial: () => ({ findings: newFindings(), versions: newItemVersions(), seen: newDictionary() }),
   step: ({ findings, versions, seen }, event, world) => {
     if (event.kind === 'process' && event.state !== 'started') delete seen[event.name];

@@ -47,6 +47,7 @@ export interface State {
 export const noLostEvent: BuiltInInvariant<State, Code> = {
   name: 'no-lost-event',
   texts,
+  needs: [],
   initial: () => ({
     readOffsets: newDictionary(),
     initialOffsets: newDictionary(),

@@ -35,6 +35,7 @@ export interface State {
 export const noPhantomEvent: BuiltInInvariant<State, Code> = {
   name: 'no-phantom-event',
   texts,
+  needs: [],
   initial: () => ({ sourceEvents: newDictionary(), initialEvents: newDictionary() }),
   step: (state, event, world) => {
     if (event.kind === 'record-appended' && event.initial && event.event !== null)

@@ -25,6 +25,7 @@ type Code = keyof typeof texts.evidence;
 export const oneRowPerEvent: BuiltInInvariant<null, Code> = {
   name: 'one-row-per-event',
   texts,
+  needs: [],
   initial: () => null,
   step: () => {},
   interest: () => 'nothing',

@@ -46,6 +46,7 @@ export interface State {
 export const readYourWrites: BuiltInInvariant<State, Code> = {
   name: 'read-your-writes',
   texts,
+  needs: ['operations'],
   initial: () => ({ findings: newFindings(), versions: newItemVersions(), acknowledged: newDictionary() }),
   step: ({ findings, versions, acknowledged }, event, world) => {
     if (event.kind === 'process' && event.state !== 'started') delete acknowledged[event.name];

@@ -1,6 +1,6 @@
 import { INVARIANTS, type InvariantName } from '../model/names.js';
 import type { Language } from '../model/text.js';
-import type { TraceEvent } from '../trace/event.js';
+import type { Observation, TraceEvent } from '../trace/event.js';
 import { WorldState } from '../trace/world-state.js';
 import { contiguousCheckpoint } from './contiguous-checkpoint.js';
 import { type CustomInvariantInfo, createCustomInvariant, customEvidence } from './custom-invariant.js';
@@ -8,6 +8,7 @@ import { createDataInvariant, type DataEvidenceCode, dataEvidence } from './data
 import type { DataInvariantSpec } from './data/spec.js';
 import { drained } from './drained.js';
 import { effectOnce } from './effect-once.js';
+import { newFindings, verdictOf } from './findings.js';
 import { honestOutcome } from './honest-outcome.js';
 import type { EvidenceArgs, EvidenceTexts, Interest, Invariant, InvariantTexts, Verdict } from './invariant.js';
 import { keyOrder } from './key-order.js';
@@ -79,12 +80,15 @@ export interface NamedVerdict extends Verdict<EvidenceCode> {
   readonly name: string;
   /** False if the invariant requires a claim and no process in the scenario claims it. */
   readonly applies: boolean;
+  /** What the invariant needs and the trace cannot show. Absent if nothing is missing. */
+  readonly unobserved?: readonly Observation[];
 }
 
 /** Feeds trace events to the invariants and collects their verdicts. It never affects the run. */
 export class InvariantMonitor {
   readonly world = new WorldState();
   readonly #folds: readonly { readonly invariant: Invariant<unknown, EvidenceCode>; readonly state: unknown }[];
+  #unobserved: readonly Observation[] = [];
 
   constructor(
     invariants: readonly InvariantName[],
@@ -104,6 +108,7 @@ export class InvariantMonitor {
   }
 
   observe(event: TraceEvent): void {
+    if (event.kind === 'world-began') this.#unobserved = event.unobserved ?? [];
     this.world.apply(event);
     for (const { invariant, state } of this.#folds) invariant.step(state, event, this.world);
   }
@@ -125,10 +130,16 @@ export class InvariantMonitor {
   /** The verdicts on the trace so far, in registry order. */
   verdicts(): readonly NamedVerdict[] {
     const claims: readonly string[] = [...this.world.processes.values()].flatMap((process) => process.claims);
-    return this.#folds.map(({ invariant, state }) => ({
-      name: invariant.name,
-      applies: !invariant.requiresClaim || claims.includes(invariant.name),
-      ...invariant.verdict(state, this.world),
-    }));
+    return this.#folds.map(({ invariant, state }) => {
+      const { name, requiresClaim, needs = [] } = invariant;
+      const unobserved = needs.filter((need) => this.#unobserved.includes(need));
+      return {
+        name,
+        applies: !requiresClaim || claims.includes(name),
+        ...(unobserved.length > 0
+          ? { ...verdictOf(newFindings<EvidenceCode>()), unobserved }
+          : invariant.verdict(state, this.world)),
+      };
+    });
   }
 }

@@ -87,6 +87,7 @@ export interface State {
 export const repositoryContract: BuiltInInvariant<State, Code> = {
   name: 'repository-contract',
   texts,
+  needs: ['operations', 'outcomes'],
   isViolationFinal: true,
   requiresClaim: true,
   initial: () => ({ findings: newFindings(), units: newDictionary() }),

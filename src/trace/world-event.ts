@@ -51,6 +51,15 @@ export interface ParticipantInfo {
   readonly publishes?: Publishing;
 }
 
+/**
+ * What only a client can tell; the servers' own facts are in every trace.
+ * - `operations`: each request and reply as the client saw it;
+ * - `positions`: where a consumer starts or continues to read;
+ * - `outcomes`: how a consumer has handled each record.
+ */
+export const OBSERVATIONS = ['operations', 'positions', 'outcomes'] as const;
+export type Observation = (typeof OBSERVATIONS)[number];
+
 export interface WorldBegan {
   readonly kind: 'world-began';
   readonly clock: Instant;
@@ -58,4 +67,6 @@ export interface WorldBegan {
   readonly topics: readonly TopicInfo[];
   readonly groups: readonly GroupInfo[];
   readonly processes: readonly ParticipantInfo[];
+  /** What this trace cannot show, so that silence proves nothing. Absent for a scenario, which shows everything. */
+  readonly unobserved?: readonly Observation[];
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
 import { InvariantMonitor } from '../../src/invariants/registry.js';
 import { INVARIANTS, type InvariantName } from '../../src/model/names.js';
+import type { Observation } from '../../src/trace/event.js';
 import { TraceBuilder } from '../support/trace-builder.js';
 
 describe('a watch', () => {
@@ -84,5 +85,20 @@ describe('evidence', () => {
     expect(trace.verdict('marker-with-row').evidence.map(({ args }) => args.event)).toEqual(
       Array.from({ length: limits.evidencePieces }, (_, index) => `e${index + 1}`),
     );
+  });
+});
+
+describe('a trace that cannot show everything', () => {
+  test.each<[Observation, InvariantName[]]>([
+    ['operations', ['read-your-writes', 'monotonic-reads', 'repository-contract']],
+    ['positions', ['contiguous-checkpoint']],
+    ['outcomes', ['key-order', 'contiguous-checkpoint', 'honest-outcome', 'repository-contract']],
+  ])('without %s leaves %j not exercised, and the others judge', (observation, expected) => {
+    const verdicts = INVARIANTS.map((name) => {
+      const trace = new TraceBuilder({ unobserved: [observation] }).step();
+      breaking[name](trace, 1);
+      return [name, trace.verdict(name).verdict];
+    });
+    expect(verdicts).toEqual(INVARIANTS.map((name) => [name, expected.includes(name) ? 'not-exercised' : 'violated']));
   });
 });

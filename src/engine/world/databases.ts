@@ -22,6 +22,8 @@ import { ScenarioFailed, SetupStopped } from '../scenario-failed.js';
 import { withTypedPendingValues } from './pending-values.js';
 import type { Replication } from './replication.js';
 
+export type Definition = Omit<SchemaDefinition, 'tables'>;
+
 export interface CreatedDatabase {
   readonly database: Database;
   readonly info: DatabaseInfo;
@@ -35,13 +37,11 @@ export interface CreatedDatabase {
  */
 export async function createDatabase(
   spec: DatabaseSpec,
-  processes: readonly ProcessSpec[],
-  variant: string | undefined,
+  definition: Definition,
   server: DatabaseServer,
   replication: Replication,
 ): Promise<CreatedDatabase> {
   if (spec.replica) return createReplica(spec.name, spec.replica, server, replication);
-  const definition = schemaOf(spec, processes, variant);
   const database = await runDefinition(spec, definition.sql, server);
   const tables = database.initial;
   const bindings: RoleBinding[] = [];
@@ -92,7 +92,7 @@ export function schemaOf(
   { name, schema, bindings }: DatabaseSpec,
   processes: readonly ProcessSpec[],
   variant: string | undefined,
-): Omit<SchemaDefinition, 'tables'> {
+): Definition {
   const variants = processes
     .filter(({ database }) => database === name)
     .map((spec) => variantOf(spec, variant).variant);

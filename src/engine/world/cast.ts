@@ -1,29 +1,12 @@
-import type { Instant } from '../../base/time.js';
 import type { RecordsPerRow } from '../../model/outbox-records.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
-import type { DatabaseInfo, ParticipantInfo, WorldBegan } from '../../trace/event.js';
+import type { ParticipantInfo } from '../../trace/event.js';
 import { variantOf } from '../participants/variant.js';
 
-/** The first event of a trace. It lists the databases, topics, groups and participants. */
-export function worldBeganEvent(
-  scenario: Scenario,
-  branch: BranchSpec,
-  variant: string | undefined,
-  clock: Instant,
-  databases: readonly DatabaseInfo[],
-): WorldBegan {
-  return {
-    kind: 'world-began',
-    clock,
-    databases,
-    topics: scenario.topics.map(({ name, partitions, eventId }) => ({ name, partitions, ...(eventId && { eventId }) })),
-    groups: branch.groups.map(({ committed, ...group }) => group),
-    processes: [
-      ...scenario.processes.map((spec) => processInfo(spec, variant, scenario)),
-      ...scenario.actors.map((spec) => actorInfo(spec)),
-    ],
-  };
+/** The processes and actors of a scenario, as the trace lists them. */
+export function castOf(scenario: Scenario, variant: string | undefined): ParticipantInfo[] {
+  return [...scenario.processes.map((spec) => processInfo(spec, variant, scenario)), ...scenario.actors.map(actorInfo)];
 }
 
 function processInfo(spec: ProcessSpec, override: string | undefined, { topics }: Scenario): ParticipantInfo {
