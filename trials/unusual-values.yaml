@@ -28,7 +28,7 @@ events:
     value:
       event_id: event-ticket-906
       ticket_id: O'Brien-42
-      from_status: In Progress
+      from_status: " In Progress "
       to_status: 'won''t fix: 100% "by design" \ $1'
       changed_at: "2026-10-03T11:15:30.250+03:00"
   cyrillic:
@@ -48,7 +48,7 @@ events:
       ticket_id: ticket-7c9e6679-7425-40de-944b-e07fc1f90ae7-support-portal-eu-central-1
       from_status: open
       to_status: resolved
-      changed_at: "2026-10-03T08:00:00Z"
+      changed_at: "2026-10-03T17:45:09Z"
   other-long-id:
     topic: tickets.status.v1
     key: ticket-7c9e6679-7425-40de-944b-e07fc1f90ae7-support-portal-eu-central-2
@@ -57,7 +57,7 @@ events:
       ticket_id: ticket-7c9e6679-7425-40de-944b-e07fc1f90ae7-support-portal-eu-central-2
       from_status: open
       to_status: resolved
-      changed_at: "2026-10-03T08:00:00Z"
+      changed_at: "2026-12-31T23:59:59.999Z"
 
 steps:
   - publisher: { produce: quotes }

@@ -22,6 +22,8 @@ export interface Delivery {
   readonly commits: (readonly StoredRow[])[];
   /** Whether it has committed other values for an existing `effect` row. */
   changesRow: boolean;
+  /** Whether it has deleted an `effect` row without replacing it. */
+  deletesRow: boolean;
   /** Null if the process never answered. */
   outcome: Outcome | null;
   /** Set if an own program exited instead of answering. */
@@ -36,7 +38,7 @@ interface StoredRow {
   readonly database: string;
   readonly role: TableRole;
   readonly event: string | null;
-  readonly isUpdate: boolean;
+  readonly change: 'insert' | 'update' | 'delete';
 }
 
 /** The deliveries to the processes of the program `history`, in the order of their fetches. */
@@ -65,7 +67,7 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
       records.set(recordName(event.record), event.record);
     } else if (event.kind === 'rows-committed') {
       committed = rowsOf(event, world?.databases ?? []);
-      for (const row of committed.filter(({ role, isUpdate }) => role === 'effect' && !isUpdate)) {
+      for (const row of committed.filter(({ role, change }) => role === 'effect' && change === 'insert')) {
         const key = `${row.database} ${row.event}`;
         rowCounts.set(key, (rowCounts.get(key) ?? 0) + 1);
       }
@@ -94,7 +96,15 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
 }
 
 function nothingYet() {
-  return { statements: [], afterAnswer: [], commits: [], changesRow: false, outcome: null, storedRows: 0 };
+  return {
+    statements: [],
+    afterAnswer: [],
+    commits: [],
+    changesRow: false,
+    deletesRow: false,
+    outcome: null,
+    storedRows: 0,
+  };
 }
 
 function isTicketEvent(value: string | null, event: string | null): boolean {
@@ -112,19 +122,23 @@ function addStatement(delivery: Delivery, event: OperationDone, committed: reado
   if (index < 0 && event.arrived) return;
   delivery.statements[index < 0 ? delivery.statements.length : index] = event;
   delivery.step = step;
-  delivery.changesRow ||= committed.some(({ role, isUpdate }) => role === 'effect' && isUpdate);
-  const inserted = committed.filter(({ isUpdate }) => !isUpdate);
+  const effects = (wanted: StoredRow['change']) =>
+    committed.filter((row) => row.role === 'effect' && row.change === wanted);
+  delivery.changesRow ||= effects('update').length > 0;
+  delivery.deletesRow ||= effects('delete').some(({ event }) => !effects('insert').some((row) => row.event === event));
+  const inserted = committed.filter(({ change }) => change === 'insert');
   if (inserted.length > 0) delivery.commits.push(inserted);
 }
 
-/** Leaves out deletions, and updates that change no value. */
+/** Leaves out updates that change no value. */
 function rowsOf({ database, changes }: RowsCommitted, databases: readonly DatabaseInfo[]): StoredRow[] {
   const tables = databases.find(({ name }) => name === database)?.tables;
   return changes.flatMap(({ table, before, after }) => {
     const info = tables?.find(({ name }) => name === table);
-    if (!info?.binding || !after || JSON.stringify(before) === JSON.stringify(after)) return [];
+    if (!info?.binding || JSON.stringify(before) === JSON.stringify(after)) return [];
     const { role, eventColumn } = info.binding;
     const eventOf = (row: typeof before) => row?.[info.columns.indexOf(eventColumn)] ?? null;
-    return [{ database, role, event: eventOf(after), isUpdate: before !== null && eventOf(before) === eventOf(after) }];
+    const change = !after ? 'delete' : before && eventOf(before) === eventOf(after) ? 'update' : 'insert';
+    return [{ database, role, event: eventOf(after ?? before), change }];
   });
 }

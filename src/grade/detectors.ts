@@ -13,6 +13,8 @@ export type DeliveryMistake =
   | 'no-inbox'
   | 'two-transactions'
   | 'row-before-marker'
+  | 'commit-after-error'
+  | 'deletes-row'
   | 'select-then-insert'
   | 'no-rows-is-error'
   | 'duplicate-is-error'
@@ -103,6 +105,8 @@ function wrongTransactions({ statements, commits, outcome, wasStored }: Delivery
   const commitsOnly = (role: string) => first.length > 0 && first.every((row) => row.role === role);
   const save = statements.find(({ name }) => name === 'saveHistory');
   const marker = statements.find(({ name }) => name === 'tryInbox');
+  const commit = statements.find(({ name, ofProgram }) => name === 'commit' && !ofProgram?.isPassive);
+  if (commitsOnly('marker') && save && hasFailed(save) && commit && commit.id > save.id) return 'commit-after-error';
   const isCutShort = outcome === null || outcome === 'unknown';
   if (commitsOnly('marker') && (save ? commits.length > 1 || hasFailed(save) || isCutShort : isCutShort))
     return 'two-transactions';
@@ -137,7 +141,16 @@ function ignoredFailure({ statements, outcome, storedRows }: Delivery): Found {
   return outcome === 'already-applied' && failures.some(breaksOtherConstraint) ? 'any-constraint' : 'swallowed-error';
 }
 
-function repeatedWork({ wasStored, changesRow, outcome, commits, storedRows, statements }: Delivery): Found {
+function repeatedWork({
+  wasStored,
+  changesRow,
+  deletesRow,
+  outcome,
+  commits,
+  storedRows,
+  statements,
+}: Delivery): Found {
+  if (deletesRow) return 'deletes-row';
   if (wasStored && changesRow) return 'overwrites-duplicate';
   // The other consumer of a race may have stored the event during this delivery.
   const isDuplicate = wasStored || (storedRows > 0 && commits.length === 0);

@@ -30,9 +30,9 @@ const texts = {
       en: `${process} rolled back after a successful commit.`,
       ru: `${process} сделал rollback после успешного commit.`,
     }),
-    'contract-no-clean-up': ({ process, record }) => ({
-      en: `${process} finished ${record} without exactly one clean-up rollback.`,
-      ru: `${process} закончил с ${record}, не вызвав ровно один rollback как cleanup.`,
+    'contract-no-clean-up': ({ process, record, isOwn }) => ({
+      en: `${process} finished ${record} ${isOwn ? 'and left its transaction open' : 'without exactly one clean-up rollback'}.`,
+      ru: `${process} закончил с ${record}, ${isOwn ? 'не завершив транзакцию' : 'не вызвав ровно один rollback как cleanup'}.`,
     }),
     'contract-wrong-outcome': ({ process, record, outcome }) => ({
       en: `${process} returned ${outcome} for ${record}, which does not match what the database answered.`,
@@ -94,7 +94,13 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
   step: (state, event, world) => {
     if (event.kind === 'transaction-left-open') {
       const { process, record } = event;
-      addEvidence(state.findings, { code: 'contract-no-clean-up', step: world.step, args: { process, record } });
+      const args = { process, record };
+      addEvidence(state.findings, {
+        code: 'contract-no-clean-up',
+        step: world.step,
+        args,
+        shownArgs: { ...args, isOwn: 'yes' },
+      });
     }
     const { gains = null } = state;
     if (gains && (event.kind === 'operation' || event.kind === 'step-began')) state.gains = null;

@@ -72,6 +72,8 @@ it.each([
   ['appliesUpsert', 'duplicate-900', ['applied-for-duplicate']],
   ['savesThroughPool', 'duplicate-900', ['other-connection']],
   ['beginsOnPool', 'split-transaction-bug', ['other-connection']],
+  ['commitsAfterSavepoint', 'storage-unavailable', ['commit-after-error']],
+  ['keepsLatestRow', 'two-events-901', ['deletes-row']],
   ['answersFirst', 'two-events-901', ['answer-before-commit']],
   ['noRollback', 'crash-before-offset-commit', ['transaction-left-open']],
 ] as const)('%s fails %s', async (handler, lesson, expected) => {
@@ -129,6 +131,7 @@ describe('the trials', () => {
     ['sameTransition', 'same-transition', 'violation', 'other-duplicate-test'],
     ['skipsOlder', 'same-transition', 'violation', 'other-duplicate-test'],
     ['dropsTimeZone', 'unusual-values', 'violation', 'wrong-values'],
+    ['twelveHours', 'unusual-values', 'violation', 'wrong-values'],
     ['lowersId', 'unusual-values', 'violation', 'other-key'],
     ['concatenates', 'unusual-values', 'violation', 'never-stored'],
   ] as const)('%s fails %s', async (handler, id, kind, mistake) => {

@@ -237,6 +237,17 @@ export const wrong = {
         query: (text, ...values) => (/^[A-Z]+$/.test(text) ? pool : context.query)(text, ...values),
       });
   }),
+  commitsAfterSavepoint: (record, context) =>
+    edited(/history_events/, async (send) => {
+      await context.query('SAVEPOINT s');
+      return send().catch(() => context.query('ROLLBACK TO s'));
+    })(record, context),
+  keepsLatestRow: async (record, context) => {
+    const outcome = await inboxHandler(record, context);
+    await context.query('DELETE FROM history_events WHERE event_id <> $1', eventOf(record).event_id ?? null);
+    return outcome;
+  },
+  twelveHours: withEvent((event) => ({ ...event, changed_at: event.changed_at?.replace('T17', 'T05') })),
   answersFirst: edited(/COMMIT/, async (send) => {
     setImmediate(() => void send().catch(() => {}));
     return empty;

@@ -29,7 +29,7 @@ export function operationNameOf(
   const tokens = [...statement.tokens, ...blockTokens(statement)];
   if (isWord(tokens[0], ...housekeepingCommands) && !isWord(tokens[1], 'constraints')) return null;
   if (isQuery(text)) return asksAboutServer(tokens, tables) ? null : 'sql';
-  if (isWord(tokens[0], 'prepare', 'explain')) return 'sql';
+  if (isWord(tokens[0], 'prepare', 'explain', 'delete')) return 'sql';
   const written = writtenTables(tokens);
   const roles = tables.filter(({ name }) => written.includes(name)).map(({ binding }) => binding?.role);
   if (roles.includes('marker')) return 'tryInbox';

@@ -101,6 +101,8 @@ function textLines(text: string, indent: number, { paint, columns }: Layout): st
   return text.split('\n').flatMap((line) => {
     // Never wrap a command, so that the user can copy it.
     if (line.startsWith('$ ')) return [paint.code(' '.repeat(indent) + line)];
+    // A long line of the log breaks between its words.
+    if (line.startsWith('  ') && indent + line.length > columns) return hanging(line.trim(), indent + 2, columns);
     return (/^[-+ ] /.test(line) ? differenceLine : paragraph)(line, indent, columns);
   });
 }

@@ -96,6 +96,16 @@ export const mistakes: Readonly<Record<MistakeKind, MistakeText>> = {
     what: 'The history row is committed without the marker, so after a failure between them the event looks new.',
     advice: 'Write both between one BEGIN and one COMMIT, on the same connection.',
   },
+  'commit-after-error': {
+    name: 'A COMMIT after a failed write',
+    what: 'The INSERT of the history row failed, and the program committed the marker anyway, so the event is lost.',
+    advice: 'After a failed write, roll back the whole transaction, not only a savepoint, and answer unknown.',
+  },
+  'deletes-row': {
+    name: 'A stored row deleted',
+    what: 'The program deletes a history row that this or another delivery has committed.',
+    advice: 'Delete nothing. ROLLBACK is all the clean-up that a failed attempt needs.',
+  },
   'overwrites-duplicate': {
     name: 'A duplicate changes the row',
     what: 'The program updates the history row of an event that is already stored.',
