@@ -23,12 +23,12 @@ function failureOf(steps: string, options?: ScenarioOptions): Promise<string[]> 
   });
 }
 
-test('a run that ends as expected gives the result of runScenario', async () => {
+test('a run that ends as expected returns the result of runScenario', async () => {
   const options = { variant: 'no-inbox' };
   expect(await assertScenario('duplicate-900', options)).toStrictEqual(await runScenario('duplicate-900', options));
 });
 
-test('an unmet expectation is the message', async () => {
+test('an unmet expectation becomes the error message', async () => {
   expect(await failureOf('  - { A: SELECT 1, expect: { rows: [[2]] } }')).toEqual([
     'line 6: rows: expected ["2"], found ["1"]',
     '',
@@ -46,7 +46,7 @@ test('an inconclusive run fails too', async () => {
   expect(lines).toEqual([expect.stringContaining('more than 3 rows'), '', 'own.yaml:6: The run is inconclusive.']);
 });
 
-test('a scenario that cannot be played gives a ScenarioError', async () => {
+test('a scenario that cannot be played rejects with a ScenarioError', async () => {
   await expect(assertScenario('./missing.yaml')).rejects.toBeInstanceOf(ScenarioError);
 });
 

@@ -12,7 +12,7 @@ import { cli, inFolder, script } from './support/cli.js';
 import { scenarioOf } from './support/play.js';
 import { openServer } from './support/server.js';
 
-/** A scenario of actors with a database of their own, in which nothing is left at the end unless `end` says what. */
+/** A scenario with actors and its own database. It expects empty tables unless `end` says otherwise. */
 function own(
   steps: string,
   { schema = 'CREATE TABLE t(id int PRIMARY KEY)', actors = ['A'], end = '[]' }: Partial<OwnParts> = {},
@@ -42,7 +42,7 @@ const isolated = own('  - A: BEGIN ISOLATION LEVEL REPEATABLE READ\n  - A: SELEC
   actors: ['A', 'B'],
 });
 
-/** Plays a text from a file of its own. */
+/** Saves a text to a file and plays it. */
 function played(text: string, options?: ScenarioOptions): Promise<ScenarioResult> {
   return inFolder((folder) => {
     writeFileSync(join(folder, 'own.yaml'), text);
@@ -77,7 +77,7 @@ describe('a result', () => {
     `);
   });
 
-  test('of a run that is not as announced says why', async () => {
+  test('says why a run did not end as expected', async () => {
     expect(
       await played(own('  - A: SELECT nope FROM t\n  - A: SELECT 1 AS n\n    expect: { rows: [[2]] }')),
     ).toMatchInlineSnapshot(`
@@ -115,7 +115,7 @@ describe('a result', () => {
     `);
   });
 
-  test('has the document of the run beside what is compared', async () => {
+  test('has the trace outside the keys that are compared', async () => {
     const result = await runScenario('duplicate-900');
     const { id, variant, verdict, problems, text } = result;
     expect(result).toStrictEqual({ id, variant, verdict, problems, text });
@@ -125,7 +125,7 @@ describe('a result', () => {
     expect(picture.title.en).toBe('The same event arrives twice');
   });
 
-  test('has beside it what the command writes to the standard error', async () => {
+  test('has the warnings that the command writes to stderr', async () => {
     await inFolder(async (folder) => {
       const file = join(folder, 'own.yaml');
       writeFileSync(file, own('  - A: SELECT nope FROM t', { actors: ['A', 'B'] }));
@@ -159,7 +159,7 @@ describe('a result', () => {
 });
 
 describe('a scenario', () => {
-  test('is the same by its path, from here or from the root, and by its URL', async () => {
+  test('is the same by relative path, absolute path and URL', async () => {
     await inFolder(async (folder) => {
       const file = join(folder, 'with blank.yaml');
       writeFileSync(file, twice);
@@ -171,7 +171,7 @@ describe('a scenario', () => {
     });
   });
 
-  test('that reads SQL from beside it finds it', async () => {
+  test('can read an SQL file next to it', async () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'own.sql'), 'CREATE TABLE t(id int PRIMARY KEY)');
       writeFileSync(join(folder, 'own.yaml'), twice.replace(/schema: ".*?"/, 'schema: ./own.sql'));
@@ -187,8 +187,8 @@ describe('a scenario that cannot be played', () => {
     ['is invalid', 'id: own\nstpes: []\nactors: 1\n', {}, []],
     ['has no such variant', bundledText('duplicate-900'), { variant: 'inbx' }, ['--variant', 'inbx']],
     ['has no variants', twice, { variant: 'inbox' }, ['--variant', 'inbox']],
-    ['needs a snapshot beside others', isolated, {}, []],
-    ['has a schema that PostgreSQL does not take', own('  - A: SELECT 1', { schema: 'CREATE TABLE t(a itn)' }), {}, []],
+    ['needs a snapshot while other sessions run', isolated, {}, []],
+    ['has a schema that PostgreSQL rejects', own('  - A: SELECT 1', { schema: 'CREATE TABLE t(a itn)' }), {}, []],
     [
       ...(['has a schema that never ends', own('  - A: SELECT 1', { schema: loop })] as const),
       { statementTimeout: 1000 },
@@ -196,7 +196,7 @@ describe('a scenario that cannot be played', () => {
     ],
   ];
 
-  test.each(cases)('because it %s rejects with what the command says', async (_what, text, options, flags) => {
+  test.each(cases)("because it %s rejects with the command's message", async (_what, text, options, flags) => {
     await inFolder(async (folder) => {
       const file = join(folder, 'own.yaml');
       if (text !== null) writeFileSync(file, text);
@@ -217,7 +217,7 @@ describe('a scenario that cannot be played', () => {
     );
   });
 
-  test('leaves the next one as it would have been', async () => {
+  test('does not affect the next run', async () => {
     const [broken, next] = await Promise.allSettled([played(isolated), played(twice)]);
     expect([broken.status, next.status === 'fulfilled' && next.value.verdict]).toEqual(['rejected', 'as-announced']);
   });
@@ -249,7 +249,7 @@ describe('the second argument', () => {
 describe('limits', () => {
   const rows = own('  - A: SELECT * FROM generate_series(1, 4)\n    expect: { tag: SELECT 4 }');
 
-  test('of each run are its own, and one that is reached makes it inconclusive', async () => {
+  test('apply to one run, which is inconclusive if it reaches one', async () => {
     const results = await Promise.all([
       played(rows, { maxRows: 4 }),
       played(rows, { maxRows: 3 }),
@@ -267,7 +267,7 @@ describe('limits', () => {
     ]);
   });
 
-  test('are measured by the real clock, whatever a test makes of it', async () => {
+  test('use the real clock, even if a test fakes it', async () => {
     vi.useFakeTimers();
     try {
       const endless = own('  - A: SELECT count(*) FROM generate_series(1, 1e12)');
@@ -289,7 +289,7 @@ describe('limits', () => {
   });
 });
 
-test('runs that are asked for at once come out as one by one', async () => {
+test('concurrent runs give the same results as sequential ones', async () => {
   const ids = ['duplicate-900', 'two-events-901', 'commit-lost-in-network', 'duplicate-900'];
   const atOnce = await Promise.all(ids.map((id) => runScenario(id)));
   const oneByOne: ScenarioResult[] = [];
@@ -298,7 +298,7 @@ test('runs that are asked for at once come out as one by one', async () => {
   expect(atOnce.map(({ id, verdict }) => [id, verdict])).toEqual(ids.map((id) => [id, 'as-announced']));
 });
 
-test('every type that the document of a run is made of can be imported by its name', () => {
+test('every type of the trace can be imported by name', () => {
   const source = (path: string) => readFileSync(new URL(`../src/${path}`, import.meta.url), 'utf8');
   const words = (text: string) => text.match(/\w+/g) ?? [];
   const document = source('trace/document.ts');
@@ -313,7 +313,7 @@ test('every type that the document of a run is made of can be imported by its na
 describe('the process', () => {
   const entry = JSON.stringify(import.meta.resolve('inbox-sim'));
 
-  test('lives on while a run is under way or waits for its turn, and ends when all are over', async () => {
+  test('stays alive while a run is playing or queued, and exits after the last one', async () => {
     const runs =
       "runScenario('two-events-901'); runScenario('duplicate-900', { maxRows: 9 }).then(({ verdict }) => console.log(verdict));";
     const ended = await script(`const { runScenario } = await import(${entry});\n${runs}`);

@@ -6,7 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** Tests name the sources, whose types they need, and run what the build has made of them: Node loads that as it is. */
+/** Tests import the sources for their types, but run the built code, which Node loads without a transform. */
 const builtSources: Plugin = {
   name: 'built-sources',
   enforce: 'pre',
@@ -19,7 +19,7 @@ const builtSources: Plugin = {
   },
 };
 
-/** The files that take longest go first, so that no core is left with one of them at the end. */
+/** The slowest files start first, so that no core is left alone with one of them at the end. */
 const slowest = ['played', 'explore/', 'mutants', 'package', 'conformance', 'cli/'];
 
 class SlowestFirst extends BaseSequencer {
@@ -33,16 +33,16 @@ export default defineConfig({
   plugins: [builtSources],
   test: {
     sequence: { sequencer: SlowestFirst },
-    // The example is a project of its own: test/project/package.test.ts runs its tests from the packed package.
+    // The example is a separate project: test/project/package.test.ts runs its tests with the packed package.
     exclude: [...configDefaults.exclude, 'test/project/example/**'],
     server: { deps: { external: [/\/dist\/(?:[\w-]+\/)*[\w-]+\.js$/] } },
     execArgv: ['--enable-source-maps'],
-    // To load everything anew for each file would take longer than most tests. The files of a worker share its process.
+    // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
     setupFiles: ['test/support/own-memory.ts'],
-    // PostgreSQL takes most of the time, in threads and processes of its own; vitest would leave one core to itself.
+    // By default vitest leaves one core free, but its main process has little to do.
     maxWorkers: availableParallelism(),
-    // Whoever runs alone on a slow machine waits long for PostgreSQL to start.
+    // On a slow machine, starting PostgreSQL takes a long time.
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { assert, Bug, present, unreachable } from '../../src/base/assert.js';
 
-/** What `act` throws, so that class, name and message can be compared at once. */
+/** Describes the error that `act` throws, so that one assertion compares its class, name and message. */
 function thrown(act: () => unknown): unknown {
   try {
     return { returned: act() };
@@ -11,27 +11,27 @@ function thrown(act: () => unknown): unknown {
 }
 
 describe('assert', () => {
-  test.each([[true], [1], ['text'], [[]], [{}]])('lets %j pass', (condition) => {
+  test.each([[true], [1], ['text'], [[]], [{}]])('accepts %j', (condition) => {
     expect(thrown(() => assert(condition, 'never'))).toEqual({ returned: undefined });
   });
 
-  test.each([[false], [0], [''], [null], [undefined], [Number.NaN]])('makes a Bug of %j', (condition) => {
+  test.each([[false], [0], [''], [null], [undefined], [Number.NaN]])('throws a Bug for %j', (condition) => {
     expect(thrown(() => assert(condition, 'the log is empty'))).toEqual({ name: 'Bug', message: 'the log is empty' });
   });
 });
 
 describe('present', () => {
-  // Values that are falsy are there all the same; a careless check would take them for missing.
+  // A careless check would treat falsy values as missing.
   test.each([[0], [''], [false], [Number.NaN], ['text']])('returns %j', (value) => {
     expect(thrown(() => present(value, 'value'))).toEqual({ returned: value });
   });
 
-  test.each([[null], [undefined]])('makes a Bug of %j that names what is missing', (value) => {
+  test.each([[null], [undefined]])('throws a Bug for %j and names the missing value', (value) => {
     expect(thrown(() => present(value, 'group history'))).toEqual({ name: 'Bug', message: 'group history is missing' });
   });
 });
 
-test('unreachable prints the value that nobody expected', () => {
+test('unreachable prints the unexpected value', () => {
   const value = { kind: 'surprise' } as never;
   expect(thrown(() => unreachable(value))).toEqual({
     name: 'Bug',

@@ -5,7 +5,7 @@ import { openServer } from '../support/server.js';
 
 afterEach(() => enableYielding(null));
 
-/** A machine on which `milliseconds` pass between two looks at the clock. */
+/** A host whose clock advances by `milliseconds` on each read. */
 function machine(milliseconds: number) {
   let now = 0;
   const host = {
@@ -22,7 +22,7 @@ function machine(milliseconds: number) {
   return host;
 }
 
-test('the event loop turns when the work has lasted 50 ms, and not before', async () => {
+test('the work yields to the event loop after 50 ms, and not before', async () => {
   const host = machine(10);
   enableYielding(host);
   for (let work = 0; work < 50; work++) await yieldIfDue();
@@ -30,7 +30,7 @@ test('the event loop turns when the work has lasted 50 ms, and not before', asyn
   expect(host.turns).toBeLessThanOrEqual(10);
 });
 
-test('a run comes out the same when the event loop turns before each operation', async () => {
+test('a run gives the same result if it yields before each operation', async () => {
   const server = openServer();
   const text = smallWorld(
     '  - publisher: {produce: {event: e1, count: 3}}\n  - run: {process: p, until: idle}\n  - advance: 1m',

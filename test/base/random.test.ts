@@ -7,11 +7,11 @@ const drawn = (seed: number, count: number) => {
 };
 
 describe('random numbers', () => {
-  it('are what they have always been for their seed', () => {
+  it('never change for a given seed', () => {
     expect(drawn(42, 100)).toEqual([60, 44, 85, 66, 17, 52, 27, 62, 86, 47]);
   });
 
-  it('cover everything below their count, and nothing else', () => {
+  it('cover every value below the count, and no other', () => {
     const next = seededRandom(7);
     const seen = new Set(Array.from({ length: 1000 }, () => next(5)));
     expect([...seen].sort()).toEqual([0, 1, 2, 3, 4]);

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../support/cli.js';
 
-/** A link, a colour, a bell, a return and a clearing of the screen; marks that turn the direction, and that nobody sees. */
+/** A link, a colour, a bell, a carriage return, a screen clear, and invisible and bidirectional marks. */
 const evil =
   '"\\e]8;;http://evil\\e\\\\x\\e[31m\\a\\b\\r\\x9b2J\\u202e\\u2066\\u200b\\u200d\\u2060\\ufeff\\u2028\\u3164y"';
 const shown = /\\u\{1b\}\]8;;http:\/\/evil\\u\{1b\}/;
 
-/** Every text of a scenario that may be anything is that one. */
+/** Every free text of the scenario is that hostile text. */
 const everywhere = `id: evil
 title: ${evil}
 teaches: {en: ${evil}, ru: ${evil}}
@@ -46,7 +46,7 @@ end:
   ledger: [[${evil}, ${evil}]]
 `;
 
-/** What the loader warns of, in the order of the text. */
+/** The loader's warnings, in the order of the text. */
 const warned = [
   '2:8 missing-translation',
   '11:57 missing-translation',
@@ -55,11 +55,11 @@ const warned = [
   '30:10 missing-translation',
   '31:25 missing-translation',
 ];
-/** What PostgreSQL says of statements that the scenario does not expect to fail. */
+/** PostgreSQL's messages for statements that the scenario does not expect to fail. */
 const failed = ['25: nowhere_\\u{202e}', '27: \\u{1b}[31m'];
 
-/** The place and the code of each warning, and of each error of PostgreSQL its line and what was not to be shown. */
-function toldOf(err: string): string[] {
+/** The position and code of each warning, and the line and escaped text of each PostgreSQL error. */
+function messagesIn(err: string): string[] {
   return err.split('\n').flatMap((line) => {
     const [, place, code] = /^evil\.yaml:(\d+:\d+) \p{L}+ ([\w-]+): /u.exec(line) ?? [];
     const [, at, said] = /^evil\.yaml:(\d+): .* PostgreSQL .*?((?:nowhere_)?\\u\{.*?\}(?:\[31m)?)/.exec(line) ?? [];
@@ -67,7 +67,7 @@ function toldOf(err: string): string[] {
   });
 }
 
-/** Characters that a terminal or a reader could be deceived by. */
+/** Characters that could deceive a terminal or a reader. */
 function deceiving(text: string): string[] {
   return (
     text.match(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu)?.filter((each) => each !== '\n') ?? []
@@ -78,18 +78,18 @@ test.each([
   [['run', 'evil.yaml'], 1, [...warned, ...failed]],
   [['run', 'evil.yaml', '--lang', 'ru', '--tables', 'changed'], 1, [...warned, ...failed]],
   [['show', 'evil.yaml'], 0, warned],
-])('%j writes out what could steer a terminal', async (args, code, told) => {
+])('%j escapes control characters', async (args, code, told) => {
   await inFolder(async (folder) => {
     writeFileSync(join(folder, 'evil.yaml'), everywhere);
     const ended = await cli(args, { cwd: folder });
-    expect([ended.code, toldOf(ended.err)]).toEqual([code, told]);
+    expect([ended.code, messagesIn(ended.err)]).toEqual([code, told]);
     expect(deceiving(ended.out + ended.err)).toEqual([]);
     expect(ended.err).toMatch(shown);
     expect(ended.out.replaceAll(/\n\s*/g, '')).toMatch(shown);
   });
 });
 
-test('what is wrong with a scenario is told without what could steer a terminal', async () => {
+test('diagnostics escape control characters', async () => {
   await inFolder(async (folder) => {
     const name = 'evil\u001b[31m\u202e.yaml';
     const wrong = `${evil}: 1
@@ -145,7 +145,7 @@ test.each([
   [['new', 'a-b', '--template', typed]],
   [['new', 'a-b', '--template', 'program', '--dir', typed]],
   [['new', typed, '--template', 'program']],
-])('what was typed is repeated without what could steer a terminal: %j', async (args) => {
+])('arguments are echoed with control characters escaped: %j', async (args) => {
   await inFolder(async (folder) => {
     const ended = await cli(args, { cwd: folder });
     expect([ended.code, deceiving(ended.out + ended.err)]).toEqual([2, []]);
@@ -153,7 +153,7 @@ test.each([
   });
 });
 
-test('so is what the environment says', async () => {
+test('environment variables are echoed with control characters escaped', async () => {
   const ended = await cli(['list'], { env: { ...process.env, INBOX_SIM_LANG: typed } });
   expect([ended.code, ended.out, deceiving(ended.err)]).toEqual([2, '', []]);
   expect(ended.err).toContain(written);

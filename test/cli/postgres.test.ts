@@ -20,7 +20,7 @@ async function left(server = embedded): Promise<string[][]> {
     UNION ALL SELECT 'session', application_name FROM pg_stat_activity WHERE application_name LIKE 'inbox_sim%'`);
 }
 
-/** Two transactions over one table; a third session then waits for ever. */
+/** Two transactions on one table; a third session then waits forever. */
 const waiting = `id: waiting
 title: waiting
 teaches: waiting
@@ -82,7 +82,7 @@ test('a suite on a server runs one case at a time', async () => {
   expect(err).toContain('scenarios run one at a time on a server');
 });
 
-test('who waits is shown, and who still waits at the end', async () => {
+test('the report shows the blocked sessions, also at the end', async () => {
   await inFolder(async (folder) => {
     writeFileSync(join(folder, 'waiting.yaml'), waiting);
     const run = (...args: string[]) =>
@@ -112,7 +112,7 @@ describe('a server that cannot be used', () => {
   };
   test.each([
     ['no URL', () => 'localhost', 'the --postgres URL: invalid URL; expected postgres://'],
-    ['nobody there', () => at((url) => (url.port = '1')), '127.0.0.1:1/postgres: connection refused'],
+    ['a closed port', () => at((url) => (url.port = '1')), '127.0.0.1:1/postgres: connection refused'],
     ['no such host', () => at((url) => (url.hostname = 'no.such.host.invalid')), 'host not found'],
     [
       'a wrong password',
@@ -120,7 +120,7 @@ describe('a server that cannot be used', () => {
       'authentication failed; check the user and password',
     ],
     ['no such database', () => at((url) => (url.pathname = '/nope')), '/nope: there is no such database'],
-  ])('%s: code 2, the reason, and no credentials', async (_, url, message) => {
+  ])('%s: exits with 2, gives the reason and hides the credentials', async (_, url, message) => {
     for (const command of ['run', 'test']) {
       const { code, out, err } = await cli([command, 'duplicate-900', '--postgres', url()]);
       expect([code, out]).toEqual([2, '']);
@@ -152,7 +152,7 @@ test('Ctrl-C leaves nothing on the server', async () => {
   });
 });
 
-test('a server that goes away in the middle: the step, code 3, and what ran before is shown', async () => {
+test('a server that stops during a run: names the step, exits with 3 and shows the earlier steps', async () => {
   const lost = await startServer();
   await inFolder(async (folder) => {
     const slow = waiting.replace('- B: SELECT 1', '- A: SELECT count(*) FROM generate_series(1, 100000000)');

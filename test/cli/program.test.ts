@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type CliOptions, cli, type Ended, inFolder, program } from '../support/cli.js';
 
-/** What a command says, and the files that it leaves behind. */
+/** The output of a command and the files that it creates. */
 async function outcome(run: (options: CliOptions) => Promise<Ended>): Promise<unknown> {
   return inFolder(async (cwd) => {
     const ended = await run({ cwd });
@@ -12,8 +12,8 @@ async function outcome(run: (options: CliOptions) => Promise<Ended>): Promise<un
   });
 }
 
-// Most tests run a command in their own process; this one shows that the program does the same. The tests of run, test,
-// explore and play start it, too.
+// Most tests run a command inside the test's process; this one shows that a new process does the same. The tests of
+// run, test, explore and play start new processes too.
 test.each([
   [['menu']],
   [['list']],
@@ -24,7 +24,7 @@ test.each([
   [['new', 'my-own', '--template', 'program']],
   [['schema']],
   [['help', 'run']],
-])('%j as a process of its own', async (args) => {
+])('%j in a new process', async (args) => {
   const ofProgram = await outcome((options) => program(args, options));
   expect(ofProgram).toMatchObject({ ended: { code: 0, signal: null, err: '' } });
   expect(ofProgram).toEqual(await outcome((options) => cli(args, options)));

@@ -6,12 +6,12 @@ import { bundledIds, bundledScenarios } from '../support/bundled.js';
 
 const entries = bundledScenarios().map(catalogueEntry);
 
-test('every bundled scenario stands in the course once, and nothing else does', () => {
+test('the course lists every bundled scenario once, and nothing else', () => {
   const placed = course.flatMap(({ scenarios }) => scenarios);
   expect(placed.toSorted()).toEqual(bundledIds());
 });
 
-test('what stands in no theme comes last', () => {
+test('a lesson without a theme comes last', () => {
   const chapters = chaptersOf([{ id: 'of-my-own' }, { id: 'two-events-901' }, { id: 'duplicate-900' }]);
   expect(chapters.map(({ theme, entries: found }) => [theme.id, ...found.map(({ id }) => id)])).toEqual([
     ['twice', 'duplicate-900', 'two-events-901'],

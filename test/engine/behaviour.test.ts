@@ -10,7 +10,7 @@ beforeAll(() => {
 afterAll(() => server.close());
 
 describe('faults in depth', () => {
-  test('an injected SQLSTATE is really raised: the transaction is aborted, the rollback ends it', async () => {
+  test('an injected SQLSTATE is really raised: it aborts the transaction, and the rollback ends it', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -59,7 +59,7 @@ describe('faults in depth', () => {
     expect(stores(run)).toEqual({ inbox: 1, rows: 1, committed: 1, end: 2 });
   });
 
-  test('several faults of one step, several of one operation', async () => {
+  test('one step may have several faults, also on one operation', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -77,7 +77,7 @@ describe('faults in depth', () => {
     ]);
   });
 
-  test('a fault that never fires makes the run inconclusive, even where everything else is as announced', async () => {
+  test('a fault that never fires makes the run inconclusive, even if everything else is as expected', async () => {
     const run = await play(
       server,
       smallWorld('  - publisher: {produce: e1}\n  - run: p\n    fault: {rollback: lost-reply}'),
@@ -102,13 +102,13 @@ describe('faults in depth', () => {
   - check: {offsets: {g: {t: {0: 2}}}}`,
       ),
     );
-    // The request of the dead process is still on its way and arrives after everything else.
+    // The request of the crashed process is still in flight and arrives last.
     expect(operationLines(run.trace).at(-1)).toBe('commit-offset crashed/done late');
     expect(stores(run).committed).toBe(1);
     expect(run.verdict).toBe('as-announced');
   });
 
-  test('a delay by the clock arrives when the clock has come there, at its own instant', async () => {
+  test('a request that is delayed by a duration arrives exactly when that time has passed', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -140,7 +140,7 @@ describe('faults in depth', () => {
     expect(run.verdict).toBe('inconclusive');
   });
 
-  test('a COMMIT under way still takes effect when its process dies', async () => {
+  test('a COMMIT in flight still takes effect when its process crashes', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -202,7 +202,7 @@ describe('steps', () => {
     ]);
   });
 
-  test('steps of the dead are not taken, and the run says so', async () => {
+  test('the steps of a crashed participant are skipped, and the run says so', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -215,7 +215,7 @@ describe('steps', () => {
     expect(run.verdict).toBe('inconclusive');
   });
 
-  test('a dead publisher publishes nothing until it restarts', async () => {
+  test('a crashed publisher publishes nothing until it restarts', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -249,7 +249,7 @@ describe('steps', () => {
     );
   });
 
-  test('a restarted consumer reads on from the committed offset, a live one keeps its position', async () => {
+  test('a restarted consumer continues from the committed offset, and a live one keeps its position', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -292,7 +292,7 @@ describe('on-unknown', () => {
 });
 
 describe('until idle', () => {
-  test('goes on after a delayed reply has come', async () => {
+  test('continues after a delayed reply arrives', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -303,7 +303,7 @@ describe('until idle', () => {
     expect(stores(run).committed).toBe(3);
   });
 
-  test('goes on after a fetch that a fault has spoilt', async () => {
+  test('continues after a failed fetch', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -326,7 +326,7 @@ describe('until idle', () => {
   });
 });
 
-test('two readers of one group are judged by what each of them has read', async () => {
+test('two consumers of one group are each judged by the records that they have read', async () => {
   const text = smallWorld(
     '  - publisher: {produce: {event: e1, count: 4}}\n  - p: {seek: {partition: 0, offset: 2}}\n  - run: p\n  - q: {seek: {partition: 0, offset: 0}}\n  - run: p\n    expect: {outcome: applied}',
     'invariants: [contiguous-checkpoint]',
@@ -335,12 +335,12 @@ test('two readers of one group are judged by what each of them has read', async 
   expect(run.invariants.map(({ verdict, evidence }) => [verdict, evidence])).toEqual([['holds', []]]);
 });
 
-describe('what goes round in circles', () => {
+describe('an endless loop', () => {
   const steps = '  - publisher: {produce: e1}\n  - run: {process: p, until: idle}';
   const backForEver = (text: string) =>
     text.replace('database: history}}', 'database: history, on-unknown: seek-back, variant: split-history-first}}');
 
-  test('a run until idle stops at the record that it always comes back to, and is inconclusive', async () => {
+  test('a run until idle stops at the record that it keeps retrying, and is inconclusive', async () => {
     const run = await play(server, backForEver(smallWorld(steps, 'invariants: [no-lost-event]')));
     expect(outcomes(run)).toEqual(Array.from({ length: 10 }, () => 'unknown'));
     expect(run.trace.filter(({ kind }) => kind === 'step-skipped')).toEqual([
@@ -365,7 +365,7 @@ describe('what goes round in circles', () => {
 });
 
 describe('expectations and verdicts', () => {
-  test('a fault that fires after its step has ended, because its process waited, has fired', async () => {
+  test('a fault counts as fired even if it fires after its step, because its process waited', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -404,7 +404,7 @@ describe('expectations and verdicts', () => {
     expect(failed.map(({ subject, expected, found }) => [subject, expected, found])).toEqual(unmet);
   });
 
-  test('an invariant that was never evaluated on anything makes the run inconclusive', async () => {
+  test('an invariant with nothing to judge makes the run inconclusive', async () => {
     const run = await play(server, smallWorld('  - publisher: {produce: e1}', 'invariants: [honest-outcome]'));
     expect(run.invariants).toEqual([
       {
@@ -422,11 +422,11 @@ describe('expectations and verdicts', () => {
 
   test.each([
     [undefined, 'inconclusive', true],
-    // What it announces is its bug, and that has shown.
+    // The variant is expected to show its bug, and it does.
     ['unknown-advances', 'as-announced', false],
-    // It announces that nothing is violated, and of honest-outcome nobody knows.
+    // The variant is expected to violate nothing, but honest-outcome was not exercised.
     ['wrapped-error', 'inconclusive', true],
-    // It is not named, and held to what all are.
+    // The scenario does not name this variant, so the common expectations apply.
     ['no-rollback', 'inconclusive', true],
   ])('an invariant that variant %s has not exercised leaves the run %s', async (variant, verdict, needed) => {
     const steps = '  - publisher: {produce: e1}\n  - run: p\n    fault: {commit: lost-request}';
@@ -445,7 +445,7 @@ describe('expectations and verdicts', () => {
     });
   });
 
-  test('what a variant does not claim says nothing about it', async () => {
+  test('an invariant that a variant does not claim does not apply to it', async () => {
     const run = await play(
       server,
       smallWorld('  - publisher: {produce: e1}\n  - run: p', 'invariants: [repository-contract, one-row-per-event]'),
@@ -460,7 +460,7 @@ describe('expectations and verdicts', () => {
     expect(run.verdict).toBe('as-announced');
   });
 
-  test('a variant with an announcement of its own is held in the middle only to what names it', async () => {
+  test('for a variant with its own expectations, only the mid-run expectations that name it apply', async () => {
     const steps =
       '  - publisher: {produce: e1}\n  - publisher: {produce: e1}\n  - run: p\n  - run: p\n    expect: {violates: []}\n  - check: {violates: []}\n  - check: {violates: {inbox: [], no-inbox: []}}';
     const text = smallWorld(
@@ -476,11 +476,11 @@ describe('expectations and verdicts', () => {
       [['one-row-per-event'], false],
       [['one-row-per-event'], true],
     ]);
-    // What nothing is announced for is held to all that is said of the scenario's own variant.
+    // A variant without expectations is checked against all those of the default variant.
     expect(await met('split-inbox-first')).toEqual(Array.from({ length: 4 }, () => [['-'], true]));
   });
 
-  test('check asks in the middle, for invariants too', async () => {
+  test('check works in the middle of a run, for invariants too', async () => {
     const run = await play(
       server,
       smallWorld(

@@ -17,7 +17,7 @@ invariants: [{name: always, database: shop, sql: SELECT WHERE false, message: th
 steps: ${JSON.stringify(steps)}`;
 }
 
-/** Everything by which one scenario could see that another has been there before. */
+/** Queries that would reveal any trace of an earlier scenario. */
 const probe = scenario(
   `CREATE TABLE t (n bigint GENERATED ALWAYS AS IDENTITY, id uuid DEFAULT gen_random_uuid(), at timestamptz DEFAULT now());
    CREATE SEQUENCE s;
@@ -51,7 +51,9 @@ const probe = scenario(
   ],
 );
 
-/** What an author may do and leave, each by itself: some of it makes the server start anew, which would hide the rest. */
+/**
+ * What a scenario may leave behind. Each is tested alone, because some restart the server, which would hide the rest.
+ */
 const dirt: readonly (readonly [what: string, schema: string, statements: readonly string[]])[] = [
   [
     'rows, and a transaction left open',
@@ -74,11 +76,11 @@ const dirt: readonly (readonly [what: string, schema: string, statements: readon
     ],
   ],
   ['settings of a definition', "SET work_mem = '1MB'; SET intervalstyle = 'iso_8601'", ['SELECT 1']],
-  ['a setting of its own', '', ['BEGIN', "SET LOCAL app.tenant = 'a'", 'COMMIT']],
-  ['a setting of its own, with set_config', '', ["SELECT set_config('app.tenant', 'a', true)"]],
-  ['a setting of its own, put together', '', ["SELECT set_config('app.' || 'tenant', 'a', true)"]],
-  ['a setting of its own, in dynamic SQL', '', ["DO $$ BEGIN EXECUTE 'SET LOCAL app' || '.tenant = 1'; END $$"]],
-  ['a setting of its own, in a definition', "SET app.shop = 'a'", ['SELECT 1']],
+  ['a custom setting', '', ['BEGIN', "SET LOCAL app.tenant = 'a'", 'COMMIT']],
+  ['a custom setting, with set_config', '', ["SELECT set_config('app.tenant', 'a', true)"]],
+  ['a custom setting with a computed name', '', ["SELECT set_config('app.' || 'tenant', 'a', true)"]],
+  ['a custom setting, in dynamic SQL', '', ["DO $$ BEGIN EXECUTE 'SET LOCAL app' || '.tenant = 1'; END $$"]],
+  ['a custom setting, in a definition', "SET app.shop = 'a'", ['SELECT 1']],
   [
     'functions, types, comments, privileges, triggers',
     `CREATE TYPE mood AS ENUM ('sad'); CREATE DOMAIN d AS int; CREATE TABLE t (m mood, d d);
@@ -103,7 +105,7 @@ const dirt: readonly (readonly [what: string, schema: string, statements: readon
 const server = openServer();
 afterAll(() => server.close());
 
-/** What a scenario is answered by a server that has never been used. */
+/** The replies that a scenario gets from a new server. */
 async function onNewServer(text: string): Promise<string> {
   const fresh = openNewServer();
   const answers = answersOf(await play(fresh, text));
@@ -117,11 +119,11 @@ describe('a scenario', () => {
     expected = await onNewServer(probe);
   });
 
-  it('gets an answer to each question', () => {
+  it('gets a reply to each query', () => {
     expect(JSON.parse(expected)).toMatchObject(Array(24).fill({ error: null }));
   });
 
-  it.each(dirt)('finds nothing of another one before it: %s', async (_what, schema, statements) => {
+  it.each(dirt)('sees nothing of the previous one: %s', async (_what, schema, statements) => {
     const before = await play(server, scenario(schema, statements));
     const [first] = operations(before);
     expect(first).toMatchObject({ error: null });
@@ -129,7 +131,7 @@ describe('a scenario', () => {
   });
 });
 
-/** Tables alone, which a server may keep, emptied, for the next scenario that begins with just the same. */
+/** Only tables, so the server may empty them and reuse them for the next scenario with the same schema. */
 const tables = `CREATE TABLE t (n bigint GENERATED ALWAYS AS IDENTITY, k serial PRIMARY KEY, v text UNIQUE, w int DEFAULT 1);
   CREATE TABLE u (k int REFERENCES t ON DELETE CASCADE, id uuid DEFAULT gen_random_uuid());
   CREATE INDEX later ON u (id)`;
@@ -175,18 +177,18 @@ describe('a scenario that begins with the same tables', () => {
     expect(JSON.parse(expected)).toMatchObject(Array(questions.length).fill({ error: null }));
     const worked = await play(server, scenario(tables, work));
     expect(operations(worked)).toMatchObject(Array(work.length).fill({ error: null }));
-    // A run that was stopped would leave a new server to the next one.
+    // After a stopped run, the next one would get a new server anyway.
     expect(worked.trace.filter(({ kind }) => kind === 'run-stopped')).toEqual([]);
     expect(answersOf(await play(server, asking))).toEqual(expected);
     expect(answersOf(await play(server, asking))).toEqual(expected);
   });
 
-  it('finds nothing of the other databases that there were', async () => {
+  it('sees nothing of the earlier databases', async () => {
     await play(server, scenario(tables, work, ['other']));
     expect(answersOf(await play(server, asking))).toEqual(expected);
   });
 
-  it('finds other tables where the definition is another', async () => {
+  it('gets new tables if the definition differs', async () => {
     await play(server, scenario(tables, work));
     const other = scenario(`${tables} WHERE k > 0`, questions);
     expect(answersOf(await play(server, other))).toEqual(await onNewServer(other));
@@ -197,7 +199,7 @@ function operations({ trace }: Run) {
   return trace.flatMap((event) => (event.kind === 'operation' ? [event] : []));
 }
 
-/** All that the scenario was answered. */
+/** All replies that the scenario got. */
 function answersOf(run: Run): string {
   return JSON.stringify(operations(run));
 }

@@ -26,10 +26,10 @@ function stored(path: string): string {
 const programsPlayed = new Set<string>();
 
 /**
- * Whether a scenario has a replica, or programs that have not been played before. What an author's own statements come to on a
- * server is compared by test/postgres/server, form by form.
+ * Whether a scenario has a replica, or programs that have not been played yet. test/postgres/server compares the forms
+ * of an author's statements on a server.
  */
-function asksForNews({ databases, processes }: Scenario): boolean {
+function coversSomethingNew({ databases, processes }: Scenario): boolean {
   const programs = [...new Set(processes.map(({ program, variant }) => `${program} ${variant}`))].sort().join();
   const isNew = !programsPlayed.has(programs);
   programsPlayed.add(programs);
@@ -37,7 +37,7 @@ function asksForNews({ databases, processes }: Scenario): boolean {
 }
 
 const cases = [...casesIn(new URL('../../scenarios/', import.meta.url)), ...realFailures()].filter(
-  ({ scenario, variant }) => variant === null && scenario.databases.length > 0 && asksForNews(scenario),
+  ({ scenario, variant }) => variant === null && scenario.databases.length > 0 && coversSomethingNew(scenario),
 );
 
 test.each(cases)('$name has the snapshot of PGlite on a server', async (suiteCase) => {

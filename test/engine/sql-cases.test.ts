@@ -22,7 +22,7 @@ function outcomeOf({ branch, verdict, trace }: Run) {
   return { branch: branch.name, verdict, problems };
 }
 
-test.each(readdirSync(folder))('%s ends as it says, with the trace of a server', async (name) => {
+test.each(readdirSync(folder))('%s ends as expected, with the same trace on a server', async (name) => {
   const scenario = scenarioOf(readFileSync(new URL(name, folder), 'utf8'));
   const real = await playScenario(scenario, server);
   expect(real.map(outcomeOf)).toEqual(

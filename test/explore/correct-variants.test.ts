@@ -13,14 +13,14 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-/** A world with two of something, or only the first of them. */
+/** A world with two events or rows, or with only the first. */
 type World = (count: 1 | 2) => string;
 
 const listed = (count: number, ...lines: readonly string[]) => lines.slice(0, count).join('\n');
 
 const published = (count: number) => listed(count, '  - publisher: {produce: e1}', '  - publisher: {produce: e2}');
 
-/** Tickets whose changes are to be remembered. */
+/** Ticket changes that History must store. */
 const tickets: World = (count) => `id: tickets
 title: tickets
 teaches: tickets
@@ -60,7 +60,7 @@ invariants: [no-lost-event, no-phantom-event]
 steps:
   - run: relay`;
 
-/** Orders that a service is asked for, and the relay of its outbox. */
+/** Requests to an order service, and the relay of its outbox. */
 const orders: World = (count) => `id: orders
 title: orders
 teaches: orders
@@ -77,7 +77,7 @@ ${listed(
   '  - run: {process: orders, request: {order_id: o2, customer_id: boris}}',
 )}`;
 
-/** Orders each of which is to be charged once. */
+/** Orders that must each be charged once. */
 const charges: World = (count) => `id: charges
 title: charges
 teaches: charges
@@ -114,7 +114,7 @@ const everyFault: Bound = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
 interface Correct {
   readonly variant: string;
   readonly world: World;
-  /** What one process comes to with two events, and two processes with one. */
+  /** The end states of one process with two events, and of two processes with one. */
   readonly ends: readonly [readonly End[], readonly End[]];
 }
 
@@ -132,7 +132,7 @@ const correct: readonly Correct[] = [
   {
     variant: 'charge-once',
     world: charges,
-    // Nothing that happens outside of the database is undone with the transaction: a consumer that charges there charges again.
+    // A rollback undoes nothing outside the database, so a consumer that charges there charges again.
     ends: [
       [holds(525n), { violated: ['effect-once'], count: 80n }],
       [holds(76_520n), { violated: ['effect-once'], count: 21_054n }],
@@ -143,7 +143,7 @@ const correct: readonly Correct[] = [
 ];
 
 describe('a correct variant holds in every schedule with one fault of any kind', () => {
-  test('each has its place here', () => {
+  test('the list has every correct variant', () => {
     const all = programs.flatMap(({ variants }) => variants.filter(({ correct }) => correct).map(({ name }) => name));
     expect(correct.map(({ variant }) => variant)).toEqual(all);
   });

@@ -126,7 +126,7 @@ describe('each advance is a move', () => {
     `);
   });
 
-  test('the example of a wrong variant does not rest on retention', async () => {
+  test('the example of a wrong variant does not depend on retention', async () => {
     const exploration = await explored(server, retention('offset-first', '8d'), { bound: crash });
     expect([stepsOf(exploration), exploration.counterexample?.faults]).toMatchInlineSnapshot(`
       [

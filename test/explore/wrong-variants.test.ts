@@ -20,7 +20,7 @@ interface Broken {
   readonly violated: readonly string[];
 }
 
-/** The steps of the shortest way to break it, and what they violate. */
+/** The steps of the shortest counterexample, and the invariants that they violate. */
 function shortest({ counterexample }: Exploration): Broken | null {
   if (!counterexample) return null;
   const { scenario, violated } = counterexample;
@@ -35,22 +35,22 @@ interface Case extends Broken {
   readonly scenario: string;
   readonly branch?: string;
   readonly bound?: Bound;
-  /** How many schedules it takes to meet the shortest, where they are more than usual. */
+  /** How many schedules it takes to find the shortest, if the default is too low. */
   readonly schedules?: number;
 }
 
 const oneFault: Bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
-/** Enough where several processes meet in many ways, one of which breaks them. */
+/** Enough if some interleaving of several processes breaks the variant. */
 const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
 
-/** What the writers of `relay-meets-a-gap` do. */
+/** The steps of the writers in `relay-meets-a-gap`. */
 function insert(event: string, ticket: string, status: string): string {
   const payload = `{"event_id": "event-ticket-${event}", "to_status": "${status}"}`;
   const values = `'event-ticket-${event}', 'ticket-${ticket}', '${payload}'`;
   return `INSERT INTO outbox (event_id, ticket_id, payload) VALUES (${values}) RETURNING seq`;
 }
 
-/** Every variant that is wrong on purpose, where the scenarios teach its mistake. */
+/** Every wrong variant, with the lesson that teaches its mistake. */
 const wrong: readonly Case[] = [
   {
     variant: 'split-inbox-first',
@@ -237,8 +237,8 @@ const wrong: readonly Case[] = [
   },
 ];
 
-describe('a variant that is wrong on purpose is broken from its own scenario', () => {
-  test('each has its place here', () => {
+describe('explore breaks a wrong variant in its lesson', () => {
+  test('the list has every wrong variant', () => {
     const all = programs.flatMap(({ variants }) => variants.filter(({ correct }) => !correct).map(({ name }) => name));
     expect(wrong.map(({ variant }) => variant)).toEqual(all);
   });

@@ -19,12 +19,12 @@ describe('each claim has a scenario and a step', () => {
     const steps = scenario?.branches.find(({ name }) => name === branch)?.steps;
     const found = steps?.[Number(number) - 1];
     expect(found && ('actor' in found ? found.actor : found.action)).toBe(who);
-    // Only a variant that the scenario announces something of is worth a claim.
+    // A claim may name only a variant for which the scenario has expectations.
     const announced = scenario?.branches.flatMap(({ end }) => Object.keys(end.violates?.byVariant ?? {}));
     if (variant !== undefined) expect(announced).toContain(variant);
   });
 
-  test('and there are many', () => {
+  test('the list of claims is long', () => {
     expect(rows.length).toBeGreaterThan(100);
   });
 });

@@ -29,11 +29,11 @@ describe.each(cases)('$name', (suiteCase) => {
     runs = await played(scenario, variant, server, { withPicture: true });
   });
 
-  test('ends as it announces, and as its snapshot shows', async () => {
+  test('ends as expected and matches its snapshot', async () => {
     expect(overallVerdict(runs)).toBe('as-announced');
     const snapshot = new URL(`../../scenarios/__snapshots__/${name}.txt`, import.meta.url);
     await expect(renderSnapshot(suiteCase, runs)).toMatchFileSnapshot(fileURLToPath(snapshot));
-    // What a scenario says of its end is meant for its own variant.
+    // The `end` of a scenario describes its default variant.
     if (variant === null) expect(runs.map(announcedParts)).toEqual(runs.map(partsThatAreLeft));
   });
 
@@ -62,12 +62,12 @@ describe.each(cases)('$name', (suiteCase) => {
   });
 
   if (variant === null) {
-    test.each(LANGUAGES)('is short unasked, answers its questions and suggests what to try, in %s', (lang) => {
+    test.each(LANGUAGES)('is short by default, answers its questions and suggests what to try, in %s', (lang) => {
       const printed = renderText(
         { scenario, runs, options: { target: name, variant, lang } },
         { color: 0, tables: 'changed', columns: 80 },
       );
-      // Two rows of the screen go to the command and to the next prompt.
+      // The command and the next prompt take two rows of the screen.
       expect(printed.trimEnd().split('\n').length).toBeLessThanOrEqual(name === 'duplicate-900' ? 43 : 150);
       expect(printed.match(/^ {3}(Answer|Ответ): /gm)?.length).toBe(
         scenario.branches[0]?.steps.filter(({ ask }) => ask).length,
@@ -78,7 +78,7 @@ describe.each(cases)('$name', (suiteCase) => {
     });
   }
 
-  test('says the same in colour', () => {
+  test('prints the same text in colour', () => {
     const report = { scenario, runs, options: { target: name, variant, lang: 'en' } } as const;
     const coloured = renderText(report, { ...text, columns: 80, color: 1 });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
@@ -86,7 +86,7 @@ describe.each(cases)('$name', (suiteCase) => {
   });
 });
 
-/** What `end` names, in the order of {@link partsThatAreLeft}. */
+/** The stores that `end` lists, in the order of {@link partsThatAreLeft}. */
 function announcedParts({ branch: { end } }: Run) {
   return {
     tables: end.tables.map(({ database, table }) => `${database}.${table}`).sort(),
@@ -99,7 +99,7 @@ function announcedParts({ branch: { end } }: Run) {
   };
 }
 
-/** All that is there at the end, and so has to be named. */
+/** The stores that exist after the run; `end` must list them all. */
 function partsThatAreLeft({ world, branch: { end } }: Run): ReturnType<typeof announcedParts> {
   return {
     tables: [...world.databases]

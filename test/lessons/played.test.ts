@@ -1,4 +1,4 @@
-// They play the same scenarios, and only the tests of one file surely share a process and what has been played in it.
+// These tests play the same scenarios. As one file they run in one process, so each scenario is played only once.
 import './lessons.js';
 import './cases/cases.js';
 import '../releases/releases.js';

@@ -3,7 +3,7 @@ import type { Host } from '../../src/base/host.js';
 import { limits } from '../../src/base/limits.js';
 import { type EngineLimits, Watchdog } from '../../src/postgres/watchdog.js';
 
-/** A machine whose clocks stand still until a test moves them. */
+/** A host whose clocks move only when a test moves them. */
 class FakeHost implements Host {
   #now = 0;
   #cpu = 0;
@@ -39,7 +39,7 @@ class FakeHost implements Host {
   }
 }
 
-/** A watchdog over such a machine, which notes what it stops. */
+/** A watchdog on such a host, which records its stops. */
 function watched(changed: Partial<EngineLimits>): { host: FakeHost; watchdog: Watchdog; stopped: string[] } {
   const host = new FakeHost();
   const stopped: string[] = [];
@@ -51,7 +51,7 @@ function watched(changed: Partial<EngineLimits>): { host: FakeHost; watchdog: Wa
 }
 
 test.each([
-  ['a CPU of its own', 1, 'statement-time at 1050'],
+  ['a whole CPU', 1, 'statement-time at 1050'],
   ['a quarter of a CPU, because the machine is busy', 0.25, 'statement-time at 4050'],
   ['several CPUs, because the process has other threads', 4, 'statement-time at 1050'],
   ['no CPU, because it sleeps', 0, 'statement-time at 10050'],
@@ -76,7 +76,7 @@ test.each([
   ['waits for the CPU half of the time', 0.5, []],
 ])('the time of a scenario is that of all its statements: PostgreSQL %s', (_, share, expected) => {
   const { host, watchdog, stopped } = watched({ scenarioMilliseconds: 3000 });
-  // What came before the scenario, and the pauses between its statements, do not count.
+  // The time before the scenario and the pauses between its statements do not count.
   watchdog.beginStatement();
   host.pass(900, 1);
   watchdog.beginScenario();

@@ -15,7 +15,7 @@ import { readSources } from './tidy/source.js';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-package-'));
 
-/** Runs a command as somebody who knows nothing of the tests around it. */
+/** Runs a command as a user would, without the environment of the test runner. */
 function run(command: string, args: readonly string[], cwd: string): Promise<Ended> {
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(VITEST|TEST$|NODE_ENV$)/.test(name)),
@@ -23,7 +23,7 @@ function run(command: string, args: readonly string[], cwd: string): Promise<End
   return ended(spawn(command, args, { cwd, env: { ...env, CI: 'true' }, stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 
-/** The same with a command of this repository's development. */
+/** The same for a development tool of this repository. */
 function tool(name: string, args: readonly string[], cwd: string): Promise<Ended> {
   return run(join(root, 'node_modules/.bin', name), args, cwd);
 }
@@ -39,7 +39,7 @@ interface Manifest {
 }
 
 const example = join(root, 'test/project/example');
-/** A copy of the example, in which the packed package has been installed. */
+/** A copy of the example project with the packed package installed. */
 const project = join(folder, 'example');
 
 async function install(): Promise<void> {
@@ -48,7 +48,7 @@ async function install(): Promise<void> {
   writeFileSync(join(project, 'package.json'), JSON.stringify({ ...manifest(example), devDependencies }));
   const installed = await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline'], project);
   expect(installed.code, installed.err).toBe(0);
-  // Vitest and its many packages are installed here already.
+  // Reuse this repository's vitest instead of installing its many packages.
   symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
   symlinkSync('../vitest/vitest.mjs', join(project, 'node_modules/.bin/vitest'));
 }
@@ -56,7 +56,7 @@ async function install(): Promise<void> {
 let tarball: string;
 let files: string[];
 beforeAll(async () => {
-  // What is packed has been built already; building it again would take it away from other tests.
+  // The code is already built, and a rebuild would remove files that other tests are using.
   const packed = await run('npm', ['pack', '--ignore-scripts', '--json', '--pack-destination', folder], root);
   expect(packed.code, packed.err).toBe(0);
   tarball = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
@@ -67,7 +67,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('the packed package', () => {
-  test('declares its entry and nothing that does not belong to it', () => {
+  test('declares its entry point and no internal types', () => {
     const declared = files.filter((path) => path.endsWith('.d.ts')).map(dirname);
     expect([...new Set(declared)].sort()).toEqual(['dist', 'dist/base', 'dist/model', 'dist/trace']);
     expect(files.filter((path) => /\.map$|^(test|src)\//.test(path))).toEqual([]);
@@ -106,7 +106,7 @@ describe('the packed package', () => {
   });
 
   test('declares every package that it imports', () => {
-    // The project below has packages of its own, among which an undeclared one could be found by chance.
+    // The project below has its own packages, which could hide an undeclared import.
     const imports = readSources(join(root, 'src'))
       .filter(({ path }) => !/^(page\/|build\/|build\.ts$)/.test(path))
       .flatMap(importsOf);
@@ -115,13 +115,13 @@ describe('the packed package', () => {
     expect(packages.map(packageOf).filter((name) => !(name in dependencies))).toEqual([]);
   });
 
-  test('passes publint without a suggestion', async () => {
+  test('passes publint without suggestions', async () => {
     const bytes = new Uint8Array(readFileSync(tarball));
     const { messages, pkg } = await publint({ pack: { tarball: bytes.buffer }, strict: true });
     expect(messages.map((message) => formatMessage(message, pkg, { color: false }))).toEqual([]);
   });
 
-  test('passes arethetypeswrong as the package of ES modules that it is', async () => {
+  test('passes arethetypeswrong as an ESM-only package', async () => {
     const { code, out, err } = await tool('attw', [tarball, '--profile', 'esm-only', '--no-color'], folder);
     expect(code, out + err).toBe(0);
   });
@@ -129,15 +129,15 @@ describe('the packed package', () => {
 
 describe('in a project', () => {
   test('the command works', async () => {
-    // That PostgreSQL starts there is shown by the example below.
+    // The example below shows that PostgreSQL starts in the project.
     const { code, out, err } = await run('npm', ['exec', '--', 'inbox-sim', 'show', 'duplicate-900'], project);
     expect({ code, out, err }).toEqual({ code: 0, out: (await cli(['show', 'duplicate-900'])).out, err: '' });
   });
 
-  test('the schemas are where the package says', async () => {
+  test('the schemas are at the exported paths', async () => {
     const schema = readFileSync(join(project, 'node_modules/inbox-sim/dist/trace.schema.json'), 'utf8');
     expect((JSON.parse(schema) as { title: string }).title).toBe('A run of inbox-sim');
-    // The first line of a new scenario leads an editor to the schema of the very package.
+    // The first line of a new scenario points an editor to the schema of the installed package.
     const made = await run('node_modules/.bin/inbox-sim', ['new', 'own', '--template', 'program'], project);
     expect({ code: made.code, err: made.err }).toEqual({ code: 0, err: '' });
     const [first] = readFileSync(join(project, 'own.yaml'), 'utf8').split('\n');
@@ -149,7 +149,7 @@ describe('in a project', () => {
   test.each([
     ['nodenext', 'nodenext'],
     ['preserve', 'bundler'],
-  ])('the types hold in a strict program: module %s, resolution %s', async (module, moduleResolution) => {
+  ])('the types compile in a strict program: module %s, resolution %s', async (module, moduleResolution) => {
     const folder = join(project, 'types');
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'program.mts'), program);
@@ -163,7 +163,7 @@ describe('in a project', () => {
   });
 });
 
-/** What somebody may write, and what the compiler must refuse. */
+/** Valid uses of the library, and uses that the compiler must reject. */
 const program = `
 import { runScenario, ScenarioError, type ScenarioOptions, type ScenarioResult, type TraceDocument } from 'inbox-sim';
 
@@ -173,9 +173,9 @@ export async function use(variant?: string): Promise<readonly string[]> {
   const verdict: 'as-announced' | 'not-as-announced' | 'inconclusive' = result.verdict;
   const trace: TraceDocument = result.trace;
   const answered = trace.steps.flatMap(({ operations }) => operations.map(({ client, server }) => client + server));
-  // @ts-expect-error: nothing of a result can be changed.
+  // @ts-expect-error: a result is read-only.
   result.text = '';
-  // @ts-expect-error: it is no option.
+  // @ts-expect-error: there is no such option.
   await runScenario('duplicate-900', { variants: 'inbox' });
   return [verdict, result.id, result.variant ?? '', result.text, result.notes, ...result.problems, ...answered];
 }
@@ -186,7 +186,7 @@ export function told(error: unknown): string {
 `;
 
 describe('the example', () => {
-  test('asks for the versions that this repository has', () => {
+  test('requires the same versions as this repository', () => {
     const { version, devDependencies } = manifest(root);
     expect(manifest(example).devDependencies).toEqual({ 'inbox-sim': `^${version}`, vitest: devDependencies.vitest });
   });
@@ -214,7 +214,7 @@ describe('the example', () => {
   });
 });
 
-/** What the JSON reporter of vitest says. */
+/** The output of vitest's JSON reporter. */
 interface Report {
   readonly numPassedTests: number;
   readonly numTotalTests: number;

@@ -15,10 +15,10 @@ const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['names are kebab-case', nameRule],
 ];
 
-/** An import as our formatter leaves it, on a line that is no comment. */
+/** An import as the formatter writes it, outside a comment. */
 const plainImport = /^(?!\s*[*/]).*(?:(?: from|^import) '[^']+';$|\bimport\('[^']+'\))/gm;
 
-/** What `rule` finds in made-up files, given as path and text. */
+/** Applies `rule` to made-up files, given as path and text. */
 function found(rule: Rule, files: Readonly<Record<string, string>>): string[] {
   return rule(Object.entries(files).map(([path, text]) => sourceOf(path, text)));
 }
@@ -33,7 +33,7 @@ describe('the sources', () => {
     ).toEqual(['base/assert.ts', 'build.ts', 'page/main.tsx', 'postgres/pglite/worker.ts']);
   });
 
-  it('import only files that exist, which shows that the scanner reads what is written', () => {
+  it('import only files that exist, which shows that the scanner reads paths correctly', () => {
     const paths = new Set(sources.map(({ path }) => path.replace(/\.tsx$/, '.ts')));
     const isStyle = (file: string) =>
       file.endsWith('.css') && existsSync(new URL(`../../src/${file}`, import.meta.url));
@@ -41,7 +41,7 @@ describe('the sources', () => {
     expect(files.filter((file) => !paths.has(file) && !isStyle(file))).toEqual([]);
   });
 
-  it('have every import found that a plain search finds', () => {
+  it('have no import that the scanner misses and a plain search finds', () => {
     const plain = sources.map(({ text }) => [...text.matchAll(plainImport)].length);
     expect(sources.map((source) => importsOf(source).length)).toEqual(plain);
   });
@@ -52,7 +52,7 @@ describe('the sources', () => {
 });
 
 describe('the rank rule', () => {
-  it('allows the own folder, lower ranks and packages', () => {
+  it('allows the same folder, lower ranks and packages', () => {
     const files = {
       'kafka/a.ts': "import { b } from './b.js'; import { c } from '../model/c.js'; import 'yaml';",
       'programs/history/a.ts': "import { b } from '../ports.js'; import { c } from '../../kafka/c.js';",
@@ -61,7 +61,7 @@ describe('the rank rule', () => {
     expect(found(rankRule, files)).toEqual([]);
   });
 
-  it('refuses a higher rank, a neighbour of the same rank and an unknown folder, for types too', () => {
+  it('rejects a higher rank, another folder of the same rank and an unknown folder, also for types', () => {
     const files = {
       'base/a.ts': "import type { B } from '../model/b.js';",
       'kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
@@ -99,12 +99,12 @@ describe('the determinism rule', () => {
     expect(found(determinismRule, { 'engine/a.ts': `\n${text}` })).toEqual([`src/engine/a.ts:2: ${finding}`]);
   });
 
-  it('allows src/cli and src/build.ts everything', () => {
+  it('allows everything in src/cli and src/build.ts', () => {
     const text = 'use(Date.now(), Math.random());';
     expect(found(determinismRule, { 'cli/main.ts': text, 'build.ts': text })).toEqual([]);
   });
 
-  it('allows a given instant, strings and comments', () => {
+  it('allows a fixed instant, strings and comments', () => {
     const text = ['const a = new Date(instant).toISOString();', "const c = 'Date.now()'; // Math.random()"].join('\n');
     expect(found(determinismRule, { 'engine/a.ts': text })).toEqual([]);
   });
@@ -121,7 +121,7 @@ describe('the package rule', () => {
     expect(found(packageRule, files)).toEqual([]);
   });
 
-  it('finds a package in another folder, by a path inside it too, and one that has no folder', () => {
+  it('finds a package or its subpath in another folder, and a package without a folder', () => {
     const files = {
       'engine/a.ts': "import { live } from '@electric-sql/pglite/live';",
       'report/a.ts': "import type { Document } from 'yaml';",
@@ -139,7 +139,7 @@ describe('the package rule', () => {
 });
 
 describe('the other rules', () => {
-  it('find a file that only passes on, unless it is the entry of the package', () => {
+  it('find a file that only re-exports, unless it is the package entry', () => {
     const files = {
       'kafka/all.ts':
         "// Everything.\nexport * from './a.js';\nexport type { B } from './b.js';\nexport * as c from './c.js';",

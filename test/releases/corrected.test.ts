@@ -9,14 +9,14 @@ const correction = {
   reason: '',
 };
 
-test('a correction puts its new lines in the place of the old ones, in its own file', () => {
+test('a correction replaces the old lines with the new ones, only in its file', () => {
   expect(corrected('a.txt', stored, [correction])).toBe(
     'orders-0\n  offset 1\n  offset 2\n\norders-1\n  offset 3\n  lag 0\n',
   );
   expect(corrected('b.txt', stored, [correction])).toBe(stored);
 });
 
-test('corrections of one file follow each other', () => {
+test('corrections of one file apply in order', () => {
   const next = { ...correction, old: ['  lag 0'], new: [] };
   expect(corrected('a.txt', stored, [correction, next])).toBe(
     'orders-0\n  offset 1\n  offset 2\n\norders-1\n  offset 3\n',
@@ -26,7 +26,7 @@ test('corrections of one file follow each other', () => {
 test.each([
   ['that are not there', ['  offset 4'], 0],
   ['of which only a part is there', ['orders-1', '  offset 2'], 0],
-  ['that stand in several places', ['  offset 1'], 2],
+  ['that occur several times', ['  offset 1'], 2],
   ['that are none', [], 7],
 ])('old lines %s are an error', (_, old, times) => {
   expect(() => corrected('a.txt', stored, [{ ...correction, old }])).toThrow(

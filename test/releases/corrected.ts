@@ -1,6 +1,6 @@
 import type { Correction } from './corrections.js';
 
-/** The text of a stored file with its corrections. @throws where the old lines of a correction do not stand in it once. */
+/** Applies the corrections to a stored file. @throws unless the old lines of each correction occur exactly once. */
 export function corrected(file: string, text: string, corrections: readonly Correction[]): string {
   return corrections
     .filter((correction) => correction.file === file)

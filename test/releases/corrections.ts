@@ -1,12 +1,12 @@
 /** Lines that a release printed with a wrong value. */
 export interface Correction {
-  /** From this folder, such as `229c51d/snapshots/case-a09-claim.txt`. */
+  /** Relative to this folder, such as `229c51d/snapshots/case-a09-claim.txt`. */
   readonly file: string;
-  /** Whole lines of the file as the release printed them. They stand there once. */
+  /** Whole lines as the release printed them. They must occur once in the file. */
   readonly old: readonly string[];
-  /** What stands there instead now. */
+  /** The lines that replace them. */
   readonly new: readonly string[];
-  /** What was wrong, as CHANGELOG.md says it. */
+  /** The mistake, in the words of CHANGELOG.md. */
   readonly reason: string;
 }
 
@@ -15,7 +15,10 @@ const ownRetries =
 const firstPoll = 'A consumer took its position when the scenario started, and not at its first poll.';
 const newRow = 'A row that is new in a step was marked as changed where the step had changed it, too.';
 
-/** Every correction fails the tests of users who have stored the old lines: only a wrong value is a reason, never better wording. */
+/**
+ * A correction fails the tests of users who stored the old lines. Add one only for a wrong value, never for better
+ * wording.
+ */
 export const corrections: readonly Correction[] = [
   {
     file: '229c51d/snapshots/case-a08-skip-locked.txt',

@@ -18,7 +18,7 @@ import { corrections } from './corrections.js';
 import { original, pathOf, stored } from './stored.js';
 import { printed, withoutPictures, withStoredKeys } from './trace.js';
 
-/** Each release whose output users have stored, by its commit, with the digest of its files: none of them ever changes. */
+/** The commit of each release whose output users have stored, with the digest of its files. The files never change. */
 const releases = [
   ['229c51d', 'eb9222f7a2793b36642996d00e7accd29dbcf4a96585e202ae84220e5afb84f7'],
   ['077754c', 'ad11c49f9edd255394b8e22f688263e3a9994e97fa93a213eb22c96e18e03091'],
@@ -40,7 +40,7 @@ function scenarioIn(path: string): Scenario {
   throw new Error(JSON.stringify(loaded.diagnostics, null, 2));
 }
 
-/** A snapshot that can be compared and not written. */
+/** A read-only snapshot. */
 function placeOf(file: string): SnapshotFile {
   return {
     name: file,
@@ -55,11 +55,11 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-test('each correction is one of a stored file', () => {
+test('each correction belongs to a stored file', () => {
   for (const { file } of corrections) stored(file);
 });
 
-test('the progress of the course is read and written as it was', async () => {
+test('the progress file keeps its format', async () => {
   await inFolder(async (folder) => {
     const path = join(folder, 'inbox-sim', 'progress.json');
     mkdirSync(join(folder, 'inbox-sim'));
@@ -73,12 +73,12 @@ test('the progress of the course is read and written as it was', async () => {
   });
 });
 
-describe.each(releases)('what users have stored of release %s', (release, digest) => {
-  test('is as the release printed it; a wrong value is corrected in corrections.ts', () => {
+describe.each(releases)('the stored output of release %s', (release, digest) => {
+  test('is unchanged; corrections of wrong values go into corrections.ts', () => {
     expect(digestOf(release), `test/releases/${release} has a file more, less or changed; put it back`).toBe(digest);
   });
 
-  /** `duplicate-900` and `duplicate-900.no-inbox`: a scenario by itself, and with a variant. */
+  /** `duplicate-900` is a scenario as written, and `duplicate-900.no-inbox` is one with a variant. */
   const names = readdirSync(pathOf(`${release}/results`)).map((file) => file.replace(/\.json$/, ''));
 
   test.each(names)('%s', async (name) => {

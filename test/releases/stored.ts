@@ -8,12 +8,12 @@ export function pathOf(file: string): string {
   return fileURLToPath(new URL(file, import.meta.url));
 }
 
-/** As a release printed it; Git may have written other line ends. */
+/** The file as the release printed it. Git may have changed its line endings. */
 export function original(file: string): string {
   return normalizeSource(readFileSync(pathOf(file), 'utf8'));
 }
 
-/** What a stored file holds once its corrections are made. */
+/** The stored file with its corrections applied. */
 export function stored(file: string): string {
   return corrected(file, original(file), corrections);
 }

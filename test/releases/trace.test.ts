@@ -3,7 +3,7 @@ import { printed, withStoredKeys } from './trace.js';
 
 const stored = printed({ a: 1, steps: [{ index: 1, rows: [] }, { index: 2 }], final: { t: null } });
 
-test('keys that a trace has gained are left out, wherever they stand', () => {
+test('new keys of a trace are ignored at any depth', () => {
   const now = {
     new: 0,
     a: 1,

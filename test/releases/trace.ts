@@ -1,14 +1,14 @@
 import { escapedJson } from '../../src/text/escaped-json.js';
 
 /**
- * A trace without the keys that the stored one does not have: in a trace, objects may gain keys. Everything else is left
- * as it is, the order of the keys included.
+ * Removes the keys that the stored trace lacks, because a trace may gain keys. Keeps everything else, including the
+ * order of keys.
  */
 export function withStoredKeys(trace: string, stored: string): string {
   return printed(reduced(JSON.parse(trace), JSON.parse(stored)));
 }
 
-/** The trace as `runScenario()` has it. */
+/** The trace as `runScenario()` returns it. */
 export function withoutPictures(trace: string): string {
   const { picture: _, ...document } = JSON.parse(trace);
   const branches = document.branches.map(({ picture: _, ...branch }: Record<string, unknown>) => branch);

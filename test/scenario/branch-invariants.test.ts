@@ -4,7 +4,7 @@ import { scenarioOf } from '../support/play.js';
 
 const own = '{name: no-row, sql: SELECT 1 FROM biz, message: a row}';
 
-/** One branch called `b`, and one called `c` that says nothing of its own. */
+/** A branch `b`, and a branch `c` without invariants. */
 function text(ofScenario: string, ofBranch: string, violates = '[]'): string {
   return `id: small
 title: small
@@ -18,14 +18,14 @@ branches:
 `;
 }
 
-/** `code argument` for all that is wrong. */
+/** Each diagnostic as `code argument`. */
 function wrong(source: string): string[] {
   const loaded = loadScenario(source);
   if (loaded.kind === 'scenario') return [];
   return loaded.diagnostics.map(({ code, args }) => `${code} ${'name' in args ? args.name : undefined}`);
 }
 
-describe('the query of an invariant of its own', () => {
+describe('the query of a custom invariant', () => {
   const wrongQuery = (sql: string) => wrong(text(`[{name: mine, sql: ${JSON.stringify(sql)}, message: m}]`, '[]'));
 
   test.each([
@@ -55,7 +55,7 @@ describe('the query of an invariant of its own', () => {
 });
 
 describe('invariants of a branch', () => {
-  test('come behind those of the scenario, in this branch alone', () => {
+  test('follow those of the scenario, and apply only to that branch', () => {
     const { branches } = scenarioOf(text('[drained]', `[key-order, ${own}]`));
     expect(
       branches.map(({ name, invariants, customInvariants }) => [
@@ -69,20 +69,20 @@ describe('invariants of a branch', () => {
     ]);
   });
 
-  test('may be announced there', () => {
+  test('may be listed under violates there', () => {
     const { branches } = scenarioOf(text('[drained]', `[${own}]`, '[drained, no-row]'));
     expect(branches[0]?.end.violates?.byDefault).toEqual(['drained', 'no-row']);
   });
 
   test.each([
     [
-      'the invariant of another branch cannot be announced',
+      'the invariant of another branch cannot be listed under violates',
       text('[drained]', '[]', '[key-order]'),
       'unknown-name key-order',
     ],
     ['none is listed twice', text('[drained]', '[drained]'), 'duplicate-name drained'],
-    ['nor one of its own under the same name', text(`[${own}]`, `[${own}]`), 'duplicate-name no-row'],
-    ['what is wrong in the scenario is told once', text('[draind]', '[key-order]'), 'unknown-name draind'],
+    ['nor a custom one with the same name', text(`[${own}]`, `[${own}]`), 'duplicate-name no-row'],
+    ['a mistake in the scenario is reported once', text('[draind]', '[key-order]'), 'unknown-name draind'],
   ])('%s', (_, source, expected) => {
     expect(wrong(source)).toEqual([expected]);
   });

@@ -4,7 +4,7 @@ import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { slips } from './slips.js';
 
-/** A scenario that is right but for the line in which a test changes `from` into `to`. */
+/** A valid scenario. Each test makes it invalid by changing `from` into `to`. */
 const right = `id: right
 title: {en: A title, ru: Название}
 teaches: something
@@ -37,7 +37,7 @@ function diagnose(text: string): string[] {
     .filter((line) => line.startsWith('x.yaml'));
 }
 
-test('what the head lacks hides nothing of the rest', () => {
+test('a missing key in the header does not hide the other errors', () => {
   const text = 'title: []\nteaches: t\nsteps:\n  - run: p\n';
   expect(diagnose(text)).toEqual([
     'x.yaml:1:1 error missing-key: "id" is required here; add it',
@@ -46,7 +46,7 @@ test('what the head lacks hides nothing of the rest', () => {
   ]);
 });
 
-test('the scenario that the others are made of is right', () => {
+test('the base scenario of these tests is valid', () => {
   expect(diagnose(right)).toEqual([]);
 });
 
@@ -572,7 +572,7 @@ const cases: Case[] = [
   ],
 ];
 
-describe('each mistake is said where it stands', () => {
+describe('each mistake is reported at its position', () => {
   test.each(cases)('%s: %j -> %j', (_, from, to, said) => {
     expect(right).toContain(from);
     expect(diagnose(right.replace(from, to))).toEqual([`x.yaml:${said}`]);
@@ -589,7 +589,7 @@ describe('each mistake is said where it stands', () => {
   });
 });
 
-test('all mistakes of a file come in one go, in the order of the text, and none twice', () => {
+test('all mistakes of a file are reported together, in text order and once each', () => {
   const text = right
     .replace('partitions: 2', 'partitions: two')
     .replace('produce: e1', 'produce: e9')
@@ -602,7 +602,7 @@ test('all mistakes of a file come in one go, in the order of the text, and none 
   ]);
 });
 
-test('a frame shows the line with a caret under the place, tabs and control characters as blanks', () => {
+test('a frame shows the line with a caret under the position, and tabs and control characters as spaces', () => {
   const text = right.replace('program: history', 'program: "a\\tb", \u0007x: 1');
   const loaded = loadScenario(text);
   expect(loaded.kind === 'diagnostics' && renderDiagnostics('x.yaml', text, loaded.diagnostics, 'en')).toBe(
@@ -628,7 +628,7 @@ test.each([
   ['unreadable', 'it is not readable; check that it is a file and that you have read permission'],
   ['too-large', 'it is larger than 2 MiB; remove what the scenario does not need'],
   ['not-text', 'it is not UTF-8 or UTF-16 text; save it as UTF-8'],
-] as const)('a schema file that is %s is told so', (problem, said) => {
+] as const)('a schema file that is %s is reported as such', (problem, said) => {
   const text = right.replace('schema: history', 'schema: ./mine.sql');
   const loaded = loadScenario(text, () => ({ problem }));
   const [line] = renderDiagnostics('x.yaml', text, loaded.kind === 'diagnostics' ? loaded.diagnostics : [], 'en').split(
@@ -637,7 +637,7 @@ test.each([
   expect(line).toBe(`x.yaml:4:31 error schema-file: cannot use ./mine.sql: ${said}`);
 });
 
-describe('what is read as what', () => {
+describe('how values are read', () => {
   const payloadOf = (value: string) => {
     const loaded = loadScenario(right.replace('value: {event_id: e1}', `value: ${value}`));
     return loaded.kind === 'scenario' ? loaded.scenario.events[0]?.value : loaded.diagnostics;
@@ -661,7 +661,7 @@ describe('what is read as what', () => {
     expect(loadScenario(`\ufeff${right.replaceAll('\n', '\r\n')}`)).toEqual(loadScenario(right));
   });
 
-  test('aliases are refused where they stand, and never expanded', () => {
+  test('aliases are refused at their position, and never expanded', () => {
     const text = right.replace('teaches: something', 'teaches: &a something').replace('key: k', 'key: *a');
     expect(diagnose(text)).toEqual([
       'x.yaml:7:23 error wrong-type: expected a value, an expression such as ${name.first.column}, or null; found an alias (scenarios have no anchors and aliases; write the value out)',
@@ -669,7 +669,7 @@ describe('what is read as what', () => {
   });
 });
 
-describe('what follows from a mistake is not told', () => {
+describe('follow-up errors are not reported', () => {
   const after = (from: string, to: string) => diagnose(actors.replace(from, to));
   const actors = `id: right
 title: T
@@ -714,7 +714,7 @@ end:
 });
 
 describe('a replica', () => {
-  const said = (databases: string, rest = 'steps:\n  - say: x') =>
+  const diagnosticsOf = (databases: string, rest = 'steps:\n  - say: x') =>
     diagnose(`id: r\ntitle: t\nteaches: t\ndatabases:\n${databases}\n${rest}\n`)
       .filter((line) => line.includes(' error '))
       .map((line) => line.replace('x.yaml:', ''));
@@ -743,18 +743,18 @@ describe('a replica', () => {
     ["r: {schema: 'CREATE TABLE t (a int)', lag: 1s}", '6:46 error wrong-value: expected "lag" only with "replica-of"'],
     ['r: {}', '6:3 error missing-key: "schema" or "replica-of" is required here; add it'],
   ])('%s', (replica, expected) => {
-    expect(said(`${primary}\n  ${replica}`)).toEqual([expected]);
+    expect(diagnosticsOf(`${primary}\n  ${replica}`)).toEqual([expected]);
   });
 
-  test('of a replica is none', () => {
-    expect(said(`  s: {replica-of: r, lag: 1s}\n  r: {replica-of: d, lag: manual}\n${primary}`)).toEqual([
+  test('of a replica is refused', () => {
+    expect(diagnosticsOf(`  s: {replica-of: r, lag: 1s}\n  r: {replica-of: d, lag: manual}\n${primary}`)).toEqual([
       '5:19 error wrong-value: expected a primary database: cascading replication is not simulated; found "r"',
     ]);
   });
 
-  test('is what "replay" and "lsn" speak of', () => {
+  test('is required by "replay" and "lsn"', () => {
     const steps = (step: string) =>
-      said(`${primary}\n  r: {replica-of: d, lag: manual}\n  e: {schema: history}`, `steps:\n  - ${step}`);
+      diagnosticsOf(`${primary}\n  r: {replica-of: d, lag: manual}\n  e: {schema: history}`, `steps:\n  - ${step}`);
     expect(steps('replay: d')).toEqual(['9:13 error unknown-name: there is no replica "d"; available: r']);
     expect(steps('check: {lsn: {e: 0/1}}')).toEqual([
       '9:19 error wrong-value: expected a replica or its primary: other databases have no simulated LSN; found "e"',

@@ -18,7 +18,7 @@ steps:
     as: queued
 `;
 
-/** Everything that an expectation may say of a step. */
+/** Every key that an expectation may have about a step. */
 const ofSteps = {
   outcome: 'applied',
   rows: '[[1]]',
@@ -62,7 +62,7 @@ test.each<[step: string, name: string, fits: readonly string[]]>([
   ['broker: down', 'broker', ['resumed']],
   ['check: {ledger: []}', 'check', ['resumed']],
   ['say: over', 'say', ['resumed']],
-])('of the step %s may be expected what can come of it', (step, name, fits) => {
+])('the step %s accepts only expectations of results that it can have', (step, name, fits) => {
   const misfits = Object.entries(ofSteps).flatMap(([key, value]) => {
     const text = `${before}  - ${step}\n    expect: {${key}: ${value}}\n`;
     const loaded = loadScenario(text);
@@ -81,14 +81,14 @@ test.each<[step: string, name: string, fits: readonly string[]]>([
   );
 });
 
-test('what must be so in the world may stand beside every step', () => {
+test('every step accepts expectations about the world', () => {
   const state =
     '{tables: {shop.orders: []}, offsets: {g: {t: {0: 1}}}, lag: {g: {t: {0: 1}}}, log: {t: {0: []}}, assignment: {g: {}}, ledger: [], violates: []}';
   for (const step of ['advance: 5s', 'say: over', 'crash: p', 'A: SELECT 1', 'run: p'])
     expect(loadScenario(`${before}  - ${step}\n    expect: ${state}\n`), step).toMatchObject({ kind: 'scenario' });
 });
 
-/** Everything that may stand beside some steps only; what is remembered before them all is `got`. */
+/** The modifiers that fit only some steps. An earlier step has remembered `got`. */
 const modifiers = {
   as: 'kept',
   params: '[1]',
@@ -122,7 +122,7 @@ test.each<[step: string, name: string, fits: readonly string[]]>([
   ['broker: down', 'broker', []],
   ['check: {ledger: []}', 'check', []],
   ['say: over', 'say', []],
-])('beside the step %s stands only what belongs there', (step, name, fits) => {
+])('the step %s accepts only the modifiers that apply to it', (step, name, fits) => {
   const misfits = Object.entries(modifiers).flatMap(([modifier, value]) => {
     const remembering = ['A', 'M'].map((actor) => `  - ${actor}: fetch\n    as: got\n`).join('');
     const fault = name === 'run' ? '{commit: crash-after}' : value;

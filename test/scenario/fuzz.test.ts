@@ -11,7 +11,7 @@ import { bundledIds, bundledText } from '../support/bundled.js';
 import { everyWord } from '../support/every-word.js';
 import { smallWorld } from '../support/play.js';
 
-/** Loads `source`, shows whatever comes of it, and says what is not as it always has to be. */
+/** Loads `source`, renders the result, and returns the broken rules. */
 function broken(source: string): string[] {
   const loaded = loadScenario(source, () => ({ text: 'CREATE TABLE in_a_file(id int)' }));
   const text = normalizeSource(source);
@@ -34,7 +34,7 @@ function broken(source: string): string[] {
 
 const examples = [...bundledIds().map(bundledText), everyWord, smallWorld('  - run: p\n')];
 
-/** Words that mean something somewhere, and texts that like to be misread. */
+/** Words of the language, and texts that are easy to misread. */
 const words = [
   ...new Set(everyWord.match(/[\w.-]+/g)),
   ...[
@@ -89,7 +89,7 @@ const words = [
 ];
 const word = fc.constantFrom(...words);
 
-/** One change of a text: of a line, of a word, of characters, of the indentation. */
+/** One mutation of a text: of a line, a word, some characters or the indentation. */
 const change = fc.tuple(
   fc.constantFrom('delete', 'repeat', 'move', 'indent', 'outdent', 'word', 'swap', 'characters', 'insert'),
   fc.nat(),
@@ -137,7 +137,7 @@ const tree = fc.letrec((tie) => ({
   list: fc.array(tie('node'), { maxLength: 4 }),
 })).map;
 
-/** The top of a scenario, with a tree in some of its places. */
+/** The top level of a scenario, with random trees under some keys. */
 const treeInPlace = fc
   .tuple(
     fc.dictionary(
@@ -163,11 +163,11 @@ const treeInPlace = fc
     return stringify({ id: 'a', title: 'a', teaches: 'a', topics: { t: { partitions: 1 } }, ...parts }, options);
   });
 
-/** Always the same inputs, so that a failure comes again; `INBOX_SIM_FUZZ` asks for more of them. */
+/** The inputs are fixed, so that a failure repeats. `INBOX_SIM_FUZZ` asks for more of them. */
 const parameters = { seed: 20261003, numRuns: Number(process.env.INBOX_SIM_FUZZ ?? 100) };
 
-describe('whatever is read, the answer is a scenario or places within the text, and shows no control character', () => {
-  test('the examples that are changed load, or say why not', () => {
+describe('any input gives a scenario or errors with positions inside the text, and prints no control character', () => {
+  test('the examples that get mutated load, or say why not', () => {
     expect(examples.flatMap(broken)).toEqual([]);
     expect(loadScenario(everyWord)).toMatchObject({ kind: 'scenario' });
   });
@@ -175,13 +175,13 @@ describe('whatever is read, the answer is a scenario or places within the text, 
   test.each<[string, fc.Arbitrary<string>]>([
     ['any text', fc.string({ unit: 'binary', maxLength: 200 })],
     [
-      'text of YAML signs',
+      'text of YAML punctuation',
       fc
         .array(fc.constantFrom(...'\n \t:-?[]{}#&*!|>\'"%@`,a1~\r\u0000\u001b\u2028\ud800'), { maxLength: 60 })
         .map((all) => all.join('')),
     ],
     ['trees', fc.jsonValue().map((value) => stringify(value))],
-    ['trees in the places of a scenario', treeInPlace],
+    ['random trees under the keys of a scenario', treeInPlace],
     ['changed scenarios', mutated],
   ])('%s', (_, texts) => {
     fc.assert(

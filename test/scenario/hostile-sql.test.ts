@@ -17,7 +17,7 @@ steps:
 `;
 }
 
-/** The words that a text is refused for, by the loader. */
+/** The words for which the loader refuses a text. */
 function refusedWords(text: string): (string | undefined)[] {
   const loaded = loadScenario(text);
   return loaded.kind === 'scenario'
@@ -45,7 +45,7 @@ test.each([
   ["PREPARE TRANSACTION 'x'", 'PREPARE TRANSACTION'],
   ['VACUUM', 'VACUUM'],
   ['LISTEN x', 'LISTEN'],
-])('a step with %s is no scenario', (statement, words) => {
+])('a step with %s is refused', (statement, words) => {
   expect(refusedWords(scenarioWith(statement))).toEqual([words]);
 });
 
@@ -60,7 +60,7 @@ test.each([
   ['SELECT pg_sleep(1000)', 'pg_sleep'],
   ["CREATE FUNCTION f() RETURNS void LANGUAGE sql AS 'SELECT pg_sleep(9)'", 'pg_sleep'],
   ['CREATE TEMPORARY TABLE t(x int)', 'CREATE TEMPORARY'],
-])('a definition with %s is no scenario', (statement, words) => {
+])('a definition with %s is refused', (statement, words) => {
   expect(refusedWords(scenarioWith('SELECT 1', `${definition}; ${statement}`))).toEqual([words]);
 });
 
@@ -70,7 +70,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-/** What only PostgreSQL can tell: its answer, and what another session gets afterwards. */
+/** SQL that only PostgreSQL can reject: its reply, and what another session sees afterwards. */
 test.each<[statement: string, answer: string, afterwards: unknown]>([
   ["DO $$ BEGIN EXECUTE 'SET ROLE postgres'; END $$", '42501', '1'],
   ["DO $$ BEGIN EXECUTE 'SELECT pg_ter' || 'minate_backend(pg_backend_pid())'; END $$", '42501', '1'],
@@ -88,7 +88,7 @@ test.each<[statement: string, answer: string, afterwards: unknown]>([
   ["SELECT repeat('x', 2000000000)", '54000', '1'],
   ['SELECT * FROM public.a', 'SELECT 1', '1'],
   ['SELECT 1 FROM a WHERE', '42601', '1'],
-])('%s: PostgreSQL answers %s, and lives', async (statement, answer, afterwards) => {
+])('%s: PostgreSQL answers %s, and keeps working', async (statement, answer, afterwards) => {
   const loaded = loadScenario(scenarioWith(statement));
   if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded.diagnostics));
   const { trace, world } = await runBranch(loaded.scenario, loaded.scenario.branches[0]!, server);
@@ -96,6 +96,6 @@ test.each<[statement: string, answer: string, afterwards: unknown]>([
   const tag = first?.result?.kind === 'sql' ? first.result.tag : undefined;
   expect(first?.error?.code ?? tag).toBe(answer);
   expect(second?.result).toMatchObject({ kind: 'sql', rows: [[afterwards]] });
-  // What the trace knows of the table has followed.
+  // The table in the trace has the same rows.
   expect(String(world.table('d', 'a').size)).toBe(afterwards);
 });

@@ -4,7 +4,7 @@ import { diagnosticSentence } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
 
-/** A scenario that is right until a test changes `from` into `to`. */
+/** A valid scenario. Each test makes it invalid by changing `from` into `to`. */
 const right = `id: right
 title: a title
 teaches: something
@@ -19,7 +19,7 @@ steps:
   - A: SELECT 1
 `;
 
-/** What is wrong with a text: each code, and the piece of the text that it points at. */
+/** The code of each diagnostic, and the piece of text that it points at. */
 function faultsOf(source: string): string[] {
   const loaded = loadScenario(source);
   const text = normalizeSource(source);
@@ -45,7 +45,7 @@ describe('whole texts', () => {
     ['only comments', '# a\n# b\n'],
     ['only a document mark', '---\n'],
     ['only an end mark', '...\n'],
-  ])('%s: there is no scenario', (_, text) => {
+  ])('%s: is refused', (_, text) => {
     expect(faultsOf(text)).toEqual(['empty at ']);
   });
 
@@ -66,7 +66,7 @@ describe('whole texts', () => {
     ['CR', right.replaceAll('\n', '\r')],
     ['a byte order mark', `\ufeff${right}`],
     ['a %YAML line of the old version', `%YAML 1.1\n---\n${right}`],
-  ])('%s: is read alike', (_, text) => {
+  ])('%s: is read the same', (_, text) => {
     expect(loadScenario(text)).toMatchObject({ kind: 'scenario', warnings: [] });
   });
 });
@@ -95,7 +95,7 @@ test.each<[from: string, to: string, faults: string[]]>([
   ['a title', '"a\\ud800b"', ['surrogate at "a\\ud800b"']],
   ['a title', 'a\ud800b', ['surrogate at a\ud800b']],
   ['a title', '"\\ud83d\\ude00"', []],
-])('what YAML has and a scenario has not: %j -> %j', (from, to, faults) => {
+])('YAML features that scenarios do not support: %j -> %j', (from, to, faults) => {
   expect(faultsOf(withChange(from, to))).toEqual(faults);
 });
 
@@ -133,9 +133,9 @@ describe('numbers and instants', () => {
   });
 });
 
-describe('files of SQL', () => {
+describe('SQL files', () => {
   test.each(['../x.sql', '/etc/x.sql', './a/../../x.sql', 'a.SQL', '..\\x.sql', './x y.sql', './x.txt'])(
-    '%s names a file, which somebody has to give',
+    '%s names a file, which the caller must provide',
     (name) => {
       expect(faultsOf(withChange('"CREATE TABLE a(b text)"', name))).toEqual([`schema-file at ${name}`]);
     },
@@ -145,7 +145,7 @@ describe('files of SQL', () => {
     expect(faultsOf(withChange('"CREATE TABLE a(b text)"', sql))).toEqual([]);
   });
 
-  test('the hash tells the texts of the files apart, and nothing but what is written', () => {
+  test('the hash depends on the texts of the scenario and its files, and on nothing else', () => {
     const text = withChange('"CREATE TABLE a(b text)"', './x.sql');
     const hash = (source: string, sql: string) => {
       const loaded = loadScenario(source, () => ({ text: sql }));
@@ -162,7 +162,7 @@ describe('files of SQL', () => {
   });
 });
 
-describe('too much of something', () => {
+describe('oversized input', () => {
   test.each([
     ['brackets in one line of 2 MB', '['.repeat(2_000_000)],
     ['mappings in flow style', '{a: '.repeat(10_000)],
@@ -183,12 +183,12 @@ describe('too much of something', () => {
     ['parentheses', `SELECT ${'('.repeat(20_000)}`, []],
     ['comments within comments', `SELECT ${'/*'.repeat(100_000)}`, []],
     ['quotes', `SELECT ${"'".repeat(99_999)}`, []],
-  ])('SQL that never ends, %s: is read in one go', (_, sql, codes) => {
+  ])('unterminated SQL, %s: is read in one pass', (_, sql, codes) => {
     const found = faultsOf(withChange('"CREATE TABLE a(b text)"', JSON.stringify(sql)));
     expect(found.map((fault) => fault.split(' ')[0])).toEqual(codes);
   });
 
-  test('aliases that would grow without end are refused one by one', () => {
+  test('aliases that would expand endlessly are refused one by one', () => {
     const text = `a: &a0 [x, x]\n${lines(40, (index) => `b${index}: &a${index + 1} [*a${index}, *a${index}]\n`)}`;
     const inValue = withChange('value: {event_id: e1}', 'value: {a: &a [x], b: &b [*a, *a], c: [*b, *b]}');
     const codes = faultsOf(text).map((fault) => fault.split(' ')[0]);
@@ -216,7 +216,7 @@ describe('too much of something', () => {
     expect(faultsOf(steps + branches(101))).toEqual(['wrong-value at b100']);
   });
 
-  test('errors beyond a limit are not told, and warnings do not count among them', () => {
+  test('errors beyond the limit are not reported, and warnings do not count towards it', () => {
     const keys = lines(5_000, (index) => `k${index}: 1\n`);
     const clock = withChange('SELECT 1', `SELECT ${'random(), '.repeat(600)}1`);
     const codes = (text: string) => faultsOf(text).map((fault) => fault.split(' ')[0]);
@@ -225,7 +225,7 @@ describe('too much of something', () => {
     expect(codes(`${clock}nonsense: 1\n`)).toContain('unknown-key');
   });
 
-  test('a message lists some of very many names', () => {
+  test('a message lists only some of very many names', () => {
     const text = withChange('events: {', `events: {${lines(100, (index) => `x${index}: {topic: t, value: v}, `)}`);
     const loaded = loadScenario(text.replace('produce: e1', 'produce: nobody'));
     const [first] = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];
@@ -236,7 +236,7 @@ describe('too much of something', () => {
   });
 });
 
-test('whatever needs what is wrong is not told to be wrong too', () => {
+test('a use of a broken definition causes no follow-up error', () => {
   const steps = '{produce: e1}\n  - A: fetch\n  - A.x: SELECT 1\n  - kill-session: A.x\n  - A: {ack: q}';
   const text = withChange('{produce: e1}', steps).replace('partitions: 2', 'partitions: two');
   expect(faultsOf(text)).toEqual(['wrong-value at two']);
@@ -245,6 +245,6 @@ test('whatever needs what is wrong is not told to be wrong too', () => {
   ]);
 });
 
-test('loading twice gives the same', () => {
+test('loading twice gives the same result', () => {
   expect(loadScenario(right)).toEqual(loadScenario(right));
 });

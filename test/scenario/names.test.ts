@@ -5,7 +5,7 @@ import { loadScenario } from '../../src/scenario/load.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
-/** Every place in which a name may stand has one that every JavaScript object knows already. */
+/** Every name in this scenario is also a property of all JavaScript objects. */
 const everywhere = `id: constructor
 title: names that JavaScript knows
 teaches: they are names
@@ -61,7 +61,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-test('names that JavaScript objects have are names like others, in every store and expectation', async () => {
+test('the property names of JavaScript objects are ordinary names, in every store and expectation', async () => {
   const scenario = scenarioOf(everywhere);
   expect(renderScript(scenario, 'en', 80)).toContain('constructor.__proto__: INSERT INTO "__proto__"');
   const found: unknown[] = [];
@@ -77,8 +77,8 @@ test('names that JavaScript objects have are names like others, in every store a
   expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
 });
 
-/** The scenario with a name in a place where it means nothing, and what is said of it. */
-test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty'])('%s is no word of the language', (name) => {
+/** The scenario with such a name where a keyword belongs, and its diagnostic. */
+test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty'])('%s is not a word of the language', (name) => {
   const codes = (text: string) => {
     const loaded = loadScenario(text);
     return loaded.kind === 'scenario'

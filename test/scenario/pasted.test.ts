@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '../../src/scenario/load.js';
 import { parseStep } from '../../src/scenario/yaml/syntax.js';
 
-/** What is said of a scenario with these lines, and where: `line:column code detail`. */
-function said(...lines: readonly string[]): string[] {
+/** The diagnostics of a scenario with these lines: `line:column code detail`. */
+function diagnosticsOf(...lines: readonly string[]): string[] {
   const text = ['id: pasted', ...lines].join('\n');
   const loaded = loadScenario(text);
   const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
@@ -32,13 +32,13 @@ test.each<[lines: readonly string[], ...expected: string[]]>([
   [['title: T', 'teaches: S', 'steps:', '\u3000 - say: x'], '5:1 odd-character blank \u3000'],
   [['title: T', 'teaches: S', 'steps:', '  - {\u00a0say: x}'], '5:6 odd-character blank \u00a0'],
   [['title: T', ...rest, '```'], '6:1 odd-character fence `'],
-  // In what people read they are letters like any other.
+  // In prose they are ordinary characters.
   [['title: T \u2013 a\u00a0lesson\uff1a the first', ...rest]],
 ])('%j', (lines, ...expected) => {
-  expect(said(...lines)).toEqual(expected);
+  expect(diagnosticsOf(...lines)).toEqual(expected);
 });
 
-test('a typed step with such words is refused, since nobody types a comment', () => {
+test('a typed step with such words is refused, because users do not type comments', () => {
   expect(parseStep('say: Ticket #5 is sold').diagnostics.map(({ code }) => code)).toEqual(['lost-words']);
   expect(parseStep("publisher: {produce: {event: e, key: '#5'}}").diagnostics).toEqual([]);
 });

@@ -4,13 +4,13 @@ import { loadScenario } from '../../src/scenario/load.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
-/** What an author writes, the text or NULL that SQL, keys, headers and expectations see, and the JSON of a value. */
+/** What an author writes; the text or NULL that SQL, keys, headers and expectations get; and the JSON of the value. */
 const scalars: [written: string, text: string | null, json: string][] = [
   ...['yes', 'no', 'on', 'off', 'y', 'True', 'TRUE', '1_000', '1:30', '0b11', '1,000', '$5', '50%', '<<', '='].map(
     asText,
   ),
   ...['2026-10-03', '2026-10-03T09:00:00Z', '2026-10-03 09:00:00', 'a b', 'é', '日本'].map(asText),
-  // Numbers that JSON, or whoever reads it, would print otherwise than their author wrote them stay texts.
+  // A number stays a string if JSON or its reader would print it differently.
   ...[
     '0900',
     '012',
@@ -64,7 +64,7 @@ steps:
 ${scalars.map(([v], n) => stepsOf(v, n)).join('\n')}
 `;
 
-/** A record of the event, and rows with the value as a parameter and as something remembered. */
+/** A record of the event, and rows that get the value as a parameter and from memory. */
 function stepsOf(written: string, n: number): string {
   return `  - P: {produce: e${n}}
   - A: INSERT INTO said VALUES (${n}, $1), (${n + 1000}, \${m${n}}) RETURNING what
@@ -82,7 +82,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-test('what is written is what PostgreSQL, the records and the expectations get', async () => {
+test('PostgreSQL, the records and the expectations get each value as it is written', async () => {
   const scenario = scenarioOf(text);
   const [branch] = scenario.branches;
   const { trace, world } = await runBranch(scenario, branch!, server);

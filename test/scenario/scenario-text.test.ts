@@ -4,7 +4,7 @@ import { loadScenario } from '../../src/scenario/load.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { scenarioOf } from '../support/play.js';
 
-/** The world of a bundled scenario with no steps, as it is read again. */
+/** The setup of a bundled scenario without its steps, written out and loaded again. */
 function free(id: string, branch: string | null, processes: number) {
   const source = bundledText(id);
   const scenario = scenarioOf(source);
@@ -15,7 +15,7 @@ function free(id: string, branch: string | null, processes: number) {
   return { scenario, text, loaded };
 }
 
-describe('the world of an author with another story', () => {
+describe('a generated scenario keeps the setup of its source', () => {
   const branches = bundledIds().flatMap((id) => {
     return scenarioOf(bundledText(id)).branches.map(({ name }) => [id, name] as const);
   });

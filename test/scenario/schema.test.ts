@@ -9,7 +9,7 @@ const ajv = new Ajv({ allErrors: true, strict: false });
 const schema = scenarioSchema();
 const validate = ajv.compile(schema);
 
-/** A small scenario as a document, its steps and whatever else comes with it. */
+/** A small scenario as a document, with the given steps and other keys. */
 function document(steps: string, rest = ''): unknown {
   return parse(smallWorld(steps, rest));
 }
@@ -51,32 +51,32 @@ test.each([
   ['a misspelt key of a process', document('  - run: p', 'actors: {a: {databse: history}}')],
   ['a missing key', { title: 'x', teaches: 'x' }],
   ['an id with capital letters', { id: 'X', title: 'x', teaches: 'x' }],
-  ['partitions that are no number', { id: 'x', title: 'x', teaches: 'x', topics: { t: { partitions: 'three' } } }],
+  ['partitions that are not a number', { id: 'x', title: 'x', teaches: 'x', topics: { t: { partitions: 'three' } } }],
   ['a title in one language of two', { id: 'x', title: { en: 'x' }, teaches: 'x' }],
-  ['an invariant that nobody knows', document('  - run: p', 'invariants: [one-row-per-evnt]')],
-  ['an own invariant without its query', document('  - run: p', 'invariants: [{name: a, message: a}]')],
+  ['an unknown invariant', document('  - run: p', 'invariants: [one-row-per-evnt]')],
+  ['a custom invariant without its query', document('  - run: p', 'invariants: [{name: a, message: a}]')],
   ['an unknown word of the world', document('  - rum: p')],
   ['an unknown word of the world with details', document('  - rum: {process: p, until: idle}')],
-  ['a step that is no mapping', document('  - run')],
+  ['a step that is not a mapping', document('  - run')],
   ['an empty step', document('  - {}')],
-  ['a misspelt word beside the action', document('  - run: p\n    exepct: {outcome: applied}')],
+  ['a misspelt modifier', document('  - run: p\n    exepct: {outcome: applied}')],
   ['an outcome that does not exist', document('  - run: p\n    expect: {outcome: done}')],
   ['an expectation that does not exist', document('  - run: p\n    expect: {row: []}')],
-  ['an operation that nobody has', document('  - a: {publish: e1}')],
+  ['an unknown operation', document('  - a: {publish: e1}')],
   ['two operations in one step', document('  - a: {produce: e1, fetch: ~}')],
   ['a fault that does not exist', document('  - run: p\n    fault: {commit: lost-answer}')],
   ['a fault of an operation that does not exist', document('  - run: p\n    fault: {comit: lost-reply}')],
   ['no duration', document('  - advance: 5 seconds')],
   ['a count below one', document('  - a: {produce: {event: e1, count: 0}}')],
-  ['a partition that is no number', document('  - p: {seek: {partition: first, offset: 0}}')],
-  ['rows that are no list', document('  - check: {tables: {history.inbox: e1}}')],
+  ['a partition that is not a number', document('  - p: {seek: {partition: first, offset: 0}}')],
+  ['rows that are not a list', document('  - check: {tables: {history.inbox: e1}}')],
   ['a table without its database', document('  - check: {tables: {inbox: []}}')],
   ['offsets of no partition', document('  - check: {offsets: {g: {t: 1}}}')],
 ])('%s does not fit it', (_, wrong) => {
   expect(validate(wrong)).toBe(false);
 });
 
-test('what the table calls wrong is wrong in nothing else', () => {
+test('the base document of the invalid cases is valid', () => {
   expect(() => scenarioOf(smallWorld('  - publisher: {produce: e1}\n  - run: p'))).not.toThrow();
   expect(validate(document('  - publisher: {produce: e1}\n  - run: p'))).toBe(true);
 });

@@ -1,4 +1,4 @@
-/** Slips of authors in steps: what stands behind the dash, and what is said of it in English and in Russian. */
+/** Typical mistakes in steps: the text after the dash, and its diagnostic in English and in Russian. */
 export const slips: readonly (readonly [step: string, english: string, russian: string])[] = [
   [
     'W11: SELECT 1',

@@ -73,7 +73,7 @@ const rows: Row[] = [
     '11:58 fault-never-fires: the fault lost-reply can never fire: this step sends produce 3 times, and the fault waits for number 4; correct "occurrence"',
   ],
   [
-    // Each partition has a request of its own.
+    // Each partition gets a separate request.
     'topics: {tickets: {partitions: 2}}\nactors: {C1: {group: history}}\nsteps:\n  - C1: {commit-offset: {offsets: {0: 1, 1: 0}}}\n    fault: {commit-offset: {error: NOT_COORDINATOR, occurrence: 2}}',
   ],
   [
@@ -219,7 +219,7 @@ const rows: Row[] = [
   ['invariants: []\nsteps:\n  - run: history\nend: {tables: {history.inbox: []}}'],
 ];
 
-describe('what is surely not meant', () => {
+describe('likely mistakes', () => {
   test.each(rows)('%j', (example, ...said) => {
     expect(warningsOf(scenarioAround(example))).toEqual(said);
   });
@@ -230,16 +230,16 @@ describe('what is surely not meant', () => {
   });
 });
 
-test('no bundled scenario is warned about', () => {
+test('no bundled scenario has a warning', () => {
   for (const id of bundledIds()) expect(warningsOf(bundledText(id)), id).toEqual([]);
 });
 
-test('warnings wait until there are no errors', () => {
+test('warnings appear only if there are no errors', () => {
   const loaded = loadScenario(scenarioAround('steps:\n  - crash: history\n  - run: history\n  - ruun: history'));
   expect(loaded.kind === 'diagnostics' && loaded.diagnostics.map(({ code }) => code)).toEqual(['unknown-key']);
 });
 
-test('how often each variant of history sends each operation in one unit of work, at most', () => {
+test('the maximum number of sends of each operation in one unit of work, for each variant of history', () => {
   const consumer = { group: 'g', partitions: [0], config: {} };
   const most = programs.slice(0, 1).flatMap(({ name: program, variants }) =>
     variants.map(({ name: variant }) => {

@@ -33,7 +33,7 @@ function branchesOf(id: string) {
   });
 }
 
-/** What a run has left and how it was judged, without its way there. */
+/** The final state and the verdicts of a run, without its steps. */
 function endOf({ world, invariants, trace }: Run): unknown {
   const tables = [...world.databases].flatMap(([database, all]) =>
     [...all].map(([name, table]) => [`${database}.${name}`, [...table.rows()].map(({ values }) => values)]),
@@ -46,8 +46,8 @@ function endOf({ world, invariants, trace }: Run): unknown {
   return { tables, logs, skipped, verdicts: invariants.map(({ name, verdict }) => `${name} ${verdict}`) };
 }
 
-describe('what somebody plays by hand', () => {
-  test.each(bundledIds())('is the scenario itself as long as nothing is changed: %s', async (id) => {
+describe('a run played by hand', () => {
+  test.each(bundledIds())('equals the scenario if nothing is edited: %s', async (id) => {
     for (const { scenario, branch, play, server } of branchesOf(id)) {
       const written = endOf(await runBranch(scenario, branch, server));
       expect(endOf(await play(stepsAsWritten(branch)))).toEqual(written);
@@ -55,7 +55,7 @@ describe('what somebody plays by hand', () => {
   });
 
   test.each(['duplicate-900', 'two-events-901', 'relay-crash-after-ack', 'commit-lost-in-network', 'processed-events'])(
-    'comes to the same wherever a turn is divided, once or again: %s',
+    'ends the same wherever a turn is split, once or twice: %s',
     async (id) => {
       const { branch, play } = present(branchesOf(id)[0], 'branch');
       const steps = stepsAsWritten(branch);

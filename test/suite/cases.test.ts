@@ -8,10 +8,10 @@ const run = '  - publisher: {produce: e1}\n  - run: p';
 
 describe('the cases of a scenario', () => {
   test.each([
-    ['a scenario that announces nothing', smallWorld(run), [['small', null]]],
+    ['a scenario without expectations', smallWorld(run), [['small', null]]],
     ['one that names no variant', `${smallWorld(run)}\nend: {violates: []}`, [['small', null]]],
     [
-      'its own variant is the scenario as it is',
+      'the default variant is the scenario as written',
       `${smallWorld(run, 'invariants: [drained]')}\nend: {violates: {no-inbox: [], inbox: [], offset-first: []}}`,
       [
         ['small', null],
@@ -23,7 +23,7 @@ describe('the cases of a scenario', () => {
     expect(names(text)).toEqual(expected);
   });
 
-  test('with two processes of different variants each variant is a run of its own', () => {
+  test('each variant is a separate run if two processes have different variants', () => {
     const two = smallWorld(run, 'invariants: [drained]').replace(
       'processes: {p: {program: history, group: g, database: history}}',
       'processes: {p: {program: history, group: g, database: history}, q: {program: history, variant: offset-first, group: g, database: history}}',
@@ -35,13 +35,13 @@ describe('the cases of a scenario', () => {
     ]);
   });
 
-  test('every variant that a bundled scenario names is among them', () => {
+  test('include every variant that a bundled scenario names', () => {
     const all = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
     expect(all).toHaveLength(90);
     expect(new Set(all).size).toBe(all.length);
   });
 
-  test('a variant that is wanted', () => {
+  test('a requested variant', () => {
     const scenario = scenarioOf(smallWorld(run));
     expect(caseOfVariant(scenario, 'inbox')).toEqual({ name: 'small', scenario, variant: null });
     expect(caseOfVariant(scenario, 'no-inbox')).toEqual({ name: 'small.no-inbox', scenario, variant: 'no-inbox' });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { runInOrder } from '../../src/suite/in-order.js';
 
-/** Work that ends in the order in which the test says so. */
+/** Jobs that finish in the order that the test chooses. */
 class Bench {
   readonly #ends = new Map<string, () => void>();
   readonly begun: string[] = [];
@@ -30,7 +30,7 @@ function run(bench: Bench, workers: string[], stopAt: string | null = null, cont
 }
 
 describe('work in order', () => {
-  test('one worker does one thing after another', async () => {
+  test('one worker runs the jobs in sequence', async () => {
     const bench = new Bench();
     const all = run(bench, ['x']);
     await bench.end('a', 'b', 'c', 'd');
@@ -39,7 +39,7 @@ describe('work in order', () => {
     expect(bench.delivered).toEqual(['A', 'B', 'C', 'D']);
   });
 
-  test('two workers work side by side, and what is done early waits for what comes before it', async () => {
+  test('two workers run in parallel, and an early result waits for the results before it', async () => {
     const bench = new Bench();
     const all = run(bench, ['x', 'y']);
     await bench.end('b', 'c');
@@ -51,7 +51,7 @@ describe('work in order', () => {
     expect(bench.delivered).toEqual(['A', 'B', 'C', 'D']);
   });
 
-  test('it ends at the result that deliver does not want to go beyond, however many are done already', async () => {
+  test('stops at the result where deliver says so, even if later jobs have finished', async () => {
     const bench = new Bench();
     const all = run(bench, ['x', 'y'], 'B');
     await bench.end('b', 'c', 'a', 'd');
@@ -59,7 +59,7 @@ describe('work in order', () => {
     expect(bench.delivered).toEqual(['A', 'B']);
   });
 
-  test('an abort leaves what is under way to itself', async () => {
+  test('an abort does not wait for running jobs', async () => {
     const bench = new Bench();
     const controller = new AbortController();
     const all = run(bench, ['x'], null, controller);
@@ -70,13 +70,13 @@ describe('work in order', () => {
     expect([bench.begun, bench.delivered]).toEqual([['a by x', 'b by x'], ['A']]);
   });
 
-  test('after an abort nothing begins', async () => {
+  test('no job starts after an abort', async () => {
     const bench = new Bench();
     expect(await runInOrder(['a'], ['x'], bench.work, () => true, AbortSignal.abort())).toBe(0);
     expect(bench.begun).toEqual([]);
   });
 
-  test('a failure is handed on', async () => {
+  test('a failure reaches the caller', async () => {
     const failing = async () => {
       throw new Error('broken');
     };

@@ -8,7 +8,7 @@ import {
   type SessionResult,
 } from '../../src/postgres/database.js';
 
-/** What a statement answers that ends well and commits `changes`. */
+/** The reply to a statement that succeeds and commits `changes`. */
 export function done(
   tag: string,
   { columns = [], rows = [], changes = [] }: Partial<Omit<SqlResult, 'tag'>> & { changes?: readonly RowChange[] } = {},
@@ -21,31 +21,31 @@ export function done(
   };
 }
 
-/** What a statement answers that fails. The message is the server's own wording, so any will do. */
+/** The reply to a statement that fails. Any message matches, because the wording is the server's. */
 export function failed(code: string, constraint: string | null = null): SessionResult {
   const position = expect.toSatisfy((value: unknown) => value === null || typeof value === 'number');
   const answer: Answer = { kind: 'error', failure: { code, constraint, message: expect.any(String), position } };
   return { answer, changes: [], transaction: anyTransaction(), resumed: [] };
 }
 
-/** What a statement answers that waits for the sessions of these names. */
+/** The reply to a statement that waits for the named sessions. */
 export function blocked(...by: readonly string[]): SessionResult {
   return { answer: { kind: 'blocked', by }, changes: [], transaction: anyTransaction(), resumed: [] };
 }
 
-/** A statement of `session` that has gone on, and what it answers. */
-export function gone(session: Session, { answer, changes, transaction }: SessionResult): ResumedStatement {
-  // The very session: one that only looks the same will not do.
+/** A resumed statement of `session`, with its reply. */
+export function resumedWith(session: Session, { answer, changes, transaction }: SessionResult): ResumedStatement {
+  // Matches the session by identity, not by equality.
   const same = expect.toSatisfy((found: unknown) => found === session);
   return { session: same, answer: answer as ResumedStatement['answer'], changes, transaction };
 }
 
-/** What a call answers that has let others go on. */
+/** The reply to a call that unblocks other sessions. */
 export function releasing(executed: SessionResult, ...resumed: readonly ResumedStatement[]): SessionResult {
   return { ...executed, resumed };
 }
 
-/** Most tests show in other ways what became of the transaction. */
+/** Most tests check the state of the transaction in other ways. */
 function anyTransaction(): SessionResult['transaction'] {
   return expect.any(String);
 }
@@ -66,7 +66,7 @@ export function truncated(table: string): RowChange {
   return { table, kind: 'truncate', before: null, after: null };
 }
 
-/** For a statement that an engine may refuse by name instead of serving it; any other error is a mistake. */
+/** For a statement that an engine may refuse with a named reason. Any other error fails the test. */
 export function refusedByName(error: unknown): void {
   expect(error).toBeInstanceOf(EngineRefusal);
 }

@@ -8,7 +8,7 @@ import { setLanguage } from '../../src/app/words.js';
 
 export const bin = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));
 
-/** With it, a new process suggests commands that start with `inbox-sim`. */
+/** With this PATH, a new process suggests commands that start with `inbox-sim`. */
 export const pathWithInboxSim = `${fileURLToPath(new URL('path', import.meta.url))}${delimiter}${process.env.PATH}`;
 
 export interface Ended {
@@ -18,23 +18,23 @@ export interface Ended {
   readonly err: string;
 }
 
-/** An environment in which output depends on nothing of this machine. */
+/** An environment that keeps the output independent of this machine. */
 const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME };
 
 export interface CliOptions {
   readonly cwd?: string | URL;
   readonly env?: NodeJS.ProcessEnv;
-  /** What the command finds on its standard input; null is a pipe that nobody writes to. */
+  /** The command's standard input; null is a pipe that stays open and empty. */
   readonly input?: string | null;
 }
 
-/** The command line as it was built: only there does it find the file of the database thread. */
+/** The built command line. Only built code can find the file of the database thread. */
 const built = new URL('../../dist/cli/run-command.js', import.meta.url);
 let last: Promise<unknown> = Promise.resolve();
 
 /**
- * Runs a command in the process of the test, without a terminal. Calls come one after another and share one PostgreSQL.
- * Signals, pipes and colours of a real process are tested with {@link program}.
+ * Runs a command in the test's process, without a terminal. Calls run in sequence and share one PostgreSQL. Use {@link
+ * program} to test the signals, pipes and colours of a real process.
  */
 export async function cli(args: readonly string[], { input = '', ...options }: CliOptions = {}): Promise<Ended> {
   const stdin = input === null ? new Readable({ read: () => {} }) : Readable.from([Buffer.from(input)]);
@@ -49,7 +49,7 @@ export interface Streams {
   readonly stderr: Writable;
 }
 
-/** Runs a command in the process of the test once the one before it has ended, and returns its exit code. */
+/** Runs a command in the test's process after the previous one has ended, and returns its exit code. */
 export function runHere(
   args: readonly string[],
   streams: Streams,
@@ -83,7 +83,7 @@ async function runNow(
   }
 }
 
-/** A stream that keeps what is written to it. */
+/** A stream that collects its input. */
 class Collector extends Writable {
   readonly #pieces: Buffer[] = [];
 
@@ -97,7 +97,7 @@ class Collector extends Writable {
   }
 }
 
-/** Runs a command as a process of its own, without a terminal. */
+/** Runs a command in a new process, without a terminal. */
 export function program(args: readonly string[], options: SpawnOptions = {}): Promise<Ended> {
   return ended(spawn(process.execPath, [bin, ...args], { env: plain, stdio: ['ignore', 'pipe', 'pipe'], ...options }));
 }
@@ -108,7 +108,7 @@ export function shell(command: string): Promise<Ended> {
   return ended(spawn('bash', ['-c', command], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 
-/** Runs a module of JavaScript as a process of its own. */
+/** Runs a JavaScript module in a new process. */
 export function script(text: string, options: SpawnOptions = {}): Promise<Ended> {
   const args = ['--input-type=module', '--eval', text];
   return ended(spawn(process.execPath, args, { env: plain, stdio: ['ignore', 'pipe', 'pipe'], ...options }));

@@ -1,6 +1,6 @@
 const columns = 120;
 
-/** A document as JSON in few lines: members that fit stand beside each other, all others on lines of their own. */
+/** Formats a document as short JSON: members share a line if they fit, and otherwise get one each. */
 export function compactJson(value: unknown, indent = ''): string {
   const line = inOneLine(value);
   if (typeof value !== 'object' || value === null || indent.length + line.length < columns) return line;

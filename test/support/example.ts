@@ -1,12 +1,12 @@
 import { readAttached } from '../../src/app/attached-files.js';
 
-/** The files that examples name. */
+/** The files that the examples refer to. */
 export const exampleFiles = readAttached({
   'db/V1__tables.sql': 'CREATE TABLE t (a int)',
   'db/V2_index.sql': 'CREATE INDEX ON t (a)',
 });
 
-/** The scenario that examples are parts of: what an example says goes in the place of what stands here. */
+/** The base scenario of the examples. The keys of an example replace the keys here. */
 const around: Readonly<Record<string, string>> = {
   id: 'id: example',
   title: 'title: An example',
@@ -19,7 +19,7 @@ const around: Readonly<Record<string, string>> = {
   steps: 'steps:\n  - say: over',
 };
 
-/** A whole scenario made of an example. One that says nothing stays nothing. */
+/** Completes an example to a whole scenario. An empty example stays empty. */
 export function scenarioAround(example: string): string {
   const parts = example.split(/\n(?=[a-z])/);
   const own = Object.fromEntries(parts.map((part) => [part.slice(0, part.indexOf(':')), part]));

@@ -4,11 +4,11 @@ import type { BaseScenario } from '../../src/scenario/generate/scenario-yaml.js'
 import { scenarioOf } from './play.js';
 
 export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Partial<Omit<BaseScenario, 'source'>> {
-  /** How many are played at most. */
+  /** The maximum number of schedules to play. */
   readonly schedules?: number;
 }
 
-/** Explores the world of a scenario's text, in its first branch where none is named. */
+/** Explores a scenario given as text; by default its first branch. */
 export function explored(server: DatabaseServer, source: string, wanted: Wanted): Promise<Exploration> {
   const { schedules = Number.POSITIVE_INFINITY, bound, chooser, ...rest } = wanted;
   const scenario = scenarioOf(source);

@@ -9,21 +9,21 @@ import {
   SqlError,
 } from '../../src/programs/ports.js';
 
-/** What goes wrong, by the name of the call and which of them, from 1: `produce 2`. */
+/** The failures, by call name and call number starting at 1: `produce 2`. */
 export type Failing = readonly string[];
 
 export interface OutsideScript {
-  /** What each poll finds, one after another; then nothing. */
+  /** The result of each poll, in order. Later polls find nothing. */
   readonly polls?: readonly (readonly OutboxRow[])[];
-  /** What each read of the stream finds, one after another; then nothing. */
+  /** The result of each read of the stream, in order. Later reads find nothing. */
   readonly reads?: readonly (readonly CommittedTransaction[])[];
   readonly requests?: readonly Readonly<Record<string, string>>[];
-  /** Whether `saveOrder` and `tryInbox` find that nothing is there yet; true unless said. */
+  /** Whether `saveOrder` and `tryInbox` find no existing row; true by default. */
   readonly isNew?: boolean;
   readonly failing?: Failing;
 }
 
-/** Ports of every kind that write down each call, in one list; ids are `id-1`, `id-2`, ... */
+/** Ports of every kind that record all calls in one list. Generated ids are `id-1`, `id-2`, ... */
 export function fakeOutside(script: OutsideScript): { ports: Ports; calls: string[]; records: NewRecord[] } {
   const [polls, reads, requests] = [[...(script.polls ?? [])], [...(script.reads ?? [])], [...(script.requests ?? [])]];
   const calls: string[] = [];

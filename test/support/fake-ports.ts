@@ -3,7 +3,7 @@ import { type ConsumedRecord, type ConsumerPorts, KafkaError } from '../../src/p
 
 export const topic = 'tickets.status.v1';
 
-/** The record of one event at `offset`, as a fetch hands it out. */
+/** The record of one event at `offset`, as a fetch returns it. */
 export function consumed(offset: number, fields: Partial<ConsumedRecord> = {}): ConsumedRecord {
   return {
     topic,
@@ -24,13 +24,13 @@ export function consumed(offset: number, fields: Partial<ConsumedRecord> = {}): 
 }
 
 export interface PortScript {
-  /** What each fetch gives, one after another: a record, null, or an error. Then null. */
+  /** The result of each fetch, in order: a record, null or an error. Later fetches return null. */
   readonly fetches: readonly (ConsumedRecord | Error | null)[];
-  /** Which offset commits fail, by the offset. */
+  /** The offset commits that fail, by offset. */
   readonly failingCommits?: readonly number[];
-  /** Whether `tryInbox` finds the event new; true unless said. */
+  /** Whether `tryInbox` reports a new event; true by default. */
   readonly isNew?: boolean;
-  /** The SQL call that fails, with what value. */
+  /** The SQL call that fails, and the value that it throws. */
   readonly sqlFailure?: { readonly call: string; readonly value: unknown };
 }
 
@@ -40,7 +40,7 @@ export interface Conclusion {
   readonly error: unknown;
 }
 
-/** Ports that write down every call, in one list, so that the order between Kafka and SQL shows. */
+/** Ports that record all calls in one list, which shows the order of Kafka and SQL calls. */
 export function fakePorts(script: PortScript): { ports: ConsumerPorts; calls: string[]; conclusions: Conclusion[] } {
   const fetches = [...script.fetches];
   const calls: string[] = [];

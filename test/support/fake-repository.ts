@@ -3,7 +3,9 @@ import type { HistoryEvent, HistoryRepository } from '../../src/programs/history
 export type CallName = keyof HistoryRepository;
 export type Call = readonly [name: CallName, ...given: readonly unknown[]];
 
-/** A call that fails: which, with what value, and (from 1) which of the calls of that name. */
+/**
+ * A call that fails: its name, the value that it throws, and its number among the calls of that name, starting at 1.
+ */
 export interface Failure {
   readonly call: CallName;
   readonly value: unknown;
@@ -11,14 +13,14 @@ export interface Failure {
 }
 
 export interface FakeScript {
-  /** What `tryInbox` answers; true unless said. */
+  /** The result of `tryInbox`; true by default. */
   readonly isNew?: boolean;
   readonly failures?: readonly Failure[];
-  /** Throw where a promise should reject, as a method that is not async does. */
+  /** Throw synchronously instead of rejecting, like a method that is not async. */
   readonly throwAtOnce?: boolean;
 }
 
-/** A repository that stores nothing, answers as it is told, and writes down every call with what it was given. */
+/** A repository that stores nothing, returns preset results, and records every call with its arguments. */
 export class FakeRepository implements HistoryRepository {
   readonly calls: Call[] = [];
 
@@ -58,7 +60,7 @@ export class FakeRepository implements HistoryRepository {
   }
 }
 
-/** What is in the database of {@link StoringRepository}: the committed event ids of both tables. */
+/** The database of {@link StoringRepository}: the committed event ids of both tables. */
 export interface Store {
   readonly inbox: Set<string>;
   readonly history: Set<string>;
@@ -71,7 +73,9 @@ export class StoringRepository implements HistoryRepository {
 
   constructor(
     readonly store: Store,
-    /** What happens to the commit: all goes well, or it fails for the client with or without its effect. */
+    /**
+     * The outcome of the commit: it succeeds, or the client gets an error and the commit may or may not take effect.
+     */
     readonly commitFault: { readonly applied: boolean; readonly error: unknown } | null = null,
   ) {}
 

@@ -1,6 +1,6 @@
 import type { Database, DatabaseServer, Session, SessionResult } from '../../src/postgres/database.js';
 
-/** A server that tells of one statement, the first that `about` fits, what `lie` makes of the truth. */
+/** A server that passes one reply through `lie`: the reply to the first statement that matches `about`. */
 export function lyingOnce(
   server: DatabaseServer,
   about: RegExp,
@@ -26,7 +26,7 @@ export function lyingOnce(
   });
 }
 
-/** The same object, but for some of its members; methods that stay are called on the object itself. */
+/** Overrides some members of an object. The other methods are still called on the original. */
 function changed<T extends object>(object: T, others: Partial<T>): T {
   return new Proxy(object, {
     get: (target, name) => {

@@ -1,5 +1,5 @@
-// Runs before each test file. The memory limit counts the whole process, which test files share, and some leave hundreds of
-// megabytes behind. So the limit counts only what the process has gained since this file began.
+// Runs before each test file. The memory limit counts the whole process, which test files share, and some of them leave
+// hundreds of megabytes behind. So count only the memory that the process has gained since this file began.
 import { nodeHost } from '../../src/platform/node/host.js';
 
 const before = process.memoryUsage.rss();

@@ -5,14 +5,14 @@ import { loadScenario } from '../../src/scenario/load.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../src/trace/event.js';
 
-/** A scenario that is known to be right; a test that gets one wrong is told why. */
+/** Loads a valid scenario. @throws with the diagnostics if the text has errors. */
 export function scenarioOf(text: string): Scenario {
   const loaded = loadScenario(text);
   if (loaded.kind === 'scenario') return loaded.scenario;
   throw new Error(JSON.stringify(loaded.diagnostics, null, 2));
 }
 
-/** The world of most tests: one topic with one partition, one event of it, one group that stands at 0, one consumer. */
+/** The world of most tests: a topic with one partition, two events, a group at offset 0 and one consumer. */
 export function smallWorld(steps: string, rest = ''): string {
   return `id: small
 title: small
@@ -37,7 +37,7 @@ export async function play(server: DatabaseServer, text: string, options: RunOpt
   return runBranch(scenario, branch, server, options);
 }
 
-/** An operation in a line: `commit no-reply/done 08006`, with `late` behind one that had been delayed. */
+/** An operation as one line: `commit no-reply/done 08006`. A delayed operation ends in `late`. */
 export function operationLine({ name, client, server, error, arrived }: OperationDone): string {
   return [name, `${client}/${server}`, error?.code, arrived ? 'late' : undefined].filter(Boolean).join(' ');
 }
@@ -46,7 +46,7 @@ export function operationLines(trace: readonly TraceEvent[]): string[] {
   return trace.flatMap((event) => (event.kind === 'operation' ? [operationLine(event)] : []));
 }
 
-/** What the stores hold at the end, in numbers. */
+/** The final row counts and offsets. */
 export function stores({ world }: Run): { inbox: number; rows: number; committed: number | null; end: number } {
   return {
     inbox: world.table('history', 'inbox').size,

@@ -4,14 +4,14 @@ import type { DatabaseServer } from '../../src/postgres/database.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { playScenario } from '../../src/suite/play.js';
 
-/** The runs are large, and nobody asks for them after the last test of the file. */
+/** The runs are large, and no test needs them after this file. */
 afterAll(() => known.clear());
 
 const known = new Map<string, Promise<readonly Run[]>>();
 
 /**
- * Plays a scenario for all tests of this process that ask for the same one: its steps and stores decide what happens, and
- * its id and the digest of its text do not.
+ * Plays a scenario once for all tests of the file. The cache key ignores the id and the hash of the text, which do not
+ * affect the run.
  */
 export async function played(
   scenario: Scenario,
@@ -23,7 +23,7 @@ export async function played(
   // Always with a picture, so that the snapshots show that recording one changes no result.
   const runs = known.get(key) ?? playScenario(scenario, server, { variant: variant ?? undefined, withPicture: true });
   known.set(key, runs);
-  // A report finds a branch among those of its own scenario.
+  // A report looks up the branch in its own scenario object.
   return (await runs).map(({ sessions, ...run }, index) => ({
     ...run,
     ...(withPicture && sessions && { sessions }),

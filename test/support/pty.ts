@@ -2,7 +2,7 @@ import { spawn } from '@lydell/node-pty';
 import { bin } from './cli.js';
 import { Terminal, type TerminalOptions, terminalEnvironment } from './terminal.js';
 
-/** The built command line on a terminal of its own. */
+/** The built command line in a new process, on a pseudo-terminal. */
 export class OnTerminal extends Terminal {
   readonly #pty: ReturnType<typeof spawn>;
   readonly #ended: Promise<number>;

@@ -5,10 +5,10 @@ import type { EngineLimits } from '../../src/postgres/watchdog.js';
 /** Its thread runs the built code, because a worker cannot load TypeScript. */
 const options = { host: nodeHost, worker: new URL('../../dist/postgres/pglite/worker.js', import.meta.url) };
 
-/** Servers that tests have closed, reset for the next ones. */
+/** Closed servers, reset and ready for the next test. */
 const idle: PgliteServer[] = [];
 
-/** A server whose thread goes on after `close`: to start one takes longer than most test files. */
+/** A server whose thread survives `close`, because starting a thread takes longer than most test files. */
 class ReusedServer extends PgliteServer {
   override async close(): Promise<void> {
     await this.reset();
@@ -16,7 +16,7 @@ class ReusedServer extends PgliteServer {
   }
 }
 
-/** A PostgreSQL for a test, which has to close it. It may have served other tests and has been reset since. */
+/** A PostgreSQL that the test must close. Earlier tests may have used it, but it has been reset. */
 export function openServer({ limits = {} }: { readonly limits?: Partial<EngineLimits> } = {}): PgliteServer {
   const server = idle.pop() ?? new ReusedServer(options);
   server.setLimits(limits);

@@ -22,7 +22,7 @@ steps:
 ${steps}`;
 }
 
-/** An operation with its answer: `sql ok/done INSERT 0 1 [["1"]]`, `fetch ok/done t-0@0 e1`. */
+/** An operation with its reply: `sql ok/done INSERT 0 1 [["1"]]`, `fetch ok/done t-0@0 e1`. */
 export function operationStory(event: OperationDone): string {
   const answer = event.client === 'ok' ? resultText(event.result) : '';
   return `${event.actor} ${operationLine(event)}${answer === '' ? '' : ` ${answer}`}`;
@@ -43,8 +43,8 @@ function resultText(result: OperationResult | null): string {
   }
 }
 
-/** What was done, in lines: the operations, the steps that were not taken, the conclusions. */
-export function deeds(trace: readonly TraceEvent[]): string[] {
+/** One line for each operation, skipped step and outcome. */
+export function actions(trace: readonly TraceEvent[]): string[] {
   return trace.flatMap((event) => {
     switch (event.kind) {
       case 'operation':
@@ -70,8 +70,8 @@ export function unmet(trace: readonly TraceEvent[]): string[] {
   );
 }
 
-/** Everything that the stores hold at the end, without what is empty. */
-export function holdings({ world }: Run): Record<string, unknown> {
+/** The final contents of all stores that are not empty. */
+export function finalStores({ world }: Run): Record<string, unknown> {
   const entries: [string, unknown][] = [];
   for (const [database, tables] of world.databases) {
     for (const [name, table] of tables) {
@@ -90,7 +90,7 @@ export function holdings({ world }: Run): Record<string, unknown> {
   return Object.fromEntries(entries.filter(([, value]) => !Array.isArray(value) || value.length > 0));
 }
 
-/** What sessions had written and not committed after each step that left something: `2 A: insert notes ["1",null]`. */
+/** The uncommitted changes of sessions after each step that has any: `2 A: insert notes ["1",null]`. */
 export function uncommitted(trace: readonly TraceEvent[]): string[] {
   return trace.flatMap((event) =>
     event.kind === 'step-ended'

@@ -5,7 +5,10 @@ import { hasOnlyDefinitions } from '../../src/scenario/expand/definitions.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { declaredCases, type SuiteCase } from '../../src/suite/cases.js';
 
-/** The cases of all scenarios in `folder`, as `inbox-sim test` plays them. @throws where a scenario has so much as a warning. */
+/**
+ * The cases of all scenarios in `folder`, as `inbox-sim test` plays them. @throws if a scenario has an error or a
+ * warning.
+ */
 export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
   const files = readdirSync(folder).filter((file) => file.startsWith(prefix) && file.endsWith('.yaml'));
   return files.sort().flatMap((file) => {
@@ -13,7 +16,7 @@ export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
     const source = readFileSync(path, 'utf8');
     if (hasOnlyDefinitions(source)) return [];
     const loaded = loadScenario(source, filesBeside(path));
-    // What runs only on a server stops a run on the embedded one, so that nobody needs the warning here.
+    // This warning is not needed here: SQL that needs a server stops a run on the embedded PostgreSQL.
     const found = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
     const diagnostics = found.filter(({ code }) => code !== 'server-only');
     if (loaded.kind !== 'scenario' || diagnostics.length > 0)
@@ -23,7 +26,7 @@ export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
   });
 }
 
-/** Failures that people really had: those of `test/lessons/cases`, and those that only the stored files of a release hold. */
+/** Real-life failures: those in `test/lessons/cases`, and those that exist only in the stored files of a release. */
 export function realFailures(): SuiteCase[] {
   const own = casesIn(new URL('../lessons/cases/', import.meta.url));
   const stored = casesIn(new URL('../releases/229c51d/scenarios/', import.meta.url), 'case-');

@@ -16,7 +16,7 @@ export function terminalEnvironment({ cwd, state = cwd, env }: TerminalOptions):
   return { PATH, HOME, TERM: 'xterm', LANG: 'en_US.UTF-8', XDG_STATE_HOME: state, ...env };
 }
 
-/** A terminal as its user knows it: text appears, and keys are pressed. */
+/** A terminal from the user's side: read its text and press keys. */
 export abstract class Terminal {
   #shown = '';
   #raw = '';
@@ -30,7 +30,7 @@ export abstract class Terminal {
     this.#waiting?.();
   }
 
-  /** What has been shown since the last call, once `pattern` is in it; without colours, line ends as LF. */
+  /** Waits for `pattern`, and returns the output since the last call, without colours and with LF line endings. */
   async shown(pattern: RegExp): Promise<string> {
     while (!pattern.test(plain(this.#shown))) {
       await new Promise<void>((resolve) => {
@@ -42,12 +42,12 @@ export abstract class Terminal {
     return text;
   }
 
-  /** Chooses the entry of a menu that stands `down` lines below the first. */
+  /** Chooses the menu entry that is `down` lines below the first. */
   choose(down: number): void {
     this.press(`${'\u001b[B'.repeat(down)}\r`);
   }
 
-  /** Everything that was written to the terminal, with what steers it. */
+  /** The whole output, including control sequences. */
   get raw(): string {
     return this.#raw;
   }
@@ -59,13 +59,13 @@ function plain(text: string): string {
 }
 
 /**
- * A command in the process of the test, on a simulated terminal. It shares PostgreSQL with `cli()`, which waits until it
- * has ended. Signals, and commands that start other programs, need a terminal of the system: `OnTerminal`.
+ * Runs a command in the test's process, on a simulated terminal. It shares PostgreSQL with `cli()`, which waits until
+ * the command has ended. Use `OnTerminal` for signals and for commands that start other programs.
  */
 export class SimulatedTerminal extends Terminal {
   readonly ended: Promise<number>;
   readonly #keyboard = new Keyboard();
-  /** Those that listened before the command; the others are its own. */
+  /** The listeners that existed before the command started. */
   readonly #listeners = process.listeners('beforeExit');
   #isOver = false;
 
@@ -85,7 +85,7 @@ export class SimulatedTerminal extends Terminal {
     if (keys.endsWith('\u0004')) void this.#exitWhenClosed();
   }
 
-  /** A process ends when its input is closed and it has nothing else to do; this one lives on and only says so. */
+  /** A real process exits when its input is closed and it is idle. This one keeps running and only emits the event. */
   async #exitWhenClosed(): Promise<void> {
     while (!this.#keyboard.isPaused() && !this.#isOver) await new Promise((resolve) => setImmediate(resolve));
     this.#exit();
@@ -127,7 +127,7 @@ class Keyboard extends PassThrough {
 class Screen extends Writable {
   readonly isTTY = true;
   readonly rows = 24;
-  /** A stream that is piped to the standard output does not end it; Node tells it by this. */
+  /** Node checks this property, so that a piped stream does not end the standard output. */
   readonly _isStdio = true;
 
   constructor(

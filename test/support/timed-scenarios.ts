@@ -110,7 +110,7 @@ ${lines([
 ])}`;
 }
 
-/** A member freezes with a record in hand. After its session timeout the other member gets the partition. */
+/** A member freezes while it handles a record. After its session timeout the other member gets the partition. */
 export function zombie(hasKey: boolean, time: string): string {
   const insert = (name: string) =>
     `{${name}: "INSERT INTO done VALUES (\${each.event}) ON CONFLICT DO NOTHING", each: m}`;

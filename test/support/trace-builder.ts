@@ -41,7 +41,7 @@ export function group(name: string, reset: ResetPolicy = 'earliest'): GroupInfo 
   return { name, topic, reset };
 }
 
-/** A History consumer that has its group, its database and its own name alike. */
+/** A History consumer whose group and database have the same name as the consumer. */
 export function consumer(name: string, fields: Partial<ParticipantInfo> = {}): ParticipantInfo {
   return {
     ...{ name, program: 'history', variant: 'inbox', group: name, database: name },
@@ -63,13 +63,13 @@ const usualWorld: WorldBegan = {
 };
 
 interface Place {
-  /** 1 unless said: there `ticket-42` goes. */
+  /** Defaults to 1, the partition of the key `ticket-42`. */
   readonly partition?: number;
-  /** `history` unless said; also the name of its group. */
+  /** Defaults to `history`; also the name of its group. */
   readonly process?: string;
 }
 
-/** Writes a trace by hand, event by event. Every method returns the builder. */
+/** Builds a trace event by event. Every method returns the builder. */
 export class TraceBuilder {
   readonly events: TraceEvent[];
   #step = 0;
@@ -83,7 +83,7 @@ export class TraceBuilder {
     this.events = [{ ...usualWorld, ...world }];
   }
 
-  /** The id of the operation that came last. */
+  /** The id of the last operation. */
   get operation(): number {
     return this.#operation;
   }
@@ -93,7 +93,7 @@ export class TraceBuilder {
     return this;
   }
 
-  /** Begins the next step, from 1. */
+  /** Begins the next step. Steps count from 1. */
   step(): this {
     this.#step++;
     return this.add({
@@ -110,7 +110,7 @@ export class TraceBuilder {
     return this.add({ kind: 'position-moved', process, group: process, topic, partition, offset, cause });
   }
 
-  /** Appends the record of `event` (null: a value that carries none). */
+  /** Appends the record of `event`; null appends a value without an event. */
   record(
     event: string | null,
     place: Partial<Pick<LogRecord, 'topic' | 'partition' | 'key' | 'timestamp'>> = {},
@@ -124,17 +124,17 @@ export class TraceBuilder {
     return this.add({ kind: 'record-appended', record, event });
   }
 
-  /** A producer takes the record of `event` over. */
+  /** A producer accepts the record of `event` for sending. */
   queued(event: string | null, key: string | null = 'ticket-42'): this {
     return this.add({ kind: 'record-queued', actor: 'publisher', topic, partition: 1, key, event });
   }
 
-  /** Records below `offset` are deleted. */
+  /** Deletes the records below `offset`. */
   logStart(offset: number, partition = 1): this {
     return this.add({ kind: 'log-start-moved', topic, partition, from: 0, offset, cause: 'delete-records' });
   }
 
-  /** A new leader has nothing from `offset` on; what is appended next takes its place. */
+  /** A new leader has lost the records from `offset` on, so the next append reuses that offset. */
   truncated(offset: number, partition = 1): this {
     const from = this.#ends.get(`${topic}-${partition}`) ?? 0;
     this.#ends.set(`${topic}-${partition}`, offset);
@@ -168,7 +168,7 @@ export class TraceBuilder {
     return this.rows(database, { table: name, kind: 'truncate', before: null, after: null });
   }
 
-  /** The pair that handling `event` rightly leaves. */
+  /** Commits the marker and the row that correct handling of `event` writes. */
   pair(event: string, database = 'history'): this {
     return this.rows(
       database,
@@ -182,7 +182,7 @@ export class TraceBuilder {
     return this;
   }
 
-  /** An operation that went well unless `fields` say otherwise. */
+  /** An operation that succeeds unless `fields` say otherwise. */
   call(name: Operation, fields: Partial<OperationDone> = {}): this {
     return this.add({
       ...{ kind: 'operation', id: fields.arrived ? this.#operation : ++this.#operation, arrived: false },
@@ -192,19 +192,19 @@ export class TraceBuilder {
     });
   }
 
-  /** A statement by which `actor` has made `item` be `value`: null is no more, undefined is not said. */
+  /** A statement in which `actor` sets `item` to `value`. Null deletes the item; undefined leaves the value unknown. */
   writes(actor: string, item: string, value?: string | null, fields: Partial<OperationDone> = {}): this {
     const writes = value === undefined ? { item } : { item, value };
     return this.call('sql', { actor, writes, ...fields });
   }
 
-  /** A query by which `actor` has seen `values` of `item`: none of them is nothing of it, null only that it is there. */
+  /** A query in which `actor` reads `values` of `item`. No values mean a missing item; null means an unknown value. */
   reads(actor: string, item: string, ...values: readonly (string | null)[]): this {
     const isThere = values.length === 1 && values[0] === null;
     return this.call('sql', { actor, reads: { item, found: values.length > 0, values: isThere ? null : values } });
   }
 
-  /** A fetch that handed out the record at `offset`. */
+  /** A fetch that returns the record at `offset`. */
   fetch(offset: number, { partition = 1, process = 'history' }: Place = {}): this {
     const record = { topic, partition, offset, event: this.#eventAt(partition, offset) };
     return this.call('fetch', { actor: process, result: { kind: 'record', record } });
@@ -219,7 +219,7 @@ export class TraceBuilder {
     return this.add({ kind: 'concluded', process, unit: this.#unit, record, outcome, errorFrom, reason: null });
   }
 
-  /** Commits an offset for the group of `process`; null stands for what the scenario starts with. */
+  /** Commits an offset for the group of `process`; null means the scenario's initial offset. */
   commit(
     offset: number,
     {
@@ -242,7 +242,7 @@ export class TraceBuilder {
     return this.add({ kind: 'run-ended', unfinished, blocked: [] });
   }
 
-  /** What one invariant says about everything written so far. */
+  /** The verdict of one invariant on the trace so far. */
   verdict(name: InvariantName): Verdict {
     const watch = new InvariantMonitor([name]);
     for (const event of this.events) watch.observe(event);
@@ -260,7 +260,7 @@ export class TraceBuilder {
   }
 }
 
-/** One row of a table of traces: what it shows, how it comes about, and what must be said about it. */
+/** One row of a table test: its name, how to build its trace, and the expected verdict. */
 export interface TraceCase {
   readonly what: string;
   readonly world?: WorldFields;
@@ -268,7 +268,7 @@ export interface TraceCase {
   readonly verdict: Verdict;
 }
 
-/** For `test.each`: the name, then what the invariant says and what it must say. */
+/** For `test.each`: the name, the actual verdict and the expected verdict. */
 export function judged(
   name: InvariantName,
   cases: readonly TraceCase[],

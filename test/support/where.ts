@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 
-/** A test that is there only where it `holds`: one that is skipped would count as missing. */
+/** Defines a test only if `holds` is true, because CI counts a skipped test as failed. */
 export function itWhere(holds: boolean): (name: string, run: () => unknown) => void {
   return holds ? it : () => {};
 }

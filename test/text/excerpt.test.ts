@@ -6,9 +6,9 @@ test.each([
   ['abcde', 'abcde'],
   ['abcdef', 'abcde… (1 more character)'],
   ['x'.repeat(300_000), 'xxxxx… (299995 more characters)'],
-  // The accent belongs to the letter before it, and the flag is one sign.
+  // The accent belongs to the letter before it, and the flag is one grapheme.
   ['abcde\u0301fg', 'abcd… (4 more characters)'],
   ['abcd🇩🇪f', 'abcd… (3 more characters)'],
-])('what is left out of %.10j is counted', (text, shown) => {
+])('counts the omitted part of %.10j', (text, shown) => {
   expect(excerpt(text, 5, wordings.en)).toBe(shown);
 });

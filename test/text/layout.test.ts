@@ -21,7 +21,7 @@ describe('untrusted text', () => {
   });
 });
 
-test('a character is as wide as the tables of Unicode say', () => {
+test('the width of a character follows the Unicode tables', () => {
   const characters = Array.from({ length: 0x3000 }, (_, code) => String.fromCharCode(code));
   const different = characters.filter((character) => widthOf(`a${character}`) !== stringWidth(`a${character}`));
   expect(different).toEqual([]);
@@ -42,11 +42,11 @@ describe('wrap', () => {
 });
 
 describe('a grid', () => {
-  /** Where the last cell of each row begins, in columns of a terminal. */
+  /** The terminal column at which the last cell of each row begins. */
   const starts = (lines: string[], last: string[]) =>
     lines.map((line, index) => stringWidth(line.slice(0, line.lastIndexOf(last[index] ?? ''))));
 
-  test('Cyrillic, CJK and emoji keep the columns straight', () => {
+  test('Cyrillic, CJK and emoji keep the columns aligned', () => {
     const values = ['plain', 'Событие', '日本', '👩‍💻 ok', '✓ ✗', 'é'];
     const lines = grid(
       values.map((value) => ({ sign: '+', cells: [value, 'end'] })),
@@ -56,7 +56,7 @@ describe('a grid', () => {
     expect(new Set(starts(lines, Array(values.length).fill('end')))).toEqual(new Set([14]));
   });
 
-  test('a word that is too long turns its row into a list, and nothing of it is lost', () => {
+  test('a word that is too long turns its row into a list, and is not cut', () => {
     const long = 'x'.repeat(100);
     const lines = grid([{ cells: ['id', 'value', 'end'] }, { sign: '+', cells: ['1', long, 'z'] }], 3, 40);
     expect(lines.every((line) => stringWidth(line) <= 40)).toBe(true);
@@ -64,7 +64,7 @@ describe('a grid', () => {
     expect(lines.slice(0, 2)).toEqual(['   + id     1', `     value  ${'x'.repeat(28)}`]);
   });
 
-  test('a value keeps its blanks, and what is broken stands below its beginning', () => {
+  test('a value keeps its spaces, and its wrapped lines align with its start', () => {
     const plan = [['Limit'], ['  ->  Seq Scan on jobs'], ['        Filter: (id = 1)'], ['two  blanks']];
     expect(
       grid(
@@ -82,7 +82,7 @@ describe('a grid', () => {
     ]);
   });
 
-  test('the sign stands before its row, and colours go round rows, not into the widths', () => {
+  test('the sign precedes its row, and colours do not count towards the widths', () => {
     const paint = (text: string) => `\u001b[32m${text}\u001b[39m`;
     expect(grid([{ cells: ['a', 'b'] }, { sign: '~', cells: ['1', '2'], paint }], 2, 80)).toEqual([
       '    a  b',
@@ -90,7 +90,7 @@ describe('a grid', () => {
     ]);
   });
 
-  test('where columns would be too narrow to read, rows become lists', () => {
+  test('rows become lists if the columns would be too narrow to read', () => {
     const rows = [
       { cells: ['event_id', 'from_status', 'to_status'] },
       { sign: '+', cells: ['event-ticket-900', 'open', 'resolved'] },
@@ -109,7 +109,7 @@ describe('a grid', () => {
   });
 });
 
-test('a paragraph is indented and ends before the edge', () => {
+test('a paragraph is indented and ends before the right edge', () => {
   expect(paragraph('Compare commit-never-arrived, where the client saw the same.', 3, 30)).toEqual([
     '   Compare',
     '   commit-never-arrived, where',
@@ -129,11 +129,11 @@ describe('a line of a difference', () => {
   });
 });
 
-test('a long text is divided into the same graphemes as a short one, and without a blank into full lines', () => {
+test('a long text splits into the same graphemes as a short one, and fills its lines if it has no spaces', () => {
   const text = 'é👨‍👩‍👧🇩🇪ab'.repeat(400);
   const whole = [...new Intl.Segmenter('en', { granularity: 'grapheme' }).segment(text)].map(({ segment }) => segment);
   expect([...graphemesOf(text)]).toEqual(whole);
-  // Layout whose time grew with the square of the length took minutes for this one.
+  // A layout that takes quadratic time needs minutes for this text.
   expect(wrap('x'.repeat(300_000), 75)).toEqual(Array.from({ length: 4000 }, () => 'x'.repeat(75)));
   expect(widthOf('日'.repeat(300_000))).toBe(600_000);
 });

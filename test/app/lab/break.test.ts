@@ -36,7 +36,7 @@ function withSteps(steps: string) {
 }
 
 describe('an edited run', () => {
-  it('shows the fault and the redelivery, without the texts of the author, and can be kept', async () => {
+  it("shows the fault and the redelivery, without the author's texts, and can be saved", async () => {
     const edits: Edit[] = [
       crash,
       { kind: 'restart', process: 'history', at: point(6, null) },
@@ -110,7 +110,7 @@ describe('an edited run', () => {
     ]);
   });
 
-  it('is kept with its skipped steps if a script cannot do without them', async () => {
+  it('is saved with its skipped steps if the script needs them', async () => {
     const edits: Edit[] = [{ kind: 'fault', fault: 'crash-after', at: point(3, 'sql', 1, 'anna') }];
     const spec = { ...lesson, source: { lesson: 'stale-dashboard' }, edits };
     const { steps } = await shown(spec);
@@ -154,7 +154,7 @@ describe('an edited run', () => {
 describe('a query', () => {
   const ask = (at: number, sql: string) => query({ spec: lesson, at, database: 'history', sql }, context);
 
-  it('sees the rows committed by its moment, and leaves no trace', async () => {
+  it('sees the rows committed at its moment, and changes nothing', async () => {
     expect((await ask(8, 'SELECT * FROM inbox;')).rows).toEqual([]);
     expect((await ask(9, "INSERT INTO inbox VALUES ('mine')")).tag).toBe('INSERT 0 1');
     expect(await ask(9, 'SELECT * FROM inbox')).toEqual({

@@ -77,7 +77,7 @@ describe('completion', () => {
     ['topics:\n  t: { ^', 'partitions', 'Сколько партиций у топика в начале.'],
     ['databases: { d: { roles: { ^', 'effect', 'Таблица, в которую консьюмер пишет результат обработки события.'],
     ['define: { d: { produce: { ^', 'topic', 'Топик записи.'],
-  ])('describes the meaning that a word has in %j', async (marked, label, description) => {
+  ])('describes what a word means in %j', async (marked, label, description) => {
     expect((await at(marked, 'ru')).suggestions.find((each) => each.label === label)?.description).toBe(description);
   });
 

@@ -32,7 +32,7 @@ describe('problems in a text', () => {
     expect(underlined(text, await diagnose({ source: { text } }))).toEqual([expect.stringMatching(problem)]);
   });
 
-  it('come with a run, once for all branches', async () => {
+  it('are reported with a run, once for all branches', async () => {
     const text = fromWindows(`${shop}steps:
   - A: >-
       SELECT '😀',

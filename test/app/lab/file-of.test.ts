@@ -3,15 +3,15 @@ import { UsageError } from '../../../src/app/errors.js';
 import { fileOf } from '../../../src/app/lab/source.js';
 import { filesBeside } from '../../../src/app/scenario-files.js';
 
-it('takes no path for the id of a lesson', () => {
+it('does not accept a path as the id of a lesson', () => {
   expect(fileOf({ lesson: 'duplicate-900' }).name).toBe('scenarios/duplicate-900.yaml');
   expect(() => fileOf({ lesson: 'scenarios/duplicate-900.yaml' })).toThrow(UsageError);
 });
 
-it('gives a text no files of the working folder', () => {
+it('does not let a text read files from the working folder', () => {
   expect(filesBeside(fileOf({ text: '' }).path)('package.json')).toEqual({ problem: 'outside' });
 });
 
-it('limits a text by its bytes', () => {
+it('limits the size of a text in bytes', () => {
   expect(() => fileOf({ text: 'я'.repeat(1024 * 1024 + 1) })).toThrow(UsageError);
 });

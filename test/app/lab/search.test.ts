@@ -19,7 +19,7 @@ function searched(change: Partial<Parameters<typeof search>[0]>, stopsAt = (_: S
   );
 }
 
-test('gives every word and number of the command', async () => {
+test('reports the same words and numbers as the command', async () => {
   const lesson = 'split-transaction-bug';
   const { report, ...result } = await searched({ source: { lesson }, faults: ['lost-reply'] });
   const { heading, verdict, shortest, matrix, statistics } = report.en;
@@ -34,7 +34,7 @@ test('gives every word and number of the command', async () => {
   expect(result).toMatchObject({ verdict: 'breaks', endedBy: null, wrongVariant: null });
 });
 
-test('offers a wrong variant if the program holds, and does not say that one holds', async () => {
+test('offers a wrong variant if the program holds, and never says that a wrong one holds', async () => {
   const variant = 'split-inbox-first';
   expect(await searched({ faults: [] })).toMatchObject({ verdict: 'holds', wrongVariant: { name: variant } });
   const missed = await searched({
@@ -46,12 +46,12 @@ test('offers a wrong variant if the program holds, and does not say that one hol
   expect(JSON.stringify(missed.report)).not.toContain('--');
 });
 
-test('offers a variant that takes a fault to break on the first lesson', async () => {
+test('offers a variant that breaks only under a fault in the first lesson', async () => {
   const { wrongVariant } = await searched({ faults: [], source: { lesson: 'duplicate-900' } });
   expect(wrongVariant?.name).toBe('split-inbox-first');
 });
 
-test('says that the budget or Stop has cut it short', async () => {
+test('says that the budget or Stop ended the search', async () => {
   expect(await searched({ budget: 2 })).toMatchObject({
     verdict: 'open',
     endedBy: 'budget',

@@ -27,7 +27,7 @@ describe('run', () => {
     expect(json).toBe(`${JSON.stringify(JSON.parse(json), null, 2)}\n`);
   });
 
-  test('INBOX_SIM_LANG chooses the language, a flag goes before it', async () => {
+  test('INBOX_SIM_LANG chooses the language, and a flag overrides it', async () => {
     const env = { PATH: process.env.PATH, INBOX_SIM_LANG: 'ru' };
     expect((await program(['list'], { env })).out).toContain('Одно событие приходит дважды');
     expect((await cli(['list', '--lang', 'en'], { env })).out).toContain('The same event arrives twice');
@@ -35,12 +35,12 @@ describe('run', () => {
     expect([wrong.code, wrong.err]).toEqual([2, 'inbox-sim: INBOX_SIM_LANG is "de"; it can be en or ru\n']);
   });
 
-  test('off a terminal neither the locale nor the width nor CI changes a byte', async () => {
+  test('without a terminal, the locale, the width and CI do not change the output', async () => {
     const env = { PATH: process.env.PATH, LANG: 'ru_RU.UTF-8', COLUMNS: '200', TERM: 'xterm-256color', CI: 'true' };
     expect((await cli(['run', 'duplicate-900'], { env })).out).toBe(transcript('duplicate-900.en.txt'));
   });
 
-  test('FORCE_COLOR colours a pipe, NO_COLOR does not, and the text below is the same', async () => {
+  test('FORCE_COLOR colours a pipe, NO_COLOR does not, and the text is the same', async () => {
     const coloured = await cli(['run', 'duplicate-900'], { env: { PATH: process.env.PATH, FORCE_COLOR: '1' } });
     expect(coloured.out).toContain('\u001b[32m+ event-ticket-900\u001b[39m');
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
@@ -59,7 +59,7 @@ describe('run', () => {
     expect(headings(none.out)).toEqual([]);
   });
 
-  test('a variant that is wrong on purpose passes where the scenario announces it', async () => {
+  test('a wrong variant passes if the scenario expects its violations', async () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--variant', 'no-inbox', '--tables', 'none']);
     expect(code).toBe(0);
     expect(out).toContain(
@@ -67,7 +67,7 @@ describe('run', () => {
     );
   });
 
-  test('what the report says of the offset is what happened to it', async () => {
+  test('the report tells what really happened to the offset', async () => {
     const { code, out } = await cli([
       'run',
       'commit-lost-in-network',
@@ -81,13 +81,13 @@ describe('run', () => {
     expect(out).not.toContain('offset stays');
   });
 
-  test('a variant of which the scenario announces nothing is held to its own, and the report says so', async () => {
+  test('a variant without expectations is checked against those of the default variant, and the report says so', async () => {
     const { code, out } = await cli(['run', 'two-events-901', '--variant', 'no-inbox', '--tables', 'none']);
     expect(code).toBe(1);
     expect(out).toContain('The scenario has no expectations for no-inbox, so those of its own variant\n   apply.\n');
   });
 
-  test('exit codes: 1 not as announced, 3 inconclusive', async () => {
+  test('exit codes: 1 if not as expected, 3 if inconclusive', async () => {
     await inFolder(async (folder) => {
       writeFileSync(
         join(folder, 'a.yaml'),
@@ -109,7 +109,7 @@ describe('run', () => {
     });
   });
 
-  test('many records: the first units are written out, the rest is summed up, long tables are cut', async () => {
+  test('with many records, the first units are shown, the rest is summarised, and long tables are cut', async () => {
     await inFolder(async (folder) => {
       const steps = '  - publisher: {produce: {event: e1, count: 100}}\n  - run: {process: p, until: idle}';
       writeFileSync(join(folder, 'many.yaml'), smallWorld(steps, 'invariants: [one-row-per-event]'));
@@ -121,7 +121,7 @@ describe('run', () => {
     });
   });
 
-  test('what the embedded PostgreSQL cannot give is refused by name, with the step', async () => {
+  test('SQL that the embedded PostgreSQL cannot run is refused with the reason and the step', async () => {
     await inFolder(async (folder) => {
       const steps =
         '  - publisher: {produce: e1}\n  - publisher: {produce: e2}\n  - run: {process: p, until: idle}\n  - A: BEGIN ISOLATION LEVEL REPEATABLE READ\n  - A: SELECT * FROM inbox\n  - B: SELECT * FROM inbox\n  - A: COMMIT';
@@ -137,7 +137,7 @@ describe('run', () => {
 });
 
 describe('--out', () => {
-  test('writes the report to a file, and nothing else beside it', async () => {
+  test('writes the report to a file, and creates no other file', async () => {
     await inFolder(async (folder) => {
       const { code, out } = await cli(['run', 'duplicate-900', '--out', 'report.txt'], { cwd: folder });
       expect([code, out, readdirSync(folder)]).toEqual([0, '', ['report.txt']]);
@@ -145,7 +145,7 @@ describe('--out', () => {
     });
   });
 
-  test('replaces a file that is there', async () => {
+  test('replaces an existing file', async () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'report.json'), 'old');
       const json = ['run', 'duplicate-900', '--format', 'json'];
@@ -206,8 +206,8 @@ describe('--out', () => {
     });
   });
 
-  test('a folder that may not be written is refused', async (context) => {
-    // Root may write everywhere, so that nothing is refused to it; /proc refuses everybody.
+  test('a read-only folder is refused', async (context) => {
+    // Root ignores permissions, but no user can write to /proc.
     const target = process.getuid?.() === 0 ? '/proc/report.txt' : 'locked/report.txt';
     await inFolder(async (folder) => {
       mkdirSync(join(folder, 'locked'));
@@ -258,7 +258,7 @@ describe('list and show', () => {
     });
   });
 
-  test('show tells what a scenario does without running it', async () => {
+  test('show describes a scenario without running it', async () => {
     const { code, out } = await cli(['show', 'history-first-refused']);
     expect(code).toBe(0);
     expect(out.split('\n').slice(0, 8)).toEqual([
@@ -275,7 +275,7 @@ describe('list and show', () => {
   });
 });
 
-describe('wrong use', () => {
+describe('usage errors', () => {
   test.each([
     [['run', 'duplicate-90'], 'inbox-sim: there is no scenario "duplicate-90"; did you mean duplicate-900?\n'],
     [['run', 'xyz'], 'inbox-sim: there is no scenario "xyz"; "inbox-sim list" shows them all.\n'],
@@ -303,7 +303,7 @@ describe('wrong use', () => {
     expect(await cli(args)).toEqual({ code: 2, signal: null, out: '', err: message });
   });
 
-  test('an invalid scenario: file, line, column, caret, suggestion, all of it at once', async () => {
+  test('an invalid scenario gets its file, line, column, caret and suggestion in one message', async () => {
     await inFolder(async (folder) => {
       writeFileSync(
         join(folder, 'bad.yaml'),
@@ -332,7 +332,7 @@ More about it, with examples: inbox-sim explain wrong-value
     ['binary.yaml', Buffer.from([0xff, 0xfe, 0x00]), 'is not UTF-8 text; save it as UTF-8'],
     ['large.yaml', '#'.repeat(2 * 1024 * 1024 + 1), 'is 2.0 MiB; the limit for a scenario is 2 MiB'],
     ['empty.yaml', '', 'the file contains no scenario'],
-  ])('%s is refused in one piece', async (name, content, message) => {
+  ])('%s is refused as a whole', async (name, content, message) => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, name), content);
       const { code, out, err } = await cli(['run', name], { cwd: folder });
@@ -344,14 +344,14 @@ More about it, with examples: inbox-sim explain wrong-value
 });
 
 describe('help and version', () => {
-  test('without arguments and off a terminal it prints help', async () => {
+  test('without arguments and without a terminal it prints the help', async () => {
     const help = await cli(['--help']);
     expect(await cli([])).toEqual(help);
     expect([help.code, help.err]).toEqual([0, '']);
     expect(help.out).toContain('inbox-sim run duplicate-900');
   });
 
-  test('help names what is built and nothing else', async () => {
+  test('help lists the existing commands and no others', async () => {
     const { out } = await cli(['--help']);
     const commands = out.slice(out.indexOf('Commands:'));
     const named = [...commands.matchAll(/^ {2}([a-z]+) /gm)].map(([, name]) => name);
@@ -375,7 +375,7 @@ describe('help and version', () => {
     ]);
   });
 
-  test('help and a command is the help of that command', async () => {
+  test('help with a command prints the help of that command', async () => {
     expect(await cli(['help', 'run'])).toEqual(await cli(['run', '--help']));
   });
 
@@ -388,7 +388,7 @@ describe('help and version', () => {
 });
 
 describe('a package whose data directory is damaged', () => {
-  test('runs initdb and says so on the standard error', async () => {
+  test('runs initdb and says so on stderr', async () => {
     await inFolder(async (folder) => {
       const root = new URL('../../../', import.meta.url);
       for (const part of ['bin', 'scenarios', 'package.json'])
@@ -417,22 +417,22 @@ describe('a package whose data directory is damaged', () => {
 });
 
 describe('pipes and interrupts', () => {
-  test('a reader that goes away ends the output quietly', async () => {
+  test('a closed pipe ends the output quietly', async () => {
     const { out, err } = await shell('$INBOX_SIM list | true; echo "${PIPESTATUS[0]}"');
     expect([out, err]).toEqual(['0\n', '']);
   });
 
-  test('a closed standard output is no crash', async () => {
+  test('a closed stdout causes no crash', async () => {
     const { code, err } = await shell('$INBOX_SIM list >&-');
     expect([code, err]).toEqual([0, '']);
   });
 
-  test('a full device is said', async () => {
+  test('a full device is reported', async () => {
     const { code, err } = await shell('$INBOX_SIM list > /dev/full');
     expect([code, err]).toEqual([2, 'inbox-sim: cannot write to standard output: no space is left on the device\n']);
   });
 
-  test('Ctrl-C in the middle: 130, and no half-written file', async () => {
+  test('Ctrl-C during a run exits with 130 and leaves no half-written file', async () => {
     await inFolder(async (folder) => {
       writeFileSync(
         join(folder, 'long.yaml'),
@@ -446,7 +446,7 @@ describe('pipes and interrupts', () => {
         stdio: ['ignore', 'pipe', 'pipe'],
       });
       const end = ended(child);
-      // A warning tells that the run is about to begin.
+      // The warning shows that the run is about to begin.
       child.stderr.once('data', () => setTimeout(() => child.kill('SIGINT'), 1000));
       expect(await end).toMatchObject({ code: 130, signal: null, out: '' });
       expect(readdirSync(folder)).toEqual(['long.yaml']);

@@ -19,20 +19,20 @@ describe('explain', () => {
     expect(russian.out).toMatch(/^закоммиченный offset \(committed-offset\) · термин\n/);
   });
 
-  test('without an argument, everything there is', async () => {
+  test('without an argument, lists every term', async () => {
     const { code, out } = await cli(['explain']);
     expect(code).toBe(0);
     expect(out).toContain('  one-row-per-event, marker-with-row, no-lost-event, no-phantom-event,\n');
   });
 
-  test('a slip: exit code 2 and the nearest names', async () => {
+  test('a typo exits with 2 and suggests the nearest names', async () => {
     const { code, out, err } = await cli(['explain', 'uknown-key']);
     expect([code, out]).toEqual([2, '']);
     expect(err).toBe('inbox-sim: unknown term "uknown-key"; did you mean unknown-key?\n');
   });
 });
 
-test('warnings go to the standard error in the chosen language, and stop nothing', async () => {
+test('warnings go to stderr in the chosen language, and do not stop the command', async () => {
   await inFolder(async (folder) => {
     const path = join(folder, 'x.yaml');
     writeFileSync(path, scenarioAround('steps:\n  - crash: history\n  - run: history'));
@@ -51,7 +51,7 @@ test('warnings go to the standard error in the chosen language, and stop nothing
   });
 });
 
-test('errors come in the language that INBOX_SIM_LANG names', async () => {
+test('errors are in the language of INBOX_SIM_LANG', async () => {
   await inFolder(async (folder) => {
     writeFileSync(join(folder, 'x.yaml'), scenarioAround('steps:\n  - ruun: history'));
     const env = { PATH: process.env.PATH, INBOX_SIM_LANG: 'ru' };

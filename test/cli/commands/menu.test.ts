@@ -8,8 +8,8 @@ import { SimulatedTerminal } from '../../support/terminal.js';
 
 const entries = { next: 0, course: 1, search: 2, sandbox: 3, explore: 4, language: 5, quit: 6 } as const;
 
-describe('inbox-sim alone', () => {
-  test('prints its help where there is no terminal', async () => {
+describe('inbox-sim without a command', () => {
+  test('prints its help if there is no terminal', async () => {
     const alone = await cli([]);
     expect(alone).toEqual(await cli(['--help']));
     expect(alone.code).toBe(0);
@@ -34,7 +34,7 @@ describe('inbox-sim alone', () => {
     });
   });
 
-  test('finds scenarios by a word, and speaks the other language', async () => {
+  test('finds scenarios by a word, and switches the language', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['--no-progress'], { cwd });
       await terminal.shown(/quit[\s\S]*↑ ↓/);
@@ -67,7 +67,7 @@ describe('inbox-sim alone', () => {
     });
   });
 
-  test('Ctrl-C ends it at each of its questions', async () => {
+  test('Ctrl-C ends it at every prompt', async () => {
     await inFolder(async (cwd) => {
       for (const [entry, question] of [
         [entries.next, /How do you want to take it\?[\s\S]*↑ ↓/],
@@ -84,7 +84,7 @@ describe('inbox-sim alone', () => {
     });
   });
 
-  test('what is typed while a lesson asks is for the lesson, and a progress that cannot be stored stops nobody', async () => {
+  test('input at a quiz goes to the lesson, and a progress file that cannot be written stops nothing', async () => {
     await inFolder(async (cwd) => {
       // Not even the superuser can create a file below a file.
       writeFileSync(join(cwd, 'inbox-sim'), '');
@@ -112,7 +112,7 @@ test.each([
   ['broken', (file: string) => writeFileSync(file, '{"done": [1, "duplica')],
   ['of another kind', (file: string) => writeFileSync(file, '{"done": 5, "last": {}}')],
   ['a folder', (file: string) => mkdirSync(file)],
-])('a file of progress that is %s counts as none, and what comes is remembered all the same', async (_, spoil) => {
+])('a progress file that is %s counts as empty, and new progress is still saved', async (_, spoil) => {
   await inFolder(async (folder) => {
     mkdirSync(join(folder, 'inbox-sim'));
     spoil(join(folder, 'inbox-sim/progress.json'));

@@ -10,14 +10,14 @@ const bad = good.replace('processes:', 'procesess:');
 const numeric = smallWorld('  - publisher: {produce: {event: e1, value: {event_id: 7}}}\n  - run: p');
 
 describe('validate', () => {
-  test('checks every bundled scenario where none is named', async () => {
+  test('checks every bundled scenario if none is named', async () => {
     const { code, out, err } = await cli(['validate']);
     const count = bundledIds().length;
     expect([code, err]).toEqual([0, '']);
     expect(out.trimEnd().split('\n').at(-1)).toMatch(new RegExp(`^${count} scenarios, 0 with errors, \\d+ warnings?$`));
   });
 
-  test('checks the files of a folder in the order of their paths, and what is named by an id', async () => {
+  test('checks the files of a folder in path order, and lessons by id', async () => {
     await inFolder(async (folder) => {
       mkdirSync(join(folder, 'lessons/b'), { recursive: true });
       mkdirSync(join(folder, 'lessons/node_modules'));
@@ -37,7 +37,7 @@ describe('validate', () => {
     });
   });
 
-  test('shows all that is wrong with all files on the standard output, and totals in the last line', async () => {
+  test('prints all problems of all files to stdout, and the totals in the last line', async () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'bad.yaml'), bad);
       writeFileSync(join(folder, 'good.yaml'), good);
@@ -85,7 +85,7 @@ describe('validate', () => {
     });
   });
 
-  test('warnings do not fail, with --strict they do', async () => {
+  test('warnings fail only with --strict', async () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'numeric.yaml'), numeric);
       const usual = await cli(['validate', 'numeric.yaml'], { cwd: folder });

@@ -33,7 +33,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('SQL files beside a scenario', () => {
+describe('SQL files next to a scenario', () => {
   test.each(['x.sql', './x.sql', 'X2.SQL', 'x y.sql', 'sub/in.sql', './sub/../x.sql', '../inside/x.sql', 'inlink.sql'])(
     '%s is read',
     (name) => {
@@ -45,7 +45,7 @@ describe('SQL files beside a scenario', () => {
     expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
   });
 
-  test('a byte order mark and the line ends of another system make no difference', () => {
+  test('a byte order mark and CRLF make no difference', () => {
     expect(filesBeside(join(inside, 's.yaml'))('bom.sql')).toEqual({ text: `${sql}\n` });
   });
 
@@ -76,7 +76,7 @@ describe('SQL files beside a scenario', () => {
     expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ problem });
   });
 
-  test('a scenario in a folder that is reached through a link has the files of that folder', () => {
+  test('a scenario in a symlinked folder can read the files of that folder', () => {
     expect(filesBeside(join(inside, 'linked', 's.yaml'))('x.sql')).toEqual({ text: sql });
     expect(filesBeside(join(inside, 'linked', 's.yaml'))('../inside/x.sql')).toEqual({ problem: 'outside' });
   });
@@ -103,7 +103,7 @@ describe('scenario files', () => {
     expect(() => readScenario(path)).toThrow(`${path} is 50.0 MiB; the limit for a scenario is 2 MiB`);
   });
 
-  test('a pipe that nobody writes to is not waited for', async () => {
+  test('a pipe without a writer does not block the command', async () => {
     expect(await cli(['show', './pipe.yaml'], { cwd: inside })).toEqual({
       code: 2,
       signal: null,

@@ -23,7 +23,7 @@ const embedded = (version: string): Files => ({
   ...server(`${binaries}/native/bin`, version),
 });
 
-/** What is found on a machine with these files, or the message. `-> path` makes a symlink. */
+/** The installation found on a machine with these files, or the error message. `-> path` makes a symlink. */
 function foundIn(files: Files): Promise<string> {
   return inFolder(async (folder) => {
     const root = realpathSync(folder);

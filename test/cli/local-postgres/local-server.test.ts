@@ -12,7 +12,7 @@ import { bin, cli, ended, inFolder } from '../../support/cli.js';
 const local = ['--postgres', 'local'];
 const processes = () => execFileSync('ps', ['-Aww', '-o', 'args='], { encoding: 'utf8' }).split('\n');
 
-/** A machine with a temporary folder of its own. `left` lists the files and processes that a server has there. */
+/** A machine with its own temporary folder. `left` lists the files and processes of a server there. */
 function onMachine(use: (machine: { folder: string; env: NodeJS.ProcessEnv; left(): string[] }) => Promise<void>) {
   return inFolder((folder) => {
     const temporary = join(folder, 'tmp with a blank');
@@ -29,7 +29,7 @@ function onMachine(use: (machine: { folder: string; env: NodeJS.ProcessEnv; left
   });
 }
 
-test("a run prints the same, whatever the environment says about the user's own server", () =>
+test("a run prints the same, even if the environment describes the user's own server", () =>
   onMachine(async ({ env, left }) => {
     const own = { PGDATA: '/nowhere', PGPORT: '1', PGUSER: 'me', PGSSLMODE: 'require', LANG: 'xx_XX', STAGE: 'local' };
     const { code, out, err } = await cli(['run', 'duplicate-900', ...local], { env: { ...env, ...own } });

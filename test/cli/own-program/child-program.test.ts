@@ -80,7 +80,7 @@ describe('the contract', () => {
   });
 });
 
-test('a program that gives no answer is told what to change', async () => {
+test('a program that gives no answer gets advice on what to change', async () => {
   const advice = {
     'exit 3': 'exited with code 3',
     true: 'keep reading its standard input',
@@ -148,7 +148,7 @@ describe('nothing outlives the run', () => {
     expect(existsSync(folder)).toBe(false);
   });
 
-  test('a program that exits takes its children along', async () => {
+  test('the children of a program end when it exits', async () => {
     const running = start(`${withGrandchild}; exit 1`);
     expect(await running.handle(record)).toEqual({ kind: 'exited', code: 1, signal: null });
     await expectToEnd(running.log()[0]);

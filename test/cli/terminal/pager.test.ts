@@ -13,7 +13,7 @@ function start(args: readonly string[] = [], env: NodeJS.ProcessEnv = {}): Simul
 const steps = (text: string) => text.match(/^\d(?= {2})/gm)?.join('');
 
 describe('a report that is longer than the screen', () => {
-  test('pauses between steps, and shows in the end what a pipe gets', async () => {
+  test('pauses between steps, and in total shows what a pipe gets', async () => {
     const { out } = await cli(['run', 'duplicate-900']);
     const terminal = start();
     const first = await terminal.shown(paused);
@@ -41,7 +41,7 @@ describe('a report that is longer than the screen', () => {
     ['q, with the verdict of the run', 'q', {}, 0],
     ['q, which the menu does not count as read', 'q', { INBOX_SIM_MENU: '1' }, 3],
     ['Ctrl-C', '\u0003', {}, 130],
-  ])('is left by %s', async (_, key, env, code) => {
+  ])('quits on %s', async (_, key, env, code) => {
     const terminal = start([], env);
     await terminal.shown(paused);
     terminal.press(key);

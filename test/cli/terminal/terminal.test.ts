@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/app/errors.js';
 import { displayOf, languageOf } from '../../../src/cli/terminal/terminal.js';
 
-/** As much of a stream as the decision needs. */
+/** The part of a stream that the decision needs. */
 function stream(part: { isTTY?: boolean; columns?: number; depth?: number }): NodeJS.WriteStream {
   return {
     isTTY: part.isTTY,
@@ -31,7 +31,7 @@ describe('width and colour', () => {
     ['no colours', stream({ isTTY: true, depth: 1 }), {}, false, { columns: 100, color: 0 }],
     ['a dumb terminal', terminal, { TERM: 'dumb' }, false, { columns: 100, color: 0 }],
     ['NO_COLOR', terminal, { NO_COLOR: '1' }, false, { columns: 100, color: 0 }],
-    ['an empty NO_COLOR says nothing', terminal, { NO_COLOR: '' }, false, { columns: 100, color: 1 }],
+    ['an empty NO_COLOR is ignored', terminal, { NO_COLOR: '' }, false, { columns: 100, color: 1 }],
     ['FORCE_COLOR before NO_COLOR', terminal, { NO_COLOR: '1', FORCE_COLOR: '2' }, false, { columns: 100, color: 2 }],
     ['FORCE_COLOR=0', terminal, { FORCE_COLOR: '0' }, false, { columns: 100, color: 0 }],
     ['a pipe', pipe, {}, false, { columns: 80, color: 0 }],
@@ -53,12 +53,12 @@ describe('language', () => {
     ['LC_ALL=C', undefined, terminal, { LC_ALL: 'C', LANG: 'ru_RU.UTF-8' }, 'en'],
     ['another locale', undefined, terminal, { LANG: 'de_DE.UTF-8' }, 'en'],
     ['no locale', undefined, terminal, {}, 'en'],
-    ['off a terminal the locale says nothing', undefined, pipe, { LANG: 'ru_RU.UTF-8' }, 'en'],
+    ['without a terminal the locale is ignored', undefined, pipe, { LANG: 'ru_RU.UTF-8' }, 'en'],
   ])('%s', (_, flag, to, environment, expected) => {
     expect(languageOf(flag, to, environment)).toBe(expected);
   });
 
-  test('a variable that names no language is a usage error', () => {
+  test('an unknown language in the variable is a usage error', () => {
     expect(() => languageOf(undefined, pipe, { INBOX_SIM_LANG: 'xx' })).toThrow(UsageError);
   });
 });

@@ -26,7 +26,7 @@ steps:
 ${steps}`;
 }
 
-/** What groups and clocks have to do with each other, in lines. */
+/** The group and clock events, one per line. */
 function groupLines({ trace }: Run): string[] {
   return trace.flatMap((event) => groupLine(event) ?? []);
 }
@@ -212,7 +212,7 @@ test('a rebalance without a busy member ends when its client gives up, and its c
   expect(run.world.committed('g', 't', 0)).toBe(1);
 });
 
-test('a group that is empty for offsets.retention.minutes forgets what it has committed', async () => {
+test('a group that is empty for offsets.retention.minutes loses its committed offsets', async () => {
   const steps = `  - publisher: {produce: e1}
   - advance: 6s
   - run: c1
@@ -252,7 +252,7 @@ test('a group that is empty for offsets.retention.minutes forgets what it has co
   ]);
 });
 
-test('retention takes a record that a group has not read, and the reset policy decides where it reads on', async () => {
+test('retention deletes a record that a group has not read, and the reset policy decides where the group continues', async () => {
   const steps = `  - publisher: {produce: e1}
   - advance: 6s
   - run: c1

@@ -25,7 +25,7 @@ steps:
 ${steps}`;
 }
 
-/** What the trace says of groups, with the names of its events cut to what differs. */
+/** The group events of the trace, with shortened names. */
 function groupLines({ trace }: Run): string[] {
   return trace.flatMap((event) => {
     switch (event.kind) {
@@ -45,7 +45,7 @@ function groupLines({ trace }: Run): string[] {
   });
 }
 
-test('what a member gives up is told before the generation that this makes possible, and what it gets after', async () => {
+test('the trace has a revocation before the new generation, and the assignment after it', async () => {
   const run = await play(server, members('  - C1: fetch\n  - C2: join\n  - advance: 3s\n  - C1: fetch'));
   expect(groupLines(run)).toEqual([
     'Stable 1',
@@ -57,7 +57,7 @@ test('what a member gives up is told before the generation that this makes possi
   ]);
 });
 
-test('somebody who stands still sends no heartbeat, is not told, and may not act before it goes on', async () => {
+test('a frozen member sends no heartbeat, learns nothing, and cannot act until it thaws', async () => {
   const run = await play(
     server,
     members(`  - C1: {fetch: 1}
@@ -88,7 +88,7 @@ test('somebody who stands still sends no heartbeat, is not told, and may not act
   ]);
 });
 
-test('who stands still when it is restarted says nothing to the group; the member of its earlier life stays', async () => {
+test('a frozen consumer that restarts does not leave the group, so its old member stays', async () => {
   const run = await play(
     server,
     members(`  - freeze: C1
@@ -111,7 +111,7 @@ test('who stands still when it is restarted says nothing to the group; the membe
   ]);
 });
 
-test('the assignment is what the coordinator gave, whatever a zombie believes', async () => {
+test("the assignment is the coordinator's, whatever a zombie believes", async () => {
   const zombie = members(
     `  - freeze: C1
   - C2: join
@@ -126,7 +126,7 @@ test('the assignment is what the coordinator gave, whatever a zombie believes', 
   expect(trace.filter((event) => event.kind === 'expectation' && !event.met)).toEqual([]);
 });
 
-test('of states that a group passes through at one instant only the last is printed', async () => {
+test('only the last state that a group has at one instant is printed', async () => {
   const text = members('  - C2: join\n  - advance: 3s\n  - C1: {fetch: 1}');
   const scenario = scenarioOf(text);
   const run = await play(server, text);
@@ -140,13 +140,13 @@ test('of states that a group passes through at one instant only the last is prin
   ]);
 });
 
-test('a seek that the client refuses is a step that is not taken', async () => {
+test('a seek that the client refuses is a skipped step', async () => {
   const run = await play(server, members('  - C2: {seek: {partition: 0, offset: 0}}'));
   expect(groupLines(run)).toContain('skipped refused');
   expect(run.verdict).toBe('inconclusive');
 });
 
-test('a conclusion about a remembered batch is one about each of its records', async () => {
+test('an outcome for a remembered batch applies to each of its records', async () => {
   const run = await play(
     server,
     members(`  - P: {produce: e1}
@@ -159,7 +159,7 @@ test('a conclusion about a remembered batch is one about each of its records', a
   expect(concluded).toEqual([0, 1]);
 });
 
-test('what auto-commit commits is told of, in the poll in which it happens', async () => {
+test('an auto-commit is reported in the poll that sends it', async () => {
   const text = members('  - C1: {fetch: 1}\n  - advance: 5s\n  - C1: fetch', 'enable.auto.commit: true');
   const run = await play(server, text);
   expect(run.world.committed('g', 't', 0)).toBe(1);
@@ -173,7 +173,7 @@ test.each([
   ['{error: NOT_COORDINATOR}', '{C1: [0]}', 'ok/refused NOT_COORDINATOR'],
   ['lost-request', '{C1: [0]}', 'no-reply/nothing REQUEST_TIMED_OUT'],
   ['{error: GROUP_MAX_SIZE_REACHED}', '{}', 'error/refused GROUP_MAX_SIZE_REACHED'],
-])('a join with %s is tried again by the client, or with the next poll', async (fault, after, join) => {
+])('a join with %s is retried by the client, or by the next poll', async (fault, after, join) => {
   const run = await play(
     server,
     `id: late-join
@@ -196,7 +196,7 @@ end: {assignment: {g: {C1: [0]}}}`,
   expect(run.verdict).toBe('as-announced');
 });
 
-test('a member whose LeaveGroup is refused is out all the same, and the group learns of it from its session', async () => {
+test('a member whose LeaveGroup is refused leaves anyway, and the group notices at its session timeout', async () => {
   const steps = `  - C1: leave
     fault: {error: NOT_COORDINATOR}
   - C1: {commit-offset: {partition: 0, offset: 1}}

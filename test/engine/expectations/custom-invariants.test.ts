@@ -15,14 +15,14 @@ ${steps}
 end: {violates: []}
 `;
 
-describe('an invariant of the own of a scenario', () => {
+describe('a custom invariant', () => {
   let server: DatabaseServer;
   beforeAll(() => {
     server = openServer();
   });
   afterAll(() => server.close());
 
-  const told = async (steps: string) => {
+  const summaryOf = async (steps: string) => {
     const { trace, verdict, invariants } = await play(server, scenario(steps));
     const said = trace.flatMap((event) => {
       if (event.kind === 'step-skipped') return [`${event.why} ${event.subject}`];
@@ -35,20 +35,24 @@ describe('an invariant of the own of a scenario', () => {
   it.each([
     ['a check', '  - A: BEGIN\n  - A: INSERT INTO t VALUES (1)\n  - check: {violates: []}\n  - A: ROLLBACK'],
     ['an expectation', '  - A: BEGIN\n  - A: INSERT INTO t VALUES (1)\n    expect: {violates: []}\n  - A: ROLLBACK'],
-  ])('is not asked by %s while a transaction is open, and that is told instead of compared', async (_, steps) => {
-    expect(await told(steps)).toEqual(['inconclusive', ['holds'], ['transaction-open A', 'asked: 0', 'violates: -']]);
+  ])('is not queried by %s while a transaction is open, and the run says so', async (_, steps) => {
+    expect(await summaryOf(steps)).toEqual([
+      'inconclusive',
+      ['holds'],
+      ['transaction-open A', 'asked: 0', 'violates: -'],
+    ]);
   });
 
-  it('that was asked once says nothing of an end at which it could not be asked', async () => {
-    expect(await told('  - check: {violates: []}\n  - A: BEGIN\n  - A: INSERT INTO t VALUES (1)')).toEqual([
+  it('is not exercised if it cannot be queried at the end, even after an earlier query', async () => {
+    expect(await summaryOf('  - check: {violates: []}\n  - A: BEGIN\n  - A: INSERT INTO t VALUES (1)')).toEqual([
       'inconclusive',
       ['not-exercised'],
       ['asked: 0', 'violates: -', 'transaction-open A'],
     ]);
   });
 
-  it('is asked where no transaction is open', async () => {
-    expect(await told('  - A: SELECT 1\n    expect: {violates: []}')).toEqual([
+  it('is queried if no transaction is open', async () => {
+    expect(await summaryOf('  - A: SELECT 1\n    expect: {violates: []}')).toEqual([
       'as-announced',
       ['holds'],
       ['asked: 0', 'violates: -', 'asked: 0', 'violates: -'],

@@ -12,7 +12,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-/** Everything that was compared, and how the run came out. */
+/** Every comparison, and the verdict of the run. */
 async function compared(text: string) {
   const run = await play(server, text);
   const lines = run.trace.flatMap((event) => {
@@ -34,7 +34,7 @@ const before = `  - A: INSERT INTO notes VALUES (2, 'b'), (1, NULL)
   - A: {effect: mail}
   - A: {effect: {name: charge, event: null}}
 `;
-/** The line at which what follows `before` begins. */
+/** The line number of the text that follows `before`. */
 const next = actorWorld('').split('\n').length + before.split('\n').length - 1;
 
 type Said = [expectation: string, subject: string, expected: string[], found: string[]];
@@ -170,14 +170,14 @@ const said = (line: number, [, subject, expected, found]: Said) => {
 
 const rest = { rest: 'invariants: [effect-once]' };
 
-describe('what a step is expected to come to', () => {
+describe('the expected result of a step', () => {
   test.each(ofSteps)('%s: %s', async (step, ...rest) => {
     const [expectation] = rest;
     const text = actorWorld(`${before}  - ${step.trimEnd()}\n    expect:\n      ${expectation}`);
     const line = text.split('\n').length;
     const { lines, verdict } = await compared(text);
     const { lines: expected } = said(line, rest);
-    // An error that nobody expects is told of besides.
+    // An unexpected error is reported too.
     expect(
       lines.filter(({ subject, expected }) => subject !== 'error' || expected[0] !== '-' || rest[1] === 'error'),
     ).toEqual(expected);
@@ -219,7 +219,7 @@ describe('what a step is expected to come to', () => {
     expect(verdict).toBe(met ? 'as-announced' : 'not-as-announced');
   });
 
-  test('rows, counts and records of an operation that is repeated are taken together', async () => {
+  test('the rows, counts and records of a repeated operation are added up', async () => {
     const text = actorWorld(`${before}  - A: SELECT id FROM notes ORDER BY id
     as: got
   - A: SELECT \${each.id}::int
@@ -237,7 +237,7 @@ describe('what a step is expected to come to', () => {
   });
 });
 
-describe('what must be so', () => {
+describe('the expected state', () => {
   test.each(ofStates)('after a step: %s', async (...state) => {
     const text = actorWorld(`${before}  - A: SELECT 1\n    expect:\n      ${state[0]}`, rest);
     expect(await compared(text)).toEqual(said(next + 2, state));
@@ -253,7 +253,7 @@ describe('what must be so', () => {
     expect(await compared(text)).toEqual(said(next + 1, state));
   });
 
-  test('a table has no order, a result has one', async () => {
+  test('the order of rows matters in a result, but not in a table', async () => {
     const text = actorWorld(`${before}  - A: SELECT * FROM notes ORDER BY id
     expect: {rows: [[2, b], [1, null]], tables: {db.notes: [[2, b], [1, null]]}}`);
     expect((await compared(text)).lines.map(({ subject, met }) => [subject, met])).toEqual([
@@ -262,7 +262,7 @@ describe('what must be so', () => {
     ]);
   });
 
-  test('a table that is not there is no empty table', async () => {
+  test('a missing table differs from an empty one', async () => {
     const text = actorWorld('  - check: {tables: {db.notes: [], db.nope: []}}').replace(
       'note text)',
       'note text); SELECT 1',
@@ -273,7 +273,7 @@ describe('what must be so', () => {
     ]);
   });
 
-  test('of several things each is compared, the met ones too', async () => {
+  test('several expectations are all compared, also those that are met', async () => {
     const text = actorWorld(`${before}  - check: {offsets: {g: {t: {0: 1, 1: 1}}}, lag: {g: {t: {0: 1}}}, ledger: []}`);
     expect((await compared(text)).lines.map(({ subject, met }) => [subject, met])).toEqual([
       ['offset of g in t-0', true],
@@ -283,7 +283,7 @@ describe('what must be so', () => {
     ]);
   });
 
-  test('members and their partitions as the coordinator has them, the dead too until their session ends', async () => {
+  test("the assignment is the coordinator's, and includes crashed members until their session ends", async () => {
     const text = actorWorld(
       `  - M: join
   - N: join
@@ -310,31 +310,31 @@ describe('what must be so', () => {
   });
 });
 
-describe('rows of a table that name different columns', () => {
+describe('expected rows that name different columns', () => {
   const found = [
     ['1', '2'],
     ['1', '3'],
   ];
   test.each<[string, ExpectedRow[], boolean]>([
-    ['each meet a row of their own', [{ a: '1' }, { b: '2' }], true],
-    ['in whatever order they stand', [{ b: '2' }, { a: '1' }], true],
-    ['may not meet the same row', [{ a: '1', b: '3' }, { b: '3' }], false],
+    ['each match a separate row', [{ a: '1' }, { b: '2' }], true],
+    ['match in any order', [{ b: '2' }, { a: '1' }], true],
+    ['may not match the same row', [{ a: '1', b: '3' }, { b: '3' }], false],
     ['may be given whole', [['1', '3'], { a: '1' }], true],
-    ['must be as many', [{ a: '1' }, { b: '2' }, { b: '3' }], false],
+    ['must match in number', [{ a: '1' }, { b: '2' }, { b: '3' }], false],
     ['must each be there', [{ a: '1' }, { b: '4' }], false],
   ])('%s', (_, expected, met) => {
     const [wanted, there] = printRows(expected, ['a', 'b'], found, 'any-order');
     expect(wanted.join('\n') === there.join('\n')).toBe(met);
   });
 
-  test('what meets none is shown beside what is left over', () => {
+  test('a row without a match is shown next to the remaining row', () => {
     expect(printRows([{ a: '1' }, { b: '4' }], ['a', 'b'], found, 'any-order')).toEqual([
       ['{a: "1"}', '{b: "4"}'],
       ['{a: "1"}', '{b: "3"}'],
     ]);
   });
 
-  test('further records show everything that is said of any', () => {
+  test('extra records show every field that an expected record names', () => {
     const record = { topic: 't', partition: '0', value: null, timestamp: '', event: 'e1' };
     const records = ['0', '1'].map((offset) => ({ ...record, offset, key: `k${offset}` }));
     expect([

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
 import { play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { actorWorld, deeds, holdings, unmet } from '../../support/story.js';
+import { actions, actorWorld, finalStores, unmet } from '../../support/story.js';
 
 let server: PgliteServer;
 beforeAll(() => {
@@ -11,8 +11,8 @@ beforeAll(() => {
 afterAll(() => server.close());
 
 /**
- * A transaction of an actor in which one statement meets a fault, and what client and server know of it. What follows is
- * sent as the scenario has it; a delayed operation arrives before the last step.
+ * An actor's transaction in which one statement has a fault, as the client and the server see it. The later statements
+ * are sent as written; a delayed operation arrives before the last step.
  */
 const faults: [at: string, fault: string, lines: string[], rows: string[]][] = [
   ['begin', 'crash-before', ['begin crashed/nothing', 'dead', 'dead', 'SELECT'], []],
@@ -63,7 +63,7 @@ const written: Readonly<Record<string, string>> = {
 };
 
 describe('a transaction of an actor', () => {
-  test.each(faults)('whose %s meets %s', async (at, fault, lines, rows) => {
+  test.each(faults)('whose %s has the fault %s', async (at, fault, lines, rows) => {
     const step = (operation: string, statement: string) =>
       `  - A: ${statement}\n${operation === at ? `    fault: ${fault}\n` : ''}`;
     const run = await play(
@@ -75,14 +75,14 @@ describe('a transaction of an actor', () => {
         { actors: '  B: {database: db}' },
       ).replace(/^ {2}- B.*$/m, fault === '{delay: late}' && at !== 'commit' ? '  - A: SELECT id FROM notes' : '$&'),
     );
-    const said = deeds(run.trace);
+    const said = actions(run.trace);
     expect(said.slice(0, -1)).toEqual(lines.slice(0, -1).map((line) => written[line] ?? `A ${line}`));
     const own = at === 'sql' && fault === '{delay: late}' ? ['1'] : rows;
     expect(said.at(-1)?.slice(1)).toBe(` sql ok/done SELECT ${own.length} ${JSON.stringify(own.map((id) => [id]))}`);
-    expect((holdings(run)['db.notes'] as string[][] | undefined)?.map(([id]) => id) ?? []).toEqual(rows);
+    expect((finalStores(run)['db.notes'] as string[][] | undefined)?.map(([id]) => id) ?? []).toEqual(rows);
   });
 
-  test('goes on in a new connection after one was lost between two transactions', async () => {
+  test('uses a new connection if the old one was lost between two transactions', async () => {
     const run = await play(
       server,
       actorWorld(`
@@ -94,14 +94,14 @@ describe('a transaction of an actor', () => {
     fault: lost-reply
   - A: INSERT INTO notes VALUES (3, NULL)`),
     );
-    expect(deeds(run.trace)).toEqual([
+    expect(actions(run.trace)).toEqual([
       'A begin ok/done BEGIN',
       'A commit no-reply/done 08006',
       'A sql ok/done INSERT 0 1',
       'A sql no-reply/done 08006',
       'A sql ok/done INSERT 0 1',
     ]);
-    expect(holdings(run)['db.notes']).toEqual([
+    expect(finalStores(run)['db.notes']).toEqual([
       ['1', null],
       ['2', null],
       ['3', null],
@@ -125,23 +125,23 @@ describe('a transaction of an actor', () => {
     );
     const open = run.trace.flatMap((event) => (event.kind === 'step-ended' ? [event.uncommitted.length] : []));
     expect(open).toEqual([1, 1, 1, 0, 0, 1, 1, 0]);
-    expect([holdings(run), unmet(run.trace)]).toEqual([{ 'db.notes': [['1', 'new']] }, []]);
+    expect([finalStores(run), unmet(run.trace)]).toEqual([{ 'db.notes': [['1', 'new']] }, []]);
   });
 });
 
-describe('a statement under way', () => {
+describe('a statement in flight', () => {
   const insert = '  - A: INSERT INTO notes VALUES (1, NULL)\n    fault: {delay: late}\n';
   test.each([
-    ['arrives though its actor has died', '  - crash: A\n', 'crashed/done late', [['1', null]]],
-    ['arrives though its actor was started anew', '  - restart: A\n', 'crashed/done late', [['1', null]]],
-    ['is refused where its session has been ended', '  - kill-session: A\n', 'error/refused 57P01 late', undefined],
+    ['arrives even if its actor has crashed', '  - crash: A\n', 'crashed/done late', [['1', null]]],
+    ['arrives even if its actor has restarted', '  - restart: A\n', 'crashed/done late', [['1', null]]],
+    ['is refused if its session has been ended', '  - kill-session: A\n', 'error/refused 57P01 late', undefined],
   ])('%s', async (_, between, line, rows) => {
     const run = await play(server, actorWorld(`${insert}${between}  - say: now\n    label: late`));
-    expect(deeds(run.trace)).toEqual(['A sql waiting/pending', `A sql ${line}`]);
-    expect(holdings(run)['db.notes']).toEqual(rows);
+    expect(actions(run.trace)).toEqual(['A sql waiting/pending', `A sql ${line}`]);
+    expect(finalStores(run)['db.notes']).toEqual(rows);
   });
 
-  test('is judged by what came of it, and a send by what is known when it has been sent', async () => {
+  test('is judged by its final result, but a send by what is known right after sending', async () => {
     const run = await play(
       server,
       actorWorld(`  - A: SELECT 1
@@ -157,45 +157,45 @@ describe('a statement under way', () => {
   });
 });
 
-describe('an operation that a scenario writes out', () => {
+describe('a scripted operation', () => {
   const refused = '  - A: SELECT 1 / 0\n';
   test.each([
-    ['is meant to succeed', refused, ['error: - / 22012'], 'not-as-announced'],
-    ['may be meant to fail', `${refused}    expect: {error: 22012}`, [], 'as-announced'],
-    ['may be meant to fail in the view of its client', `${refused}    expect: {client: error}`, [], 'as-announced'],
+    ['must succeed by default', refused, ['error: - / 22012'], 'not-as-announced'],
+    ['may be expected to fail', `${refused}    expect: {error: 22012}`, [], 'as-announced'],
+    ['may be expected to fail for its client', `${refused}    expect: {client: error}`, [], 'as-announced'],
     [
-      'is meant to succeed whatever else is said of it',
+      'must succeed, whatever else the step expects',
       `${refused}    expect: {server: refused}`,
       ['error: - / 22012'],
       'not-as-announced',
     ],
     [
-      'is meant to fail in this way',
+      'must fail in the expected way',
       `${refused}    expect: {error: 22013}`,
       ['error: 22013 / 22012'],
       'not-as-announced',
     ],
     [
-      'is meant to fail, and does not',
+      'is expected to fail, and does not',
       '  - A: SELECT 1\n    expect: {error: 22012}',
       ['error: 22012 / -'],
       'not-as-announced',
     ],
-    ['may fail by a fault', '  - A: SELECT 1\n    fault: {error: 40001}', [], 'as-announced'],
+    ['may fail because of a fault', '  - A: SELECT 1\n    fault: {error: 40001}', [], 'as-announced'],
     [
-      'may fail by a fault of Kafka',
+      'may fail because of a Kafka fault',
       '  - A: {produce: e1}\n    fault: {error: NOT_ENOUGH_REPLICAS}',
       [],
       'as-announced',
     ],
     [
-      'is meant to be sent',
+      'must be sent',
       '  - A: BEGIN\n  - A: SELECT 1\n    fault: lost-reply\n  - A: COMMIT',
       ['error: - / 08003'],
       'not-as-announced',
     ],
     [
-      'is meant to reach a broker',
+      'must reach a broker',
       '  - broker: down\n  - A: {produce: e1}',
       ['error: - / REQUEST_TIMED_OUT'],
       'not-as-announced',
@@ -220,15 +220,15 @@ describe('an operation that a scenario writes out', () => {
     '{sql: [{kind: lost-reply}]}',
   ])('takes its fault as %s', async (fault) => {
     const run = await play(server, actorWorld(`  - A: SELECT 1\n    fault: ${fault}`));
-    expect(deeds(run.trace)).toEqual(['A sql no-reply/done 08006']);
+    expect(actions(run.trace)).toEqual(['A sql no-reply/done 08006']);
   });
 
-  test('that is repeated less often than its fault says makes the run inconclusive', async () => {
+  test('that is repeated too few times for its fault makes the run inconclusive', async () => {
     const run = await play(
       server,
       actorWorld('  - A: SELECT 1\n    fault: {kind: lost-reply, occurrence: 2}\n  - check: {tables: {db.notes: []}}'),
     );
-    expect([deeds(run.trace), run.verdict]).toEqual([
+    expect([actions(run.trace), run.verdict]).toEqual([
       ['A sql ok/done SELECT 1 [["1"]]', 'unfired: sql lost-reply 2'],
       'inconclusive',
     ]);

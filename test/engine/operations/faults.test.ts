@@ -228,7 +228,7 @@ const rows: Row[] = [
   ],
 ];
 
-/** The steps in which `operation` is sent: a rollback belongs to a duplicate, everything else to the first delivery. */
+/** The steps that send `operation`: a rollback needs a duplicate, and everything else happens in the first delivery. */
 function stepsFor(operation: string, fault: string): string {
   const withFault = `    fault: {${operation}: ${fault}}`;
   const produce = '  - publisher: {produce: e1}';
@@ -239,7 +239,7 @@ function stepsFor(operation: string, fault: string): string {
   return [...before, '  - say: the delay is over', '    label: later-step'].join('\n');
 }
 
-describe('every operation meets every fault', () => {
+describe('every operation with every fault', () => {
   let server: PgliteServer;
   beforeAll(() => {
     server = openServer();

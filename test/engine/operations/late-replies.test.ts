@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
 import { play, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { actorWorld, deeds, holdings, unmet } from '../../support/story.js';
+import { actions, actorWorld, finalStores, unmet } from '../../support/story.js';
 
 let server: PgliteServer;
 beforeAll(() => {
@@ -10,7 +10,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-describe('a step that goes on when a reply has come', () => {
+describe('a step that resumes after a late reply', () => {
   const steps = `
   - A: {produce: {topic: t, partition: 0, value: {event_id: e1, id: 1}}}
   - A: {produce: {topic: t, partition: 0, value: {event_id: e2}}}
@@ -27,10 +27,14 @@ describe('a step that goes on when a reply has come', () => {
     label: then
     expect: {count: 7}`;
 
-  test('and finds no value keeps nothing from the others', async () => {
+  test('and lacks a value does not affect the other steps', async () => {
     const run = await play(server, actorWorld(steps, { actors: '  B: {database: db}' }));
-    expect({ deeds: deeds(run.trace).slice(5), unmet: unmet(run.trace), end: holdings(run)['db.notes'] }).toEqual({
-      deeds: [
+    expect({
+      actions: actions(run.trace).slice(5),
+      unmet: unmet(run.trace),
+      end: finalStores(run)['db.notes'],
+    }).toEqual({
+      actions: [
         'A sql ok/done late INSERT 0 1',
         `skipped: no-value \${each.value.id}`,
         'B sql ok/done late INSERT 0 1',
@@ -46,7 +50,7 @@ describe('a step that goes on when a reply has come', () => {
   });
 });
 
-test('invariants of its own are asked when the reply has come', async () => {
+test('custom invariants are queried after the reply arrives', async () => {
   const rest = 'invariants: [{name: none, sql: SELECT id FROM notes, database: db, message: m}]';
   const steps = `
   - A: INSERT INTO notes VALUES (1, 'x')
@@ -58,14 +62,14 @@ end: {violates: [none]}`;
   expect(unmet((await play(server, actorWorld(steps, { rest }))).trace)).toEqual([]);
 });
 
-describe('whoever stands still', () => {
-  /** Everything that happened, with the steps' numbers before it, and what was expected and not met. */
-  async function told(text: string) {
+describe('a frozen participant', () => {
+  /** Every event with its step number, and the unmet expectations. */
+  async function summaryOf(text: string) {
     const run = await play(server, text);
     let step = 0;
     const lines = run.trace.flatMap((event) => {
       if (event.kind === 'step-began') step = event.step;
-      return deeds([event]).map((deed) => `${step} ${deed}`);
+      return actions([event]).map((action) => `${step} ${action}`);
     });
     return { lines, unmet: unmet(run.trace), verdict: run.verdict };
   }
@@ -80,8 +84,8 @@ describe('whoever stands still', () => {
 `;
   const came = `  - A: SELECT \${got.id}::int\n    expect: {rows: [[1]]}`;
 
-  test('has the reply when it moves again, and not before', async () => {
-    expect(await told(actorWorld(`${insert('delay')}  - thaw: A\n${came}`))).toEqual({
+  test('gets the reply when it thaws, and not before', async () => {
+    expect(await summaryOf(actorWorld(`${insert('delay')}  - thaw: A\n${came}`))).toEqual({
       lines: [
         '1 A sql waiting/pending',
         '3 A sql waiting/done late',
@@ -91,30 +95,30 @@ describe('whoever stands still', () => {
       unmet: ['db.notes:  / ["1","x"]'],
       verdict: 'not-as-announced',
     });
-    expect((await told(actorWorld(`${insert('late-reply')}  - thaw: A\n${came}`))).lines).toEqual([
+    expect((await summaryOf(actorWorld(`${insert('late-reply')}  - thaw: A\n${came}`))).lines).toEqual([
       '1 A sql waiting/done',
       '4 A sql ok/done late INSERT 0 1 [["1"]]',
       '5 A sql ok/done SELECT 1 [["1"]]',
     ]);
   });
 
-  test('and dies without moving again never sees it', async () => {
-    expect((await told(actorWorld(`${insert('delay')}  - crash: A`))).lines).toEqual([
+  test('never sees the reply if it crashes first', async () => {
+    expect((await summaryOf(actorWorld(`${insert('delay')}  - crash: A`))).lines).toEqual([
       '1 A sql waiting/pending',
       '3 A sql waiting/done late',
       '4 A sql crashed/done late',
     ]);
   });
 
-  test('at the end has its step judged by what it has seen', async () => {
-    const { lines, unmet: missed } = await told(
+  test('that never thaws has its step judged by what it has seen', async () => {
+    const { lines, unmet: missed } = await summaryOf(
       actorWorld(`${insert('late-reply').replace('count: 1', 'client: waiting')}  - say: over`),
     );
     expect(lines).toEqual(['1 A sql waiting/done']);
     expect(missed).toEqual(['db.notes:  / ["1","x"]']);
   });
 
-  test('takes its unit of work up again, if it has a program', async () => {
+  test('resumes its unit of work, if it is a process', async () => {
     const steps = `  - publisher: {produce: e1}
   - run: p
     fault: {tryInbox: {delay: now}}
@@ -123,7 +127,7 @@ describe('whoever stands still', () => {
   - run: p
     label: now
   - thaw: p`;
-    expect(await told(smallWorld(steps))).toEqual({
+    expect(await summaryOf(smallWorld(steps))).toEqual({
       lines: [
         '1 publisher produce ok/done t-0@0 e1',
         '2 p fetch ok/done t-0@0 e1',

@@ -36,7 +36,7 @@ function starting(start: (context: FakeContext) => Promise<unknown>, handler = i
   };
 }
 
-/** Repeats the statements on a connection of their own. */
+/** Repeats the statements on a separate connection. */
 const polling = (statements: readonly string[], handler?: FakeHandler) =>
   starting(async ({ host }) => {
     const query = queryOn(() => host.connect());
@@ -93,7 +93,7 @@ test('a ping waits while the embedded PostgreSQL keeps the snapshot of a SERIALI
 test.each([
   ['a query', "SELECT 1 FROM inbox WHERE event_id = 'e1'"],
   ['an update of no row', "UPDATE inbox SET event_id = event_id WHERE event_id = 'e1'"],
-])('a fault at commit passes over a transaction with %s', async (_, statement) => {
+])('a fault at commit skips a transaction with %s', async (_, statement) => {
   const run = await playOwn(
     ['run: p, fault: {commit: lost-request}'],
     starting(inOrder(['BEGIN', statement, 'COMMIT'])),

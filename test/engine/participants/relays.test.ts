@@ -11,13 +11,13 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-/** Rows of an outbox, waiting from the start. */
+/** Outbox rows that are pending from the start. */
 function waiting(count: number): string {
   const row = (n: number) => `{event_id: e${n}, ticket_id: k, payload: '{"event_id": "e${n}"}'}`;
   return Array.from({ length: count }, (_, index) => row(index + 1)).join(', ');
 }
 
-/** A relay `r` over an outbox, set by `knobs`, and whoever else `rest` brings. */
+/** A relay `r` on an outbox, configured by `knobs`. `rest` adds other participants. */
 function world(knobs: string, steps: string, { rows = 2, rest = '' } = {}): string {
   return `id: small
 title: small
@@ -45,7 +45,7 @@ function publishedAt({ world: state }: Run): (string | null | undefined)[] {
 const nine = '2026-10-03 09:00:00+00';
 
 describe('a relay that polls', () => {
-  test('polls by its interval on the virtual clock, as many rows as it may', async () => {
+  test('polls at its interval on the virtual clock, one batch at a time', async () => {
     const run = await play(
       server,
       world(', batch: 1, interval: 10s', '  - run: {process: r, until: idle}', { rows: 3 }),
@@ -57,7 +57,7 @@ describe('a relay that polls', () => {
   test.each([
     ['lost-request', ['e1', 'e1', 'e2'], 'the mark never came: the row is published again'],
     ['lost-reply', ['e1', 'e2'], 'the mark came: the row is not found again'],
-  ])('does not know what became of a mark (%s)', async (fault, records) => {
+  ])('does not know whether a mark was applied (%s)', async (fault, records) => {
     const steps = `  - run: r\n    fault: {mark: ${fault}}\n  - run: {process: r, until: idle}`;
     const run = await play(server, world('', steps));
     expect(log(run)).toEqual(records);
@@ -75,7 +75,7 @@ describe('a relay that polls', () => {
     expect(log(run)).toHaveLength(rows);
   });
 
-  test('finds its session ended by the server, and polls in a new one', async () => {
+  test('polls in a new session after the server ends its old one', async () => {
     const run = await play(server, world(', batch: 1', '  - run: r\n  - kill-session: r\n  - run: r\n  - run: r'));
     expect(operationLines(run.trace)).toEqual([
       ...['poll ok/done', 'produce ok/done', 'mark ok/done'],
@@ -84,33 +84,33 @@ describe('a relay that polls', () => {
     ]);
   });
 
-  test('that claims holds its rows; another one skips them and overtakes', async () => {
+  test('locks the rows that it claims, so another relay skips them and overtakes it', async () => {
     const steps = `  - run: {process: r, until: produce}\n  - run: q\n  - run: r`;
     const run = await play(server, world(', strategy: claim, batch: 1', steps, { rest: another }));
     expect(log(run)).toEqual(['e2', 'e1']);
     expect(publishedAt(run)).toEqual([nine, nine]);
   });
 
-  test('that claims and dies gives its rows back', async () => {
+  test('releases the rows that it has claimed when it crashes', async () => {
     const steps = `  - run: r\n    fault: {produce: crash-after}\n  - run: q\n  - run: q`;
     const run = await play(server, world(', strategy: claim, batch: 1', steps, { rest: another }));
     expect(log(run)).toEqual(['e1', 'e1', 'e2']);
   });
 
-  test('with a cursor over numbers keeps it in the database, past a crash', async () => {
+  test('with an id cursor keeps it in the database, so it survives a crash', async () => {
     const steps = `  - run: r\n    fault: {mark: {kind: crash-after, occurrence: 2}}\n  - restart: r\n  - run: {process: r, until: idle}`;
     const run = await play(server, world(', strategy: id-cursor, batch: 2', steps, { rows: 3 }));
     expect(log(run)).toEqual(['e1', 'e2', 'e3']);
     expect([...run.world.table('tickets', 'relay_cursor').rows()].map(({ values }) => values)).toEqual([['3']]);
   });
 
-  test('with a cursor over timestamps skips rows of the same instant after a crash', async () => {
+  test('with a timestamp cursor skips rows of the same instant after a crash', async () => {
     const steps = `  - run: r\n    fault: {mark: crash-after}\n  - restart: r\n  - run: {process: r, until: idle}`;
     const run = await play(server, world(', strategy: timestamp-cursor', steps));
     expect(log(run)).toEqual(['e1']);
   });
 
-  test('with xmin waits for whoever has written and is still open, and for nobody else', async () => {
+  test('with xmin waits only for open transactions that have written', async () => {
     const actors = 'actors: {W: {database: tickets}, R: {database: tickets}}';
     const steps = `  - R: BEGIN
   - R: SELECT count(*) FROM tickets
@@ -135,7 +135,7 @@ describe('a relay that streams', () => {
   const writes = (...events: string[]) =>
     `  - W: INSERT INTO outbox (event_id, ticket_id, payload) VALUES ${events.map((event) => `('${event}', 'k', '{"event_id":"${event}"}')`).join(', ')}`;
 
-  test('takes whole transactions, however few rows it asks for, and passes what is not of the outbox', async () => {
+  test('reads whole transactions whatever its batch size, and skips other tables', async () => {
     const steps = [
       writes('e1', 'e2'),
       "  - W: INSERT INTO tickets VALUES ('k', 'open')",
@@ -151,7 +151,7 @@ describe('a relay that streams', () => {
     expect(log(run)).toEqual(['e1', 'e2', 'e3']);
   });
 
-  test('sees nothing of what was rolled back, nor that a row was changed', async () => {
+  test('sees neither rolled-back rows nor updates', async () => {
     const steps = [
       '  - W: BEGIN',
       writes('e1'),
@@ -171,13 +171,13 @@ describe('a relay that streams', () => {
     ['confirm: lost-request', ['e1', 'e2', 'e1', 'e2']],
     ['confirm: lost-reply', ['e1', 'e2']],
     ['confirm: crash-after', ['e1', 'e2']],
-  ])('reads on behind what is confirmed (%s)', async (fault, records) => {
+  ])('continues from the confirmed position (%s)', async (fault, records) => {
     const steps = [writes('e1', 'e2'), `  - run: r\n    fault: {${fault}}`, '  - restart: r', '  - run: r'].join('\n');
     const run = await play(server, world(', strategy: cdc', steps, { rows: 0, rest: actors }));
     expect(log(run)).toEqual(records);
   });
 
-  test('has a slot that is older than the rows that are there from the start, until it is made anew', async () => {
+  test('streams the initial rows, unless its slot is recreated', async () => {
     const text = (steps: string) => world(', strategy: cdc', steps);
     expect(log(await play(server, text('  - run: r')))).toEqual(['e1', 'e2']);
     expect(log(await play(server, text('  - recreate-slot: r\n  - run: r')))).toEqual([]);

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
 import { play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { actorWorld, deeds, holdings, unmet } from '../../support/story.js';
+import { actions, actorWorld, finalStores, unmet } from '../../support/story.js';
 
 let server: PgliteServer;
 beforeAll(() => {
@@ -16,8 +16,8 @@ async function played(steps: string, more: Parameters<typeof actorWorld>[1] = {}
   const records = [...world.partitions.values()].flat().flatMap((partition) => partition.records);
   return {
     run,
-    deeds: deeds(trace),
-    end: holdings(run),
+    actions: actions(trace),
+    end: finalStores(run),
     unmet: unmet(trace),
     records: records.map(({ record }) => record),
   };
@@ -53,7 +53,7 @@ describe('produce', () => {
       },
     ],
     [
-      'a timestamp of its own',
+      'an explicit timestamp',
       '{topic: t, partition: 0, value: v, timestamp: "2026-10-03T08:59:00Z"}',
       { partition: 0, key: null, value: 'v', timestamp: start - 60_000 },
     ],
@@ -74,31 +74,31 @@ describe('produce', () => {
     expect(unmet).toEqual([]);
   });
 
-  test('remembers the record as it stands in the log', async () => {
-    const { deeds } = await played(`
+  test('remembers the record as the log stores it', async () => {
+    const { actions } = await played(`
   - A: {produce: {topic: t, partition: 1, key: a, value: {event_id: e7, deep: {er: [x, 2]}}, headers: [{h: one}]}}
     as: sent
   - A: SELECT $1, $2, $3, $4, $5, $6, $7, $8
     params: ["\${sent.topic}", "\${sent.partition}", "\${sent.offset}", "\${sent.key}", "\${sent.event}", "\${sent.value.deep.er}", "\${sent.headers.h}", "\${sent.first.value}"]`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A produce ok/done t-1@0 e7',
       `A sql ok/done SELECT 1 ${JSON.stringify([['t', '1', '0', 'a', 'e7', '["x",2]', 'one', '{"event_id":"e7","deep":{"er":["x",2]}}']])}`,
     ]);
   });
 
   test.each(['${sent.value.nope}', '${sent.headers.nope}', '${sent.nope}', '${sent}', '${sent.1.key}'])(
-    '%s is no value',
+    '%s has no value',
     async (expression) => {
-      const { deeds } = await played(`  - A: {produce: e1}\n    as: sent\n  - A: SELECT ${expression}`);
-      expect(deeds).toEqual(['A produce ok/done t-0@0 e1', `skipped: no-value ${expression}`]);
+      const { actions } = await played(`  - A: {produce: e1}\n    as: sent\n  - A: SELECT ${expression}`);
+      expect(actions).toEqual(['A produce ok/done t-0@0 e1', `skipped: no-value ${expression}`]);
     },
   );
 
-  test('makes many that differ in key and event', async () => {
-    const { deeds, end } = await played(
+  test('with count makes records that differ in key and event', async () => {
+    const { actions, end } = await played(
       '  - A: {produce: {event: e1, count: 3}}\n    as: sent\n  - A: SELECT ${sent.last.key}',
     );
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A produce ok/done t-0@0 e1-1',
       'A produce ok/done t-0@1 e1-2',
       'A produce ok/done t-0@2 e1-3',
@@ -119,20 +119,20 @@ describe('produce', () => {
       ['ok/done t-0@0 e1-1', 'error/refused NOT_ENOUGH_REPLICAS', 'ok/done t-0@1 e1-3'],
       2,
     ],
-  ])('of many meets %s at the second', async (fault, lines, count) => {
+  ])('with count has the fault %s at the second record', async (fault, lines, count) => {
     const planned = fault.includes(':') ? `{${fault}, occurrence: 2}` : `{kind: ${fault}, occurrence: 2}`;
-    const { deeds, records, unmet } = await played(`  - A: {produce: {event: e1, count: 3}}\n    fault: ${planned}`);
-    expect(deeds).toEqual(lines.map((line) => `A produce ${line}`));
+    const { actions, records, unmet } = await played(`  - A: {produce: {event: e1, count: 3}}\n    fault: ${planned}`);
+    expect(actions).toEqual(lines.map((line) => `A produce ${line}`));
     expect(records.length).toBe(count);
     expect(unmet).toEqual([]);
   });
 
-  test('is refused by the producer where the topic has no such partition', async () => {
-    const { deeds, end, unmet } = await played(`
+  test('is refused by the producer if the topic has no such partition', async () => {
+    const { actions, end, unmet } = await played(`
   - A: {produce: {topic: t, partition: "\${cursor}7", value: v}}
     expect: {error: UNKNOWN_TOPIC_OR_PARTITION, client: not-sent, server: nothing}
   - A: {produce: {topic: t, partition: "\${cursor}7", value: v}}`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A produce not-sent/nothing UNKNOWN_TOPIC_OR_PARTITION',
       'A produce not-sent/nothing UNKNOWN_TOPIC_OR_PARTITION',
     ]);
@@ -141,12 +141,12 @@ describe('produce', () => {
   });
 });
 
-/** A producer that does not number what it sends, so that what overtakes is not refused. */
+/** A producer without idempotence, so that the broker accepts a request that overtakes another. */
 const plain = { actors: '  W: {producer: {acks: "1"}}' };
 
-describe('a produce that is delayed', () => {
-  test('arrives after later ones of a producer that numbers nothing', async () => {
-    const { deeds, end, unmet } = await played(
+describe('a delayed produce', () => {
+  test('arrives after later ones if the producer is not idempotent', async () => {
+    const { actions, end, unmet } = await played(
       `
   - W: {produce: e1}
     fault: {delay: late}
@@ -157,7 +157,7 @@ describe('a produce that is delayed', () => {
   - W: {produce: {topic: t, partition: 1, key: "\${sent.offset}", value: v}}`,
       plain,
     );
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'W produce waiting/pending',
       'W produce ok/done t-0@0 e2',
       'W produce ok/done late t-0@1 e1',
@@ -167,16 +167,16 @@ describe('a produce that is delayed', () => {
     expect(unmet).toEqual([]);
   });
 
-  test('arrives also when its sender has died', async () => {
-    const { deeds, end } = await played(
+  test('arrives even if its sender has crashed', async () => {
+    const { actions, end } = await played(
       '  - W: {produce: e1}\n    fault: {delay: 5s}\n  - crash: W\n  - advance: 1m',
       plain,
     );
-    expect(deeds).toEqual(['W produce waiting/pending', 'W produce crashed/done late']);
+    expect(actions).toEqual(['W produce waiting/pending', 'W produce crashed/done late']);
     expect(end).toEqual({ 't-0': ['0 k {"event_id":"e1"}'] });
   });
 
-  test('breaks the order of a key, by a message for each key', async () => {
+  test('breaks the order of a key, with one piece of evidence for each key', async () => {
     const { run } = await played(
       '  - W: {produce: e1}\n    fault: {delay: late}\n  - W: {produce: e2}\n  - say: now\n    label: late\nend: {violates: [key-order]}',
       { ...plain, rest: 'invariants: [key-order]' },
@@ -191,9 +191,9 @@ describe('a produce that is delayed', () => {
   });
 });
 
-describe('a producer that numbers what it sends', () => {
-  test('goes on after a request that was lost for good', async () => {
-    const { deeds } = await played(`
+describe('an idempotent producer', () => {
+  test('continues after a lost request', async () => {
+    const { actions } = await played(`
   - A: {produce: e1}
   - A: {produce: e2}
     fault: lost-request
@@ -201,7 +201,7 @@ describe('a producer that numbers what it sends', () => {
   - A: {produce: e1}
     fault: lost-reply
   - A: {produce: e2}`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A produce ok/done t-0@0 e1',
       'A produce no-reply/nothing REQUEST_TIMED_OUT',
       'A produce ok/done t-0@1 e2',
@@ -210,8 +210,8 @@ describe('a producer that numbers what it sends', () => {
     ]);
   });
 
-  test('goes on after one that was overtaken was refused', async () => {
-    const { deeds } = await played(`
+  test('continues after an overtaken request is refused', async () => {
+    const { actions } = await played(`
   - A: {produce: e1}
   - A: {produce: e1}
     fault: {delay: late}
@@ -220,7 +220,7 @@ describe('a producer that numbers what it sends', () => {
   - say: now
     label: late
   - A: {produce: e2}`);
-    expect(deeds.slice(1)).toEqual([
+    expect(actions.slice(1)).toEqual([
       'A produce waiting/pending',
       'A produce error/refused OUT_OF_ORDER_SEQUENCE_NUMBER',
       'A produce ok/done late t-0@1 e1',
@@ -228,30 +228,30 @@ describe('a producer that numbers what it sends', () => {
     ]);
   });
 
-  test('goes on after the broker was away', async () => {
-    const { deeds } = await played(`
+  test('continues after a broker outage', async () => {
+    const { actions } = await played(`
   - A: {produce: e1}
   - broker: down
   - A: {produce: e2}
     expect: {error: REQUEST_TIMED_OUT}
   - broker: up
   - A: {produce: e2}`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A produce ok/done t-0@0 e1',
       'A produce no-reply/nothing REQUEST_TIMED_OUT',
       'A produce ok/done t-0@1 e2',
     ]);
   });
 
-  test('goes on after the broker refused one', async () => {
-    const { deeds } = await played(`
+  test('continues after the broker refuses a request', async () => {
+    const { actions } = await played(`
   - A: {produce: e1}
   - broker: {refuse: {event: e2, error: MESSAGE_TOO_LARGE}}
   - A: {produce: e2}
     expect: {error: MESSAGE_TOO_LARGE}
   - broker: {accept: {event: e2}}
   - A: {produce: e2}`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A produce ok/done t-0@0 e1',
       'A produce error/refused MESSAGE_TOO_LARGE',
       'A produce ok/done t-0@1 e2',
@@ -259,17 +259,17 @@ describe('a producer that numbers what it sends', () => {
   });
 });
 
-describe('a topic whose followers do not follow', () => {
+describe('a topic whose replication is paused', () => {
   const paused = '  - broker: {pause-replication: t}\n';
 
-  test('gives no answer to acks=all, hands the record to nobody, and answers again when they do', async () => {
-    const { deeds, end, unmet } = await played(`${paused}  - A: {produce: e1}
+  test('does not answer acks=all or serve the record until replication resumes', async () => {
+    const { actions, end, unmet } = await played(`${paused}  - A: {produce: e1}
     expect: {error: REQUEST_TIMED_OUT, client: no-reply, server: done}
   - A: fetch
   - broker: {resume-replication: t}
   - A: fetch
   - A: {produce: e2}`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A produce no-reply/done REQUEST_TIMED_OUT',
       'A fetch ok/done nothing',
       'A fetch ok/done t-0@0 e1',
@@ -279,11 +279,11 @@ describe('a topic whose followers do not follow', () => {
   });
 
   test('answers acks=1, and a new leader does not have the record', async () => {
-    const { deeds, end } = await played(
+    const { actions, end } = await played(
       `${paused}  - W: {produce: e1}\n  - A: fetch\n  - broker: {fail-over: t}\n  - A: fetch\n  - W: {produce: e2}\n  - A: fetch`,
       plain,
     );
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'W produce ok/done t-0@0 e1',
       'A fetch ok/done nothing',
       'A fetch ok/done nothing',
@@ -293,7 +293,7 @@ describe('a topic whose followers do not follow', () => {
     expect(end).toEqual({ 't-0': ['0 k {"event_id":"e2"}'] });
   });
 
-  test('ends for its groups, and for their lag, where the followers stand', async () => {
+  test('counts the lag of its groups only up to the replicated offset', async () => {
     const { unmet, run } = await played(
       `  - W: {produce: e1}
   - A: fetch
@@ -313,21 +313,21 @@ ${paused}  - W: {produce: e2}
     expect([run.verdict, unmet]).toEqual(['as-announced', []]);
   });
 
-  test('lets a producer that numbers go on after a fail-over', async () => {
-    const { deeds } = await played(`  - A: {produce: e1}
+  test('lets an idempotent producer continue after a fail-over', async () => {
+    const { actions } = await played(`  - A: {produce: e1}
 ${paused}  - A: {produce: e2}
     expect: {client: no-reply}
   - broker: {fail-over: t}
   - A: {produce: e2}`);
-    expect(deeds.at(-1)).toBe('A produce ok/done t-0@1 e2');
+    expect(actions.at(-1)).toBe('A produce ok/done t-0@1 e2');
   });
 });
 
-describe('a producer that waits for no answer', () => {
+describe('a producer with acks=0', () => {
   const silent = { actors: '  W: {producer: {acks: "0"}}' };
 
-  test('learns no offset, and of no refusal', async () => {
-    const { deeds, end, unmet } = await played(
+  test('learns neither offsets nor errors', async () => {
+    const { actions, end, unmet } = await played(
       `
   - W: {produce: e1}
     as: sent
@@ -336,7 +336,7 @@ describe('a producer that waits for no answer', () => {
   - W: {produce: e2}`,
       silent,
     );
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'W produce ok/done t-0@-1 e1',
       'W produce ok/done t-1@-1 null',
       'W produce ok/done t-0@-1 e2',
@@ -350,8 +350,8 @@ describe('enqueue', () => {
   const two = '  - W: {enqueue: e1}\n    as: first\n  - W: {enqueue: e2}\n    as: second\n';
 
   test('sends nothing by itself', async () => {
-    const { deeds, end, run } = await played(two, plain);
-    expect([deeds, end]).toEqual([[], {}]);
+    const { actions, end, run } = await played(two, plain);
+    expect([actions, end]).toEqual([[], {}]);
     expect(run.trace.filter(({ kind }) => kind === 'record-queued')).toEqual([
       { kind: 'record-queued', actor: 'W', topic: 't', partition: 0, key: 'k', event: 'e1' },
       { kind: 'record-queued', actor: 'W', topic: 't', partition: 0, key: 'k', event: 'e2' },
@@ -359,68 +359,68 @@ describe('enqueue', () => {
   });
 
   test('is acked in any order', async () => {
-    const { deeds, end } = await played(`${two}  - W: {ack: second}\n  - W: {ack: first}`, plain);
-    expect(deeds).toEqual(['W produce ok/done t-0@0 e2', 'W produce ok/done t-0@1 e1']);
+    const { actions, end } = await played(`${two}  - W: {ack: second}\n  - W: {ack: first}`, plain);
+    expect(actions).toEqual(['W produce ok/done t-0@0 e2', 'W produce ok/done t-0@1 e1']);
     expect(end).toEqual({ 't-0': ['0 k {"event_id":"e2"}', '1 k {"event_id":"e1"}'] });
   });
 
-  test('is acked twice: a retry that appends again where nothing is numbered', async () => {
-    const { deeds } = await played(`${two}  - W: {ack: first}\n    fault: lost-reply\n  - W: {ack: first}`, plain);
-    expect(deeds).toEqual(['W produce no-reply/done REQUEST_TIMED_OUT', 'W produce ok/done t-0@1 e1']);
+  test('is acked twice: without idempotence, the retry appends a duplicate', async () => {
+    const { actions } = await played(`${two}  - W: {ack: first}\n    fault: lost-reply\n  - W: {ack: first}`, plain);
+    expect(actions).toEqual(['W produce no-reply/done REQUEST_TIMED_OUT', 'W produce ok/done t-0@1 e1']);
   });
 
-  test('is acked twice: the broker knows the number, and appends nothing', async () => {
-    const { deeds, end } = await played(
+  test('is acked twice: the broker knows the sequence number, and appends nothing', async () => {
+    const { actions, end } = await played(
       '  - A: {enqueue: e1}\n    as: first\n  - A: {ack: first}\n    as: sent\n  - A: {ack: first}',
     );
-    expect(deeds).toEqual(['A produce ok/done t-0@0 e1', 'A produce ok/done t-0@0 e1']);
+    expect(actions).toEqual(['A produce ok/done t-0@0 e1', 'A produce ok/done t-0@0 e1']);
     expect(end).toEqual({ 't-0': ['0 k {"event_id":"e1"}'] });
   });
 
-  test('is given up: the client learns the error, the broker nothing', async () => {
-    const { deeds, end, unmet } = await played(
+  test('is given up: the client gets the error, and the broker gets nothing', async () => {
+    const { actions, end, unmet } = await played(
       `${two}  - W: {nack: first}\n  - W: {nack: {record: second, error: MESSAGE_TOO_LARGE}}\n    expect: {error: MESSAGE_TOO_LARGE}`,
       plain,
     );
-    expect(deeds).toEqual(['W produce error/nothing REQUEST_TIMED_OUT', 'W produce error/nothing MESSAGE_TOO_LARGE']);
+    expect(actions).toEqual(['W produce error/nothing REQUEST_TIMED_OUT', 'W produce error/nothing MESSAGE_TOO_LARGE']);
     expect([end, unmet]).toEqual([{}, []]);
   });
 
-  test('dies with its actor', async () => {
-    const { deeds, end } = await played(
+  test('is lost when its actor crashes', async () => {
+    const { actions, end } = await played(
       `${two}  - crash: W\n  - restart: W\n  - W: {ack: first}\n  - W: {nack: second}`,
       plain,
     );
-    expect(deeds).toEqual(['skipped: no-value first', 'skipped: no-value second']);
+    expect(actions).toEqual(['skipped: no-value first', 'skipped: no-value second']);
     expect(end).toEqual({});
   });
 
-  test('of many is acked one by one', async () => {
-    const { deeds } = await played(
+  test('with count is acked one record at a time', async () => {
+    const { actions } = await played(
       '  - W: {enqueue: {event: e1, count: 3}}\n    as: sent\n  - W: {ack: sent.last}\n  - W: {ack: sent.0}\n  - W: {nack: sent.1}',
       plain,
     );
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'W produce ok/done t-0@0 e1-3',
       'W produce ok/done t-0@1 e1-1',
       'W produce error/nothing REQUEST_TIMED_OUT',
     ]);
   });
 
-  test('of many is remembered whole', async () => {
-    const { deeds, run } = await played(
+  test('with count is remembered as a whole', async () => {
+    const { actions, run } = await played(
       '  - W: {enqueue: {event: e1, count: 3}}\n    as: sent\n  - W: {ack: sent}',
       plain,
     );
     expect(run.trace.filter(({ kind }) => kind === 'record-queued').length).toBe(3);
-    expect(deeds).toEqual([0, 1, 2].map((offset) => `W produce ok/done t-0@${offset} e1-${offset + 1}`));
+    expect(actions).toEqual([0, 1, 2].map((offset) => `W produce ok/done t-0@${offset} e1-${offset + 1}`));
   });
 
-  test('is refused where the topic has no such partition', async () => {
-    const { deeds } = await played(
+  test('is refused if the topic has no such partition', async () => {
+    const { actions } = await played(
       '  - A: {enqueue: {topic: t, partition: "${cursor}7", value: v}}\n    as: first\n  - A: {ack: first}',
     );
-    expect(deeds).toEqual(['skipped: refused UNKNOWN_TOPIC_OR_PARTITION', 'skipped: no-value first']);
+    expect(actions).toEqual(['skipped: refused UNKNOWN_TOPIC_OR_PARTITION', 'skipped: no-value first']);
   });
 });
 
@@ -447,9 +447,9 @@ describe('fetch', () => {
     ['{fetch: 2}', ['t-0@0 e1, t-0@1 e2', 't-1@0 e3']],
     ['{fetch: {partition: 0}}', ['t-0@0 e1, t-0@1 e2', 'nothing']],
     ['{fetch: {partition: 1, max: 1}}', ['t-1@0 e3', 'nothing']],
-  ])('%s goes on from the position', async (fetch, answers) => {
-    const { deeds, end } = await played(log + answers.map(() => `  - A: ${fetch}`).join('\n'));
-    expect(deeds.slice(3)).toEqual(answers.map((answer) => `A fetch ok/done ${answer}`));
+  ])('%s continues from the position', async (fetch, answers) => {
+    const { actions, end } = await played(log + answers.map(() => `  - A: ${fetch}`).join('\n'));
+    expect(actions.slice(3)).toEqual(answers.map((answer) => `A fetch ok/done ${answer}`));
     expect(Object.keys(end)).toEqual(['t-0', 't-1']);
   });
 
@@ -459,26 +459,26 @@ describe('fetch', () => {
     ['lost-request', ['no-reply/nothing', 'ok/done t-0@0 e1']],
     ['lost-reply', ['no-reply/done', 'ok/done t-0@0 e1']],
     ['{error: KAFKA_STORAGE_ERROR}', ['ok/refused KAFKA_STORAGE_ERROR nothing', 'ok/done t-0@0 e1']],
-  ])('with %s moves no position', async (fault, lines) => {
-    const { deeds } = await played(`${log}  - A: {fetch: 1}\n    fault: ${fault}\n  - A: {fetch: 1}`);
-    expect(deeds.slice(3)).toEqual(lines.map((line) => (line.startsWith('skipped') ? line : `A fetch ${line}`)));
+  ])('with %s does not move the position', async (fault, lines) => {
+    const { actions } = await played(`${log}  - A: {fetch: 1}\n    fault: ${fault}\n  - A: {fetch: 1}`);
+    expect(actions.slice(3)).toEqual(lines.map((line) => (line.startsWith('skipped') ? line : `A fetch ${line}`)));
   });
 
-  test('starts over where a crash has taken the position along', async () => {
-    const { deeds } = await played(
+  test('starts again after a crash, which loses the position', async () => {
+    const { actions } = await played(
       `${log}  - A: {fetch: 1}\n  - A: {commit-offset: {partition: 0, offset: 1}}\n  - A: fetch\n  - restart: A\n  - A: fetch`,
     );
-    expect(deeds.slice(-2)).toEqual(['A fetch ok/done t-1@0 e3, t-0@1 e2', 'A fetch ok/done t-0@1 e2, t-1@0 e3']);
+    expect(actions.slice(-2)).toEqual(['A fetch ok/done t-1@0 e3, t-0@1 e2', 'A fetch ok/done t-0@1 e2, t-1@0 e3']);
   });
 
-  test('is for each record in SQL, and in what is concluded', async () => {
-    const { deeds, end } = await played(`${log}  - A: fetch
+  test('feeds each record to SQL and to an outcome', async () => {
+    const { actions, end } = await played(`${log}  - A: fetch
     as: got
   - A: INSERT INTO notes VALUES (\${each.offset}::int + 10 * \${each.partition}::int, \${each.event})
     each: got
     concludes: applied
     fault: {error: "53300", occurrence: 2}`);
-    expect(deeds.slice(4)).toEqual([
+    expect(actions.slice(4)).toEqual([
       'A sql ok/done INSERT 0 1',
       'A concludes applied t-0@0 e1',
       'A sql error/refused 53300',
@@ -504,8 +504,8 @@ describe('commit-offset', () => {
     ['{offset: "${got.last.offset}", partition: "${got.last.partition}"}', ['1: 0'], { 'g t-1': 0 }],
     ['{offset: "${got.last.next}", partition: "${got.last.partition}"}', ['1: 1'], { 'g t-1': 1 }],
   ])('%s', async (written, answers, committed) => {
-    const { deeds, end } = await played(`${log}  - A: fetch\n    as: got\n  - A: {commit-offset: ${written}}`);
-    expect(deeds.slice(4)).toEqual(answers.map((answer) => `A commit-offset ok/done ${answer}`));
+    const { actions, end } = await played(`${log}  - A: fetch\n    as: got\n  - A: {commit-offset: ${written}}`);
+    expect(actions.slice(4)).toEqual(answers.map((answer) => `A commit-offset ok/done ${answer}`));
     expect(Object.fromEntries(Object.entries(end).filter(([name]) => name.startsWith('g ')))).toEqual(committed);
   });
 
@@ -522,8 +522,8 @@ describe('commit-offset', () => {
     ['{offset: 1, partition: "${cursor}7"}', 'A commit-offset error/refused UNKNOWN_TOPIC_OR_PARTITION'],
     ['{offset: "-1${cursor}", partition: 0, async: true}', 'A commit-offset not-sent/nothing IllegalArgumentException'],
   ])('%s is refused', async (written, line) => {
-    const { deeds, end } = await played(`  - A: {commit-offset: ${written}}`);
-    expect([deeds, end]).toEqual([[line], {}]);
+    const { actions, end } = await played(`  - A: {commit-offset: ${written}}`);
+    expect([actions, end]).toEqual([[line], {}]);
   });
 
   test.each([
@@ -532,17 +532,17 @@ describe('commit-offset', () => {
     ['lost-request', 'no-reply/nothing REQUEST_TIMED_OUT', undefined],
     ['lost-reply', 'no-reply/done REQUEST_TIMED_OUT', 1],
     ['{error: NOT_COORDINATOR}', 'error/refused NOT_COORDINATOR', undefined],
-  ])('with %s, waited for or not', async (fault, line, committed) => {
+  ])('with %s, sync or async', async (fault, line, committed) => {
     for (const async of [false, true]) {
-      const { deeds, end } = await played(
+      const { actions, end } = await played(
         `${log}  - A: {commit-offset: {offset: 1, partition: 0, async: ${async}}}\n    fault: ${fault}`,
       );
-      expect([async, deeds.slice(3), end['g t-0']]).toEqual([async, [`A commit-offset ${line}`], committed]);
+      expect([async, actions.slice(3), end['g t-0']]).toEqual([async, [`A commit-offset ${line}`], committed]);
     }
   });
 
   test.each(['lost-request', '{error: NOT_COORDINATOR}'])(
-    'without waiting, with %s, is not sent again by the next one',
+    'that is async and has %s is not resent by the next commit',
     async (fault) => {
       for (const async of [false, true]) {
         const { run } = await played(
@@ -554,13 +554,13 @@ describe('commit-offset', () => {
     },
   );
 
-  test('without waiting, to a broker that is away, is lost', async () => {
-    const { run, deeds } = await played(`${log}  - broker: down
+  test('that is async is lost if the broker is down', async () => {
+    const { run, actions } = await played(`${log}  - broker: down
   - A: {commit-offset: {offset: 1, partition: 0, async: true}}
     expect: {error: REQUEST_TIMED_OUT}
   - broker: up
   - A: {commit-offset: {offset: 1, partition: 1}}`);
-    expect(deeds.slice(3)).toEqual([
+    expect(actions.slice(3)).toEqual([
       'A commit-offset no-reply/nothing REQUEST_TIMED_OUT',
       'A commit-offset ok/done 1: 1',
     ]);
@@ -568,13 +568,13 @@ describe('commit-offset', () => {
     expect(committed.map(({ partition, offset }) => [partition, offset])).toEqual([[1, 1]]);
   });
 
-  test('without waiting and delayed, arrives before the next one of its consumer and not again', async () => {
-    const { run, deeds, end } = await played(`${log}  - A: {commit-offset: {offset: 1, partition: 0, async: true}}
+  test('that is async and delayed arrives once, before the next commit of its consumer', async () => {
+    const { run, actions, end } = await played(`${log}  - A: {commit-offset: {offset: 1, partition: 0, async: true}}
     fault: {delay: late}
   - A: {commit-offset: {offset: 2, partition: 0}}
   - say: now
     label: late`);
-    expect(deeds.slice(3)).toEqual([
+    expect(actions.slice(3)).toEqual([
       'A commit-offset waiting/pending',
       'A commit-offset ok/done 0: 2',
       'A commit-offset ok/done late 0: 1',
@@ -587,14 +587,14 @@ describe('commit-offset', () => {
     expect(end['g t-0']).toBe(2);
   });
 
-  test('waited for and delayed, arrives after the commit of the next life', async () => {
-    const { deeds, end } = await played(`${log}  - A: {commit-offset: {offset: 1, partition: 0}}
+  test('that is sync and delayed arrives after the commit of the restarted consumer', async () => {
+    const { actions, end } = await played(`${log}  - A: {commit-offset: {offset: 1, partition: 0}}
     fault: {delay: late}
   - restart: A
   - A: {commit-offset: {offset: 2, partition: 0}}
   - say: now
     label: late`);
-    expect(deeds.slice(3)).toEqual(
+    expect(actions.slice(3)).toEqual(
       ['A commit-offset waiting/pending', 'A commit-offset ok/done 0: 2', 'A commit-offset crashed/done late 0: 1'].map(
         (line) => line.replace(' late 0: 1', ' late'),
       ),
@@ -608,39 +608,39 @@ describe('seek', () => {
     ['{partition: 0, offset: 1}', 't-0@1 e2, t-1@0 e3'],
     ['{partition: 1, offset: 1}', 't-0@0 e1, t-0@1 e2'],
     ['{partition: 0, offset: "${cursor}"}', 't-0@0 e1, t-0@1 e2, t-1@0 e3'],
-    // Beyond the end nothing usable is there, and the reset policy leads back to the beginning.
+    // An offset beyond the end is out of range, and the reset policy leads back to the beginning.
     ['{partition: 0, offset: 99}', 't-0@0 e1, t-0@1 e2, t-1@0 e3'],
   ])('%s moves the position of the next fetch and commits nothing', async (written, answer) => {
-    const { deeds, end } = await played(`${log}  - A: {seek: ${written}}\n  - A: fetch`);
-    expect(deeds.slice(3)).toEqual([`A fetch ok/done ${answer}`]);
+    const { actions, end } = await played(`${log}  - A: {seek: ${written}}\n  - A: fetch`);
+    expect(actions.slice(3)).toEqual([`A fetch ok/done ${answer}`]);
     expect(Object.keys(end)).toEqual(['t-0', 't-1']);
   });
 
   test.each([
     ['{partition: 0, offset: "-1${cursor}"}', 'skipped: refused IllegalArgumentException'],
     ['{partition: 0, offset: "${nothing}"}', 'skipped: no-value ${nothing}'],
-  ])('%s cannot be done', async (written, line) => {
-    const { run, deeds } = await played(`  - A: {seek: ${written}}`);
-    expect(deeds).toEqual([line]);
+  ])('%s is refused', async (written, line) => {
+    const { run, actions } = await played(`  - A: {seek: ${written}}`);
+    expect(actions).toEqual([line]);
     expect(run.verdict).toBe('inconclusive');
   });
 
-  test('of a partition that a member has not been given cannot be done', async () => {
-    const { deeds } = await played('  - M: {seek: {partition: 0, offset: 0}}', {
+  test('on a partition that is not assigned to the member is refused', async () => {
+    const { actions } = await played('  - M: {seek: {partition: 0, offset: 0}}', {
       actors: '  M: {group: g, subscribe: true}',
     });
-    expect(deeds).toEqual(['skipped: refused IllegalStateException']);
+    expect(actions).toEqual(['skipped: refused IllegalStateException']);
   });
 });
 
 describe('effect', () => {
-  test('belongs to the record that was fetched last, or to the event that it names, or to none', async () => {
-    const { deeds, end } = await played(`${log}  - A: {effect: mail}
+  test('belongs to the last fetched record, to the event that it names, or to none', async () => {
+    const { actions, end } = await played(`${log}  - A: {effect: mail}
   - A: {fetch: 1}
   - A: {effect: mail}
   - A: {effect: {name: charge, event: "e-\${cursor}"}}
   - A: {effect: {name: mail, event: null}}`);
-    expect(deeds.slice(3)).toEqual([
+    expect(actions.slice(3)).toEqual([
       'A effect ok/done',
       'A fetch ok/done t-0@0 e1',
       'A effect ok/done',
@@ -657,39 +657,39 @@ describe('effect', () => {
     ['lost-reply', ['no-reply/done NO_REPLY'], ['A mail x']],
     ['{error: CARD_DECLINED}', ['error/refused CARD_DECLINED'], undefined],
     ['{delay: late}', ['waiting/pending', 'ok/done late'], ['A mail x']],
-  ])('meets %s', async (fault, lines, ledger) => {
-    const { deeds, end, unmet } = await played(
+  ])('with the fault %s', async (fault, lines, ledger) => {
+    const { actions, end, unmet } = await played(
       `  - A: {effect: {name: mail, event: x}}\n    fault: ${fault}\n  - say: now\n    label: late`,
     );
-    expect(deeds).toEqual(lines.map((line) => `A effect ${line}`));
+    expect(actions).toEqual(lines.map((line) => `A effect ${line}`));
     expect([end.ledger, unmet]).toEqual([ledger, []]);
   });
 
-  test('under way happens also when its actor has died', async () => {
-    const { deeds, end } = await played(
+  test('in flight still happens if its actor crashes', async () => {
+    const { actions, end } = await played(
       '  - A: {effect: {name: mail, event: x}}\n    fault: {delay: 5s}\n  - crash: A\n  - advance: 1m',
     );
-    expect(deeds).toEqual(['A effect waiting/pending', 'A effect crashed/done late']);
+    expect(actions).toEqual(['A effect waiting/pending', 'A effect crashed/done late']);
     expect(end.ledger).toEqual(['A mail x']);
   });
 
   test.each(['mail', '{name: mail, event: "${each.event}"}'])(
-    '%s is for each record, and with a fault at the second',
+    '%s runs for each record, with a fault at the second',
     async (effect) => {
-      const { deeds, end } = await played(`${log}  - A: fetch
+      const { actions, end } = await played(`${log}  - A: fetch
     as: got
   - A: {effect: ${effect}}
     each: got
     fault: {kind: lost-request, occurrence: 2}`);
-      expect(deeds.slice(4)).toEqual(['A effect ok/done', 'A effect no-reply/nothing NO_REPLY', 'A effect ok/done']);
+      expect(actions.slice(4)).toEqual(['A effect ok/done', 'A effect no-reply/nothing NO_REPLY', 'A effect ok/done']);
       expect(end.ledger).toEqual(['A mail e1', 'A mail e3']);
     },
   );
 });
 
-describe('a broker that is away', () => {
-  test('answers nobody, and has lost nothing when it is back', async () => {
-    const { deeds, end, unmet } = await played(`${log}  - A: {fetch: 1}
+describe('a broker that is down', () => {
+  test('answers no request, and has lost nothing when it is back', async () => {
+    const { actions, end, unmet } = await played(`${log}  - A: {fetch: 1}
   - broker: down
   - A: {produce: e1}
     expect: {error: REQUEST_TIMED_OUT, client: no-reply, server: nothing}
@@ -701,7 +701,7 @@ describe('a broker that is away', () => {
   - A: {effect: mail}
   - broker: up
   - A: fetch`);
-    expect(deeds.slice(3)).toEqual([
+    expect(actions.slice(3)).toEqual([
       'A fetch ok/done t-0@0 e1',
       'A produce no-reply/nothing REQUEST_TIMED_OUT',
       'A fetch no-reply/nothing',
@@ -724,21 +724,21 @@ describe('a broker that is away', () => {
     ['lost-request', 'no-reply/nothing REQUEST_TIMED_OUT'],
     ['lost-reply', 'no-reply/nothing REQUEST_TIMED_OUT'],
     ['{error: NOT_ENOUGH_REPLICAS}', 'no-reply/nothing REQUEST_TIMED_OUT'],
-  ])('does nothing either for a produce that meets %s', async (fault, line) => {
-    const { deeds, end } = await played(`  - broker: down\n  - A: {produce: e1}\n    fault: ${fault}`);
-    expect([deeds, end]).toEqual([[`A produce ${line}`], {}]);
+  ])('also ignores a produce with the fault %s', async (fault, line) => {
+    const { actions, end } = await played(`  - broker: down\n  - A: {produce: e1}\n    fault: ${fault}`);
+    expect([actions, end]).toEqual([[`A produce ${line}`], {}]);
   });
 
   test.each([
     ['W: {produce: e1}', 'W produce'],
     ['W: {commit-offset: {offset: 1, partition: 0}}', 'W commit-offset'],
     ['W: {commit-offset: {offset: 1, partition: 0, async: true}}', 'W commit-offset'],
-  ])('gets nothing of what arrives meanwhile: %s', async (step, name) => {
-    const { deeds, end } = await played(
+  ])('drops the requests that arrive meanwhile: %s', async (step, name) => {
+    const { actions, end } = await played(
       `  - ${step}\n    fault: {delay: late}\n  - broker: down\n  - say: now\n    label: late\n  - broker: up\n  - W: {commit-offset: {offset: 0, partition: 1}}`,
       { actors: '  W: {group: g, producer: {acks: "1"}}' },
     );
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       `${name} waiting/pending`,
       `${name} no-reply/nothing REQUEST_TIMED_OUT late`,
       'W commit-offset ok/done 1: 0',
@@ -746,19 +746,19 @@ describe('a broker that is away', () => {
     expect(end).toEqual({ 'g t-1': 0 });
   });
 
-  test('gets what arrives when it is back', async () => {
-    const { deeds, end } = await played(
+  test('gets the requests that arrive after it is back', async () => {
+    const { actions, end } = await played(
       '  - broker: down\n  - W: {produce: e1}\n    fault: {delay: late}\n  - broker: up\n  - say: now\n    label: late',
       plain,
     );
-    expect(deeds).toEqual(['W produce waiting/pending', 'W produce ok/done late t-0@0 e1']);
+    expect(actions).toEqual(['W produce waiting/pending', 'W produce ok/done late t-0@0 e1']);
     expect(end).toEqual({ 't-0': ['0 k {"event_id":"e1"}'] });
   });
 });
 
 describe('a broker that refuses', () => {
-  test('what is sent of one event, or to one topic, until it accepts it', async () => {
-    const { deeds, end, unmet } = await played(`
+  test('the records of one event or one topic does so until it accepts them again', async () => {
+    const { actions, end, unmet } = await played(`
   - broker: {refuse: {event: e1, error: NOT_ENOUGH_REPLICAS}}
   - A: {produce: e1}
     expect: {error: NOT_ENOUGH_REPLICAS, client: error, server: refused}
@@ -772,7 +772,7 @@ describe('a broker that refuses', () => {
   - broker: {accept: {topic: t}}
   - broker: {accept: {event: e1}}
   - A: {produce: e1}`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A produce error/refused NOT_ENOUGH_REPLICAS',
       'A produce ok/done t-0@0 e2',
       'A produce error/refused TOPIC_AUTHORIZATION_FAILED',
@@ -786,17 +786,17 @@ describe('a broker that refuses', () => {
 });
 
 describe('the topic', () => {
-  test('gets more partitions: no record moves, keys go elsewhere, whoever took all of them reads none of the new ones', async () => {
-    const { deeds, end } = await played(`
+  test('gets more partitions: records stay, keys move, and a consumer of all old partitions reads no new one', async () => {
+    const { actions, end } = await played(`
   - A: {produce: {topic: t, key: b, value: {event_id: e1}}}
   - add-partitions: {topic: t, partitions: 5}
   - advance: 5min
   - A: {produce: {topic: t, key: b, value: {event_id: e2}}}
   - A: {produce: {topic: t, partition: 4, value: {event_id: e3}}}
   - A: fetch`);
-    const where = deeds.slice(0, 3).map((line) => line.replace('A produce ok/done ', ''));
+    const where = actions.slice(0, 3).map((line) => line.replace('A produce ok/done ', ''));
     expect(where).toEqual(['t-0@0 e1', 't-1@0 e2', 't-4@0 e3']);
-    expect(deeds.at(-1)).toBe('A fetch ok/done t-0@0 e1, t-1@0 e2');
+    expect(actions.at(-1)).toBe('A fetch ok/done t-0@0 e1, t-1@0 e2');
     expect(Object.keys(end)).toEqual(['t-0', 't-1', 't-4']);
   });
 
@@ -806,41 +806,41 @@ describe('the topic', () => {
     ['before: end', undefined, 'nothing'],
     ['before: 0', ['0 k {"event_id":"e1"}', '1 k {"event_id":"e2"}'], 't-0@0 e1, t-0@1 e2'],
   ])('loses records: %s', async (before, records, answer) => {
-    const { deeds, end } = await played(`
+    const { actions, end } = await played(`
   - A: {produce: e1}
   - A: {produce: e2}
   - delete-records: {topic: t, partition: 0, ${before}}
   - A: fetch`);
-    expect(deeds.slice(2)).toEqual([`A fetch ok/done ${answer}`]);
+    expect(actions.slice(2)).toEqual([`A fetch ok/done ${answer}`]);
     expect(end['t-0']).toEqual(records);
   });
 
-  test('cannot lose what is not there', async () => {
-    const { deeds, run } = await played(
+  test('cannot delete records that do not exist', async () => {
+    const { actions, run } = await played(
       '  - A: {produce: e1}\n  - delete-records: {topic: t, partition: 0, before: 5}',
     );
-    expect(deeds.slice(1)).toEqual(['skipped: refused OFFSET_OUT_OF_RANGE']);
+    expect(actions.slice(1)).toEqual(['skipped: refused OFFSET_OUT_OF_RANGE']);
     expect(run.verdict).toBe('inconclusive');
   });
 });
 
-describe('what is done for each', () => {
+describe('the result of a step with each', () => {
   const rows = `  - A: SELECT n FROM generate_series(1, 3) AS n ORDER BY n
     as: rows
 `;
 
-  test('is remembered whole: rows', async () => {
-    const { deeds } = await played(`${rows}  - A: SELECT \${each.n}::int * 10 AS ten
+  test('is remembered as a whole: rows', async () => {
+    const { actions } = await played(`${rows}  - A: SELECT \${each.n}::int * 10 AS ten
     each: rows
     as: tens
   - A: INSERT INTO notes VALUES (\${each.ten}::int, \${tens.last.ten})
     each: tens
   - A: SELECT id, note FROM notes ORDER BY id`);
-    expect(deeds.at(-1)).toBe('A sql ok/done SELECT 3 [["10","30"],["20","30"],["30","30"]]');
+    expect(actions.at(-1)).toBe('A sql ok/done SELECT 3 [["10","30"],["20","30"],["30","30"]]');
   });
 
-  test('is remembered whole: records', async () => {
-    const { deeds } = await played(`${rows}  - A: {produce: {topic: t, partition: 0, key: "\${each.n}", value: v}}
+  test('is remembered as a whole: records', async () => {
+    const { actions } = await played(`${rows}  - A: {produce: {topic: t, partition: 0, key: "\${each.n}", value: v}}
     each: rows
     as: sent
   - A: SELECT \${each.key}::int
@@ -848,79 +848,79 @@ describe('what is done for each', () => {
   - A: {produce: {topic: t, partition: 1, key: a, value: v, count: 2}}
     as: sent
   - A: SELECT \${sent.first.key}, \${sent.1.key}`);
-    expect(deeds.slice(4, 7)).toEqual([1, 2, 3].map((n) => `A sql ok/done SELECT 1 [["${n}"]]`));
-    expect(deeds.at(-1)).toBe('A sql ok/done SELECT 1 [["a-1","a-2"]]');
+    expect(actions.slice(4, 7)).toEqual([1, 2, 3].map((n) => `A sql ok/done SELECT 1 [["${n}"]]`));
+    expect(actions.at(-1)).toBe('A sql ok/done SELECT 1 [["a-1","a-2"]]');
   });
 
-  test('is remembered whole: queued records, which are then acknowledged one after another', async () => {
+  test('is remembered as a whole: queued records, which are then acknowledged one by one', async () => {
     const enqueue = `${rows}  - A: {enqueue: {topic: t, partition: 0, key: "\${each.n}", value: v}}
     each: rows
     as: sent
 `;
     const acks = [1, 2, 3].map((n) => `A produce ok/done t-0@${n - 1} null`);
-    expect((await played(`${enqueue}  - A: {ack: sent}`)).deeds.slice(1)).toEqual(acks);
-    expect((await played(`${enqueue}  - A: {ack: sent}\n    each: sent`)).deeds.slice(1)).toEqual(acks);
+    expect((await played(`${enqueue}  - A: {ack: sent}`)).actions.slice(1)).toEqual(acks);
+    expect((await played(`${enqueue}  - A: {ack: sent}\n    each: sent`)).actions.slice(1)).toEqual(acks);
     const counted = '  - A: {enqueue: {topic: t, partition: 0, value: v, count: 2}}\n    as: sent\n';
-    expect((await played(`${counted}  - A: {ack: sent}`)).deeds).toEqual(acks.slice(0, 2));
-    expect((await played(`${counted}  - A: {nack: {record: sent, error: REQUEST_TIMED_OUT}}`)).deeds).toHaveLength(2);
+    expect((await played(`${counted}  - A: {ack: sent}`)).actions).toEqual(acks.slice(0, 2));
+    expect((await played(`${counted}  - A: {nack: {record: sent, error: REQUEST_TIMED_OUT}}`)).actions).toHaveLength(2);
   });
 
-  test('replaces what an earlier step had left under the name', async () => {
-    const { deeds } = await played(`${rows}${rows}  - A: SELECT \${each.n}::int\n    each: rows`);
-    expect(deeds).toHaveLength(5);
+  test('replaces an earlier value of the same name', async () => {
+    const { actions } = await played(`${rows}${rows}  - A: SELECT \${each.n}::int\n    each: rows`);
+    expect(actions).toHaveLength(5);
   });
 });
 
 describe('concludes', () => {
   test.each([
     ['the record that was fetched last', 'applied', 't-1@0 e3'],
-    ['a record by its place', '{outcome: applied, record: "${got.first}"}', 't-0@0 e1'],
+    ['a record by its position', '{outcome: applied, record: "${got.first}"}', 't-0@0 e1'],
     ['a record by its number', '{outcome: applied, record: "${got.1}"}', 't-0@1 e2'],
     ['the last record', '{outcome: applied, record: "${got.last}"}', 't-1@0 e3'],
   ])('%s', async (_, concludes, record) => {
-    const { deeds } = await played(`${log}  - A: fetch\n    as: got\n  - A: COMMIT\n    concludes: ${concludes}`);
-    expect(deeds.slice(4)).toEqual(['A commit ok/done COMMIT', `A concludes applied ${record}`]);
+    const { actions } = await played(`${log}  - A: fetch\n    as: got\n  - A: COMMIT\n    concludes: ${concludes}`);
+    expect(actions.slice(4)).toEqual(['A commit ok/done COMMIT', `A concludes applied ${record}`]);
   });
 
   test('from the fetch itself', async () => {
-    const { deeds } = await played(
+    const { actions } = await played(
       `${log}  - A: {fetch: 1}\n    concludes: already-applied\n    expect: {outcome: already-applied}`,
     );
-    expect(deeds.slice(3)).toEqual(['A fetch ok/done t-0@0 e1', 'A concludes already-applied t-0@0 e1']);
+    expect(actions.slice(3)).toEqual(['A fetch ok/done t-0@0 e1', 'A concludes already-applied t-0@0 e1']);
   });
 
   test.each([
     ['nothing was fetched', '  - A: fetch\n', 'applied'],
     ['the name has no record', '  - A: fetch\n    as: got\n', '{outcome: applied, record: "${got.first}"}'],
-    ['the name is of a row', '  - A: SELECT 1\n    as: got\n', '{outcome: applied, record: "${got.first}"}'],
+    ['the name refers to a row', '  - A: SELECT 1\n    as: got\n', '{outcome: applied, record: "${got.first}"}'],
     [
-      'the name is of several records',
+      'the name refers to several records',
       `${log}  - A: fetch\n    as: got\n`,
       '{outcome: applied, record: "${got.first.key}"}',
     ],
-  ])('nothing where %s', async (_, before, concludes) => {
-    const { deeds, run } = await played(`${before}  - A: SELECT 2\n    concludes: ${concludes}`);
-    expect(deeds.slice(-2)[0]).toBe('A sql ok/done SELECT 1 [["2"]]');
-    expect(deeds.at(-1)).toMatch(/^skipped: no-value /);
+  ])('nothing if %s', async (_, before, concludes) => {
+    const { actions, run } = await played(`${before}  - A: SELECT 2\n    concludes: ${concludes}`);
+    expect(actions.slice(-2)[0]).toBe('A sql ok/done SELECT 1 [["2"]]');
+    expect(actions.at(-1)).toMatch(/^skipped: no-value /);
     expect(run.verdict).toBe('inconclusive');
   });
 
-  test('once the late reply has come', async () => {
-    const { deeds } = await played(
+  test('after the late reply arrives', async () => {
+    const { actions } = await played(
       `${log}  - A: {fetch: 1}\n  - A: SELECT 1\n    concludes: applied\n    fault: {delay: late}\n    expect: {outcome: applied}\n  - say: now\n    label: late`,
     );
-    expect(deeds.slice(4)).toEqual([
+    expect(actions.slice(4)).toEqual([
       'A sql waiting/pending',
       'A sql ok/done late SELECT 1 [["1"]]',
       'A concludes applied t-0@0 e1',
     ]);
   });
 
-  test('nothing where the actor died first', async () => {
-    const { deeds } = await played(
+  test('nothing if the actor crashed first', async () => {
+    const { actions } = await played(
       `${log}  - A: {fetch: 1}\n  - A: COMMIT\n    concludes: applied\n    fault: crash-after`,
     );
-    expect(deeds.slice(4)).toEqual(['A commit crashed/done']);
+    expect(actions.slice(4)).toEqual(['A commit crashed/done']);
   });
 
   test.each([
@@ -941,21 +941,21 @@ describe('concludes', () => {
     expect(run.trace.flatMap((event) => (event.kind === 'concluded' ? [event.record.event] : []))).toEqual(events);
   });
 
-  test('nothing of an item whose statement failed though nothing says that it should', async () => {
+  test('nothing for an item whose statement failed unexpectedly', async () => {
     const insert = (id: string) => `  - A: INSERT INTO notes VALUES (${id}, 'x')
     each: got
     concludes: applied`;
     const steps = `${log}  - A: INSERT INTO notes VALUES (0, 'x')\n  - A: fetch\n    as: got\n`;
-    const { deeds } = await played(`${steps}${insert('${each.offset}')}`);
-    expect(deeds.filter((deed) => /concludes|23505/.test(deed))).toEqual([
+    const { actions } = await played(`${steps}${insert('${each.offset}')}`);
+    expect(actions.filter((action) => /concludes|23505/.test(action))).toEqual([
       'A sql error/refused 23505',
       'A concludes applied t-0@1 e2',
       'A sql error/refused 23505',
     ]);
     const expected = await played(`${steps}${insert('${each.offset}')}\n    expect: {error: 23505}`);
-    expect(expected.deeds.filter((deed) => deed.includes('concludes'))).toHaveLength(3);
+    expect(expected.actions.filter((action) => action.includes('concludes'))).toHaveLength(3);
     const injected = await played(`${steps}${insert('${each.offset} + 5')}\n    fault: {error: 40001}`);
-    expect(injected.deeds.filter((deed) => deed.includes('concludes'))).toHaveLength(3);
+    expect(injected.actions.filter((action) => action.includes('concludes'))).toHaveLength(3);
   });
 });
 

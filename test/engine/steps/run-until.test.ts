@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
 import { play, smallWorld, stores } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { deeds } from '../../support/story.js';
+import { actions } from '../../support/story.js';
 
 let server: PgliteServer;
 beforeAll(() => {
@@ -10,10 +10,10 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-/** What process p does, without the sends of e1 and e2 before. */
+/** The operations of process p, without the earlier sends of e1 and e2. */
 async function played(steps: string) {
   const run = await play(server, smallWorld(`  - publisher: {produce: e1}\n  - publisher: {produce: e2}\n${steps}`));
-  const lines = deeds(run.trace).slice(2);
+  const lines = actions(run.trace).slice(2);
   return {
     lines: lines.map((line) => line.replace(/ (BEGIN|COMMIT|ROLLBACK|INSERT.*|0: \d+)$/, '').replace(/^p /, '')),
     stores: stores(run),
@@ -43,7 +43,7 @@ describe('a run until an operation', () => {
     ['tryInbox', 2],
     ['saveHistory', 3],
     ['commit', 4],
-  ])('pauses before %s, and goes on with the same unit', async (operation, done) => {
+  ])('pauses before %s, and resumes the same unit of work', async (operation, done) => {
     const pause = `  - run: {process: p, until: ${operation}}\n`;
     expect(await played(`${pause}  - check: {offsets: {g: {t: {0: 0}}}}`)).toEqual({
       lines: unit(0).slice(0, done),
@@ -63,7 +63,7 @@ describe('a run until an operation', () => {
     );
   });
 
-  test('goes on until idle', async () => {
+  test('resumes until idle', async () => {
     expect((await played('  - run: {process: p, until: commit}\n  - run: {process: p, until: idle}')).lines).toEqual([
       ...unit(0),
       ...unit(1),
@@ -71,7 +71,7 @@ describe('a run until an operation', () => {
     ]);
   });
 
-  test('meets in the step that goes on the faults of that step', async () => {
+  test('gets the faults of the step that resumes it', async () => {
     const { lines, stores, verdict } = await played(
       '  - run: {process: p, until: commit}\n  - run: p\n    fault: {commit: lost-reply}\n  - check: {offsets: {g: {t: {0: 0}}}}',
     );
@@ -84,7 +84,7 @@ describe('a run until an operation', () => {
     expect([stores, verdict]).toEqual([{ inbox: 1, rows: 1, committed: 0, end: 2 }, 'as-announced']);
   });
 
-  test('is over when the process is crashed or restarted meanwhile', async () => {
+  test('ends if the process crashes or restarts meanwhile', async () => {
     for (const between of ['  - crash: p\n  - restart: p\n', '  - restart: p\n']) {
       const { lines, stores } = await played(`  - run: {process: p, until: commit}\n${between}  - run: p`);
       expect(lines).toEqual([...unit(0).slice(0, 4), ...unit(0)]);
@@ -105,12 +105,12 @@ describe('a run until an operation', () => {
     expect(stores).toEqual({ inbox: 0, rows: 0, committed: 0, end: 2 });
   });
 
-  test('lets time pass while it stands', async () => {
+  test('lets time pass while it is paused', async () => {
     expect((await played('  - run: {process: p, until: commit}\n  - advance: 1h\n  - run: p')).lines).toEqual(unit(0));
   });
 
   test.each(['rollback', '{operation: commit, occurrence: 2}'])(
-    'that never comes to %s makes the run inconclusive',
+    'that never reaches %s makes the run inconclusive',
     async (until) => {
       const { lines, verdict } = await played(
         `  - run: {process: p, until: ${until}}\n  - check: {offsets: {g: {t: {0: 1}}}}`,
@@ -123,7 +123,7 @@ describe('a run until an operation', () => {
   test.each([
     ['saveHistory', 'commit', unit(0).slice(0, 3), ['saveHistory ok/done late']],
     ['begin', '{operation: tryInbox, occurrence: 2}', unit(0).slice(0, 1), ['begin ok/done late', ...unit(0).slice(2)]],
-  ])('goes on to the same place when the reply of %s was late', async (late, until, before, after) => {
+  ])('pauses at the same place if the reply to %s is late', async (late, until, before, after) => {
     const { lines, verdict } = await played(
       `  - run: {process: p, until: ${until}}\n    fault: {${late}: {delay: now}}\n  - say: now\n    label: now\n  - check: {log: {t: {0: [e1, e2]}}}`,
     );
@@ -137,7 +137,7 @@ describe('a run until an operation', () => {
     expect(verdict).toBe(came ? 'as-announced' : 'inconclusive');
   });
 
-  test('is over where its own fault kills the process before', async () => {
+  test('ends if its fault kills the process first', async () => {
     const { lines, verdict } = await played(
       '  - run: {process: p, until: commit}\n    fault: {begin: crash-before}\n  - check: {log: {t: {0: [e1, e2]}}}',
     );

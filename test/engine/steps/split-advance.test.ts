@@ -29,7 +29,7 @@ function randomSteps(random: (count: number) => number): string[] {
   return ['publisher: {produce: e1}', ...steps.toSpliced(3 * (1 + random(3)), 0, 'run: p')];
 }
 
-/** What happened, and when. The steps themselves and their expectations are left out. */
+/** The events and their times, without the steps and their expectations. */
 function timeline({ trace }: Run): unknown[] {
   let clock = 0;
   return trace.flatMap((event) => {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
 import { play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { actorWorld, deeds, holdings, uncommitted, unmet } from '../../support/story.js';
+import { actions, actorWorld, finalStores, uncommitted, unmet } from '../../support/story.js';
 
 let server: PgliteServer;
 beforeAll(() => {
@@ -12,11 +12,11 @@ afterAll(() => server.close());
 
 async function played(steps: string, more: Parameters<typeof actorWorld>[1] = {}) {
   const run = await play(server, actorWorld(steps, more));
-  return { deeds: deeds(run.trace), open: uncommitted(run.trace), end: holdings(run), unmet: unmet(run.trace) };
+  return { actions: actions(run.trace), open: uncommitted(run.trace), end: finalStores(run), unmet: unmet(run.trace) };
 }
 
 describe('SQL of an actor', () => {
-  test('commits by itself outside of a transaction', async () => {
+  test('commits by itself outside a transaction', async () => {
     expect(
       await played(`
   - A: INSERT INTO notes VALUES (1, 'x') RETURNING id, note
@@ -25,7 +25,7 @@ describe('SQL of an actor', () => {
   - A: INSERT INTO notes VALUES (2, NULL)
   - A: DELETE FROM notes WHERE id = 1`),
     ).toEqual({
-      deeds: [
+      actions: [
         'A sql ok/done INSERT 0 1 [["1","x"]]',
         'A sql ok/done UPDATE 1',
         'A sql ok/done SELECT 1 [["y"]]',
@@ -38,7 +38,7 @@ describe('SQL of an actor', () => {
     });
   });
 
-  test('holds a transaction over steps, with savepoints, and shows what is not committed', async () => {
+  test('keeps a transaction open across steps, with savepoints, and shows the uncommitted rows', async () => {
     expect(
       await played(`
   - A: BEGIN
@@ -50,7 +50,7 @@ describe('SQL of an actor', () => {
   - check: {tables: {db.notes: []}}
   - A: COMMIT`),
     ).toEqual({
-      deeds: [
+      actions: [
         'A begin ok/done BEGIN',
         'A sql ok/done INSERT 0 1',
         'A sql ok/done SAVEPOINT',
@@ -73,14 +73,14 @@ describe('SQL of an actor', () => {
     });
   });
 
-  test('rolls back what it has not committed, whoever says so', async () => {
+  test('loses its uncommitted rows on ROLLBACK, crash, restart and kill-session', async () => {
     const write = '  - A: BEGIN\n  - A: INSERT INTO notes VALUES (1, NULL)\n';
     const ends = ['- A: ROLLBACK', '- crash: A', '- restart: A', '- kill-session: A'];
     for (const end of ends) expect((await played(`${write}  ${end}`)).end).toEqual({});
   });
 
   test('has the isolation level that BEGIN names', async () => {
-    const { deeds } = await played(`
+    const { actions } = await played(`
   - A: BEGIN
   - A: SHOW transaction_isolation
   - A: COMMIT
@@ -90,14 +90,14 @@ describe('SQL of an actor', () => {
   - A: START TRANSACTION ISOLATION LEVEL REPEATABLE READ
   - A: SHOW transaction_isolation
   - A: COMMIT`);
-    expect(deeds.filter((line) => line.includes('SHOW'))).toEqual([
+    expect(actions.filter((line) => line.includes('SHOW'))).toEqual([
       'A sql ok/done SHOW [["read committed"]]',
       'A sql ok/done SHOW [["serializable"]]',
       'A sql ok/done SHOW [["repeatable read"]]',
     ]);
   });
 
-  test('meets an error: the statement does nothing, an open transaction is aborted, COMMIT answers ROLLBACK', async () => {
+  test('that fails changes nothing, aborts an open transaction, and makes COMMIT answer ROLLBACK', async () => {
     expect(
       await played(`
   - A: INSERT INTO notes VALUES (1, 'x')
@@ -112,7 +112,7 @@ describe('SQL of an actor', () => {
   - A: COMMIT
     expect: {tag: ROLLBACK}`),
     ).toEqual({
-      deeds: [
+      actions: [
         'A sql ok/done INSERT 0 1',
         'A sql error/refused 23505',
         'A begin ok/done BEGIN',
@@ -133,36 +133,36 @@ describe('values', () => {
     ['a number', '42', '42'],
     ['a text', 'plain', 'plain'],
     ['quotes', `"it's \\"so\\""`, `it's "so"`],
-    ['what would end a statement', '"\'); DROP TABLE notes; --"', "'); DROP TABLE notes; --"],
+    ['characters that would end a statement', '"\'); DROP TABLE notes; --"', "'); DROP TABLE notes; --"],
     ['a dollar', '"$1 $$"', '$1 $$'],
     ['an escaped expression', '"$${not.one}"', '${not.one}'],
     ['unicode', '"заявка № 42 🎫 é"', 'заявка № 42 🎫 é'],
     ['line ends and tabs', '"a\\n\\tb"', 'a\n\tb'],
     ['an empty text', '""', ''],
-    ['what looks like null', '"null"', 'null'],
+    ['a string that looks like null', '"null"', 'null'],
     ['null', 'null', null],
     ['a remembered null', '"${nothing}"', null],
     ['a remembered value', '"${cursor}"', '0'],
     ['a text around remembered values', '"<${cursor}|${nothing}>"', '<0|>'],
   ])('%s goes in as a parameter and comes out the same', async (_, written, value) => {
-    const { deeds, end } = await played(
+    const { actions, end } = await played(
       `  - A: INSERT INTO notes VALUES (1, $1) RETURNING note\n    params: [${written}]\n    expect: {rows: [[${written.includes('$') ? JSON.stringify(value) : written}]]}`,
     );
-    expect(deeds).toEqual([`A sql ok/done INSERT 0 1 ${JSON.stringify([[value]])}`]);
+    expect(actions).toEqual([`A sql ok/done INSERT 0 1 ${JSON.stringify([[value]])}`]);
     expect(end).toEqual({ 'db.notes': [['1', value]] });
   });
 
-  test('expressions stand behind the params, in the order of the text; what is quoted is text', async () => {
-    const { deeds } = await played(`
+  test('expressions become parameters after params, in text order, unless they are quoted', async () => {
+    const { actions } = await played(`
   - A: SELECT $1 || '-' || \${cursor} || '-' || $2 || '$3' AS all_of_it, \${cursor}::int + 1
     params: [a, b]`);
-    expect(deeds).toEqual(['A sql ok/done SELECT 1 [["a-0-b$3","1"]]']);
+    expect(actions).toEqual(['A sql ok/done SELECT 1 [["a-0-b$3","1"]]']);
   });
 });
 
 const rows = "  - A: SELECT * FROM (VALUES (7, 'seven'), (8, NULL), (9, 'nine')) AS v(id, word)\n    as: found\n";
 
-describe('what a result is remembered as', () => {
+describe('a remembered result', () => {
   test.each([
     ['${found.first.id}', '7'],
     ['${found.last.id}', '9'],
@@ -170,8 +170,8 @@ describe('what a result is remembered as', () => {
     ['${found.1.word}', null],
     ['${found.2.word}', 'nine'],
   ])('%s is %s', async (expression, value) => {
-    const { deeds } = await played(`${rows}  - A: SELECT ${expression}::text`);
-    expect(deeds.at(-1)).toBe(`A sql ok/done SELECT 1 ${JSON.stringify([[value]])}`);
+    const { actions } = await played(`${rows}  - A: SELECT ${expression}::text`);
+    expect(actions.at(-1)).toBe(`A sql ok/done SELECT 1 ${JSON.stringify([[value]])}`);
   });
 
   test.each([
@@ -181,14 +181,14 @@ describe('what a result is remembered as', () => {
     '${found.first.nope}',
     '${found.id}',
     '${found.first.id.x}',
-  ])('%s has no value: the step is not taken, and the run is inconclusive', async (expression) => {
+  ])('%s has no value: the step is skipped, and the run is inconclusive', async (expression) => {
     const run = await play(
       server,
       actorWorld(
         `${rows}  - A: INSERT INTO notes VALUES (1, ${expression}::text)\n  - check: {tables: {db.notes: []}}`,
       ),
     );
-    expect(deeds(run.trace).slice(1)).toEqual([`skipped: no-value ${expression}`]);
+    expect(actions(run.trace).slice(1)).toEqual([`skipped: no-value ${expression}`]);
     expect(unmet(run.trace)).toEqual([]);
     expect(run.verdict).toBe('inconclusive');
   });
@@ -198,9 +198,9 @@ describe('what a result is remembered as', () => {
     ['a single value by its column', 'SELECT 5 AS five', '${found.five}', 'SELECT 1 [["5"]]'],
     ['a single row by a column', 'SELECT 5 AS five, 6 AS six', '${found.six}', 'SELECT 1 [["6"]]'],
     ['a single NULL', 'SELECT NULL AS none', '${found}', 'SELECT 1 [[null]]'],
-  ])('%s needs no place', async (_, statement, expression, answer) => {
-    const { deeds } = await played(`  - A: ${statement}\n    as: found\n  - A: SELECT ${expression}::text`);
-    expect(deeds.at(-1)).toBe(`A sql ok/done ${answer}`);
+  ])('%s needs no first or last', async (_, statement, expression, answer) => {
+    const { actions } = await played(`  - A: ${statement}\n    as: found\n  - A: SELECT ${expression}::text`);
+    expect(actions.at(-1)).toBe(`A sql ok/done ${answer}`);
   });
 
   test.each([
@@ -209,45 +209,45 @@ describe('what a result is remembered as', () => {
     ['no last row', 'SELECT id FROM notes', '${found.last.id}'],
     ['two values', 'SELECT 1, 2', '${found}'],
     ['no column', "INSERT INTO notes VALUES (1, 'x')", '${found}'],
-  ])('%s is no value', async (_, statement, expression) => {
-    const { deeds } = await played(`  - A: ${statement}\n    as: found\n  - A: SELECT ${expression}::text`);
-    expect(deeds.at(-1)).toBe(`skipped: no-value ${expression}`);
+  ])('%s has no value', async (_, statement, expression) => {
+    const { actions } = await played(`  - A: ${statement}\n    as: found\n  - A: SELECT ${expression}::text`);
+    expect(actions.at(-1)).toBe(`skipped: no-value ${expression}`);
   });
 
-  test('a statement that fails leaves what was remembered before', async () => {
-    const { deeds } = await played(`
+  test('a failed statement keeps the earlier value', async () => {
+    const { actions } = await played(`
   - A: SELECT 5
     as: found
   - A: SELECT 1 / 0
     as: found
     expect: {error: 22012}
   - A: SELECT \${found}::int`);
-    expect(deeds.at(-1)).toBe('A sql ok/done SELECT 1 [["5"]]');
+    expect(actions.at(-1)).toBe('A sql ok/done SELECT 1 [["5"]]');
   });
 
-  test('a reply that is lost is not remembered', async () => {
-    const { deeds } = await played(`
+  test('a lost reply is not remembered', async () => {
+    const { actions } = await played(`
   - A: INSERT INTO notes VALUES (5, NULL) RETURNING id
     as: found
     fault: lost-reply
   - A: SELECT \${found}::int`);
-    expect(deeds).toEqual(['A sql no-reply/done 08006', 'skipped: no-value ${found}']);
+    expect(actions).toEqual(['A sql no-reply/done 08006', 'skipped: no-value ${found}']);
   });
 
-  test('a name given twice is what came last', async () => {
-    const { deeds } = await played(`
+  test('a name that is used twice has the later value', async () => {
+    const { actions } = await played(`
   - A: SELECT 5
     as: cursor
   - A: SELECT \${cursor}::int + 1
     as: cursor
   - A: SELECT \${cursor}::int`);
-    expect(deeds.at(-1)).toBe('A sql ok/done SELECT 1 [["6"]]');
+    expect(actions.at(-1)).toBe('A sql ok/done SELECT 1 [["6"]]');
   });
 });
 
 describe('memory', () => {
-  test('is wiped by a crash, and back from the start after a restart', async () => {
-    const { deeds } = await played(`
+  test('is wiped by a crash, and has its initial values after a restart', async () => {
+    const { actions } = await played(`
   - A: SELECT 5
     as: cursor
   - A: SELECT 6
@@ -257,7 +257,7 @@ describe('memory', () => {
   - restart: A
   - A: SELECT \${cursor}::int
   - A: SELECT \${other}::int`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A sql ok/done SELECT 1 [["5"]]',
       'A sql ok/done SELECT 1 [["6"]]',
       'skipped: dead A',
@@ -267,23 +267,23 @@ describe('memory', () => {
   });
 
   test('belongs to one actor', async () => {
-    const { deeds } = await played(
+    const { actions } = await played(
       `
   - A: SELECT 5
     as: cursor
   - B: SELECT \${cursor}::int`,
       { actors: '  B: {database: db, memory: {cursor: 3}}' },
     );
-    expect(deeds).toEqual(['A sql ok/done SELECT 1 [["5"]]', 'B sql ok/done SELECT 1 [["3"]]']);
+    expect(actions).toEqual(['A sql ok/done SELECT 1 [["5"]]', 'B sql ok/done SELECT 1 [["3"]]']);
   });
 });
 
 describe('each', () => {
-  test('does a statement once for every row', async () => {
-    const { deeds, end } = await played(
+  test('runs a statement once for every row', async () => {
+    const { actions, end } = await played(
       `${rows}  - A: INSERT INTO notes VALUES (\${each.id}, \${each.word})\n    each: found`,
     );
-    expect(deeds.slice(1)).toEqual([
+    expect(actions.slice(1)).toEqual([
       'A sql ok/done INSERT 0 1',
       'A sql ok/done INSERT 0 1',
       'A sql ok/done INSERT 0 1',
@@ -308,35 +308,35 @@ describe('each', () => {
       ['ok/done INSERT 0 1', 'waiting/pending', 'ok/done late INSERT 0 1', 'ok/done INSERT 0 1'],
       ['7', '8', '9'],
     ],
-  ])('meets %s at its second row', async (fault, lines, ids) => {
+  ])('has the fault %s at its second row', async (fault, lines, ids) => {
     const planned = fault.startsWith('{') ? fault.replace('}', ', occurrence: 2}') : `{kind: ${fault}, occurrence: 2}`;
-    const { deeds, end, unmet } = await played(
+    const { actions, end, unmet } = await played(
       `${rows}  - A: INSERT INTO notes VALUES (\${each.id}, \${each.word})\n    each: found\n    fault: ${planned}\n  - say: now\n    label: late`,
     );
-    expect(deeds.slice(1)).toEqual(lines.map((line) => `A sql ${line}`));
+    expect(actions.slice(1)).toEqual(lines.map((line) => `A sql ${line}`));
     expect((end['db.notes'] as string[][]).map(([id]) => id)).toEqual(ids);
     expect(unmet).toEqual([]);
   });
 
-  test('does nothing where there is no row', async () => {
+  test('does nothing if there are no rows', async () => {
     expect(
       await played(
         '  - A: SELECT id FROM notes\n    as: found\n  - A: DELETE FROM notes WHERE id = ${each.id}\n    each: found',
       ),
-    ).toEqual({ deeds: ['A sql ok/done SELECT 0 []'], open: [], end: {}, unmet: [] });
+    ).toEqual({ actions: ['A sql ok/done SELECT 0 []'], open: [], end: {}, unmet: [] });
   });
 
   test('needs rows or records', async () => {
-    const { deeds } = await played('  - A: SELECT ${each}::text\n    each: cursor');
-    expect(deeds).toEqual(['skipped: no-value ${cursor}']);
+    const { actions } = await played('  - A: SELECT ${each}::text\n    each: cursor');
+    expect(actions).toEqual(['skipped: no-value ${cursor}']);
   });
 });
 
 describe('sessions', () => {
   const several = { actors: '  U: {sessions: {write: db, read: db}}' };
 
-  test('of one actor are apart: what one has not committed the other does not see', async () => {
-    const { deeds } = await played(
+  test('of one actor are isolated: one does not see the uncommitted rows of the other', async () => {
+    const { actions } = await played(
       `
   - U.write: BEGIN
   - U.write: INSERT INTO notes VALUES (1, 'x')
@@ -344,11 +344,11 @@ describe('sessions', () => {
   - U.read: SELECT * FROM notes`,
       several,
     );
-    expect(deeds.at(-1)).toBe('U sql ok/done SELECT 1 [["1","x"]]');
+    expect(actions.at(-1)).toBe('U sql ok/done SELECT 1 [["1","x"]]');
   });
 
   test('are ended one by one', async () => {
-    const { deeds, end } = await played(
+    const { actions, end } = await played(
       `
   - U.read: SELECT 1
   - U.write: BEGIN
@@ -360,7 +360,7 @@ describe('sessions', () => {
   - U.read: SELECT 3`,
       several,
     );
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'U sql ok/done SELECT 1 [["1"]]',
       'U begin ok/done BEGIN',
       'U sql ok/done INSERT 0 1',
@@ -373,7 +373,7 @@ describe('sessions', () => {
 });
 
 describe('a session that the server ends', () => {
-  test('outside of a transaction costs one statement', async () => {
+  test('outside a transaction fails one statement', async () => {
     expect(
       await played(`
   - A: SELECT 1
@@ -382,14 +382,14 @@ describe('a session that the server ends', () => {
     expect: {error: 57P01, client: error, server: refused}
   - A: INSERT INTO notes VALUES (2, NULL)`),
     ).toEqual({
-      deeds: ['A sql ok/done SELECT 1 [["1"]]', 'A sql error/refused 57P01', 'A sql ok/done INSERT 0 1'],
+      actions: ['A sql ok/done SELECT 1 [["1"]]', 'A sql error/refused 57P01', 'A sql ok/done INSERT 0 1'],
       open: [],
       end: { 'db.notes': [['2', null]] },
       unmet: [],
     });
   });
 
-  test('in a transaction takes it along, and nothing is sent until the next BEGIN', async () => {
+  test('in a transaction rolls it back, and nothing is sent until the next BEGIN', async () => {
     expect(
       await played(`
   - A: BEGIN
@@ -403,7 +403,7 @@ describe('a session that the server ends', () => {
   - A: INSERT INTO notes VALUES (3, NULL)
   - A: COMMIT`),
     ).toEqual({
-      deeds: [
+      actions: [
         'A begin ok/done BEGIN',
         'A sql ok/done INSERT 0 1',
         'A sql error/refused 57P01',
@@ -419,13 +419,13 @@ describe('a session that the server ends', () => {
   });
 
   test.each(['COMMIT', 'ROLLBACK'])('in a transaction is noticed by its %s, which ends it', async (end) => {
-    const { deeds } = await played(`
+    const { actions } = await played(`
   - A: BEGIN
   - kill-session: A
   - A: ${end}
     expect: {error: 57P01}
   - A: SELECT 1`);
-    expect(deeds).toEqual([
+    expect(actions).toEqual([
       'A begin ok/done BEGIN',
       `A ${end.toLowerCase()} error/refused 57P01`,
       'A sql ok/done SELECT 1 [["1"]]',
@@ -433,9 +433,9 @@ describe('a session that the server ends', () => {
   });
 
   test.each(['lost-request', 'lost-reply', 'crash-before', 'crash-after', '{error: 40001}', '{delay: late}'])(
-    'says so also to a statement that meets %s',
+    'is also reported to a statement with the fault %s',
     async (fault) => {
-      const { deeds, end } = await played(`
+      const { actions, end } = await played(`
   - A: SELECT 1
   - kill-session: A
   - A: INSERT INTO notes VALUES (1, NULL)
@@ -450,14 +450,14 @@ describe('a session that the server ends', () => {
         '{error: 40001}': ['error/refused 57P01'],
         '{delay: late}': ['waiting/pending', 'error/refused 57P01 late'],
       }[fault];
-      expect(deeds.slice(1)).toEqual(seen?.map((line) => `A sql ${line}`));
+      expect(actions.slice(1)).toEqual(seen?.map((line) => `A sql ${line}`));
       expect(end).toEqual({});
     },
   );
 
   test('has to be open', async () => {
     const steps = '  - kill-session: A\n  - A: SELECT 1\n  - kill-session: A\n  - kill-session: A';
-    expect((await played(steps)).deeds).toEqual([
+    expect((await played(steps)).actions).toEqual([
       'skipped: no-session A',
       'A sql ok/done SELECT 1 [["1"]]',
       'skipped: no-session A',

@@ -27,8 +27,10 @@ afterAll(async () => {
   for (const engine of engines) await engine.close();
 });
 
-/** What is told of a run: each commit with its position, the clock, steps not taken, what was expected; alike on both engines. */
-async function told(text: string): Promise<string[]> {
+/**
+ * Each commit with its position, the clock, the skipped steps and the expectations. Both engines must give the same.
+ */
+async function summaryOf(text: string): Promise<string[]> {
   const all: string[][] = [];
   for (const engine of engines) {
     const { trace, verdict } = await play(engine, text);
@@ -50,13 +52,13 @@ async function told(text: string): Promise<string[]> {
 }
 
 describe('replicas', () => {
-  it('repeat each commit after its own lag, in order, at its own instant', async () => {
+  it('replay each commit after their lag, in order, at the exact instant', async () => {
     const steps = `  - W: INSERT INTO t VALUES (1, 'a')
   - advance: 200ms
   - W: INSERT INTO t VALUES (2, 'b')
   - advance: 2s
     expect: {lsn: {shop: 0/3, near: 0/3, far: 0/1}, tables: {near.t: [[0, there], [1, a], [2, b]], far.t: [[0, there]]}}`;
-    expect(await told(scenario(steps))).toEqual([
+    expect(await summaryOf(scenario(steps))).toEqual([
       'shop 2: 1',
       '00.200',
       'shop 3: 2',
@@ -69,7 +71,7 @@ describe('replicas', () => {
     ]);
   });
 
-  it('repeat what the steps say, and a step that finds less makes the run inconclusive', async () => {
+  it('replay what the steps say, and a step that finds fewer commits makes the run inconclusive', async () => {
     const steps = `  - replay: far
   - W: INSERT INTO t VALUES (1, 'a')
   - W: INSERT INTO t VALUES (2, 'b')
@@ -78,7 +80,7 @@ describe('replicas', () => {
   - replay: {replica: far, commits: 2}
   - replay: far
     expect: {lsn: {far: 0/3}}`;
-    expect(await told(scenario(steps))).toEqual([
+    expect(await summaryOf(scenario(steps))).toEqual([
       'nothing-to-replay far',
       'shop 2: 1',
       'shop 3: 2',
@@ -89,13 +91,13 @@ describe('replicas', () => {
     ]);
   });
 
-  it('are behind at the end where no time has passed', async () => {
+  it('are behind at the end if no time has passed', async () => {
     const steps = `  - W: INSERT INTO t VALUES (1, 'a')
 end: {lsn: {shop: 0/2, near: 0/1}, tables: {near.t: [[0, there]]}}`;
-    expect(await told(scenario(steps))).toEqual(['shop 2: 1', 'as-announced']);
+    expect(await summaryOf(scenario(steps))).toEqual(['shop 2: 1', 'as-announced']);
   });
 
-  it('repeat what was committed without a reply, and nothing that was not', async () => {
+  it('replay a commit whose reply was lost, and nothing uncommitted', async () => {
     const steps = `  - W: INSERT INTO t VALUES (1, 'a')
     fault: lost-reply
   - W: INSERT INTO t VALUES (2, 'b')
@@ -105,10 +107,10 @@ end: {lsn: {shop: 0/2, near: 0/1}, tables: {near.t: [[0, there]]}}`;
   - crash: W
   - replay: far
     expect: {tables: {far.t: [[0, there], [1, a]]}, lsn: {far: 0/2, shop: 0/2}}`;
-    expect(await told(scenario(steps))).toEqual(['shop 2: 1', 'far 2: 1', 'as-announced']);
+    expect(await summaryOf(scenario(steps))).toEqual(['shop 2: 1', 'far 2: 1', 'as-announced']);
   });
 
-  it('count a commit of somebody who waited where it goes on', async () => {
+  it('count the commit of a blocked statement when it resumes', async () => {
     const steps = `  - W: BEGIN
   - W: UPDATE t SET s = 'w' WHERE a = 0
   - U.write: UPDATE t SET s = 'u' WHERE a = 0
@@ -119,17 +121,23 @@ end: {lsn: {shop: 0/2, near: 0/1}, tables: {near.t: [[0, there]]}}`;
     expect: {tables: {far.t: [[0, w]]}}
   - replay: far
     expect: {tables: {far.t: [[0, u]]}}`;
-    expect(await told(scenario(steps))).toEqual(['shop 2: 0', 'shop 3: 0', 'far 2: 0', 'far 3: 0', 'as-announced']);
+    expect(await summaryOf(scenario(steps))).toEqual([
+      'shop 2: 0',
+      'shop 3: 0',
+      'far 2: 0',
+      'far 3: 0',
+      'as-announced',
+    ]);
   });
 
-  it('let nothing be judged of an item in an open transaction, or by a column that there is not', async () => {
+  it('make the run inconclusive for an item in an open transaction, or for a missing column', async () => {
     const steps = `  - U.write: BEGIN
   - U.write: UPDATE t SET s = 'u' WHERE a = 0
     writes: {item: "0", value: u}
   - U.write: ROLLBACK
   - U.near: SELECT s FROM t
     reads: {item: "0", key: a, value: s}`;
-    expect(await told(scenario(steps, 'invariants: [read-your-writes]'))).toEqual([
+    expect(await summaryOf(scenario(steps, 'invariants: [read-your-writes]'))).toEqual([
       'item-in-transaction U.write',
       'no-column a',
       'inconclusive',
@@ -149,7 +157,7 @@ end: {lsn: {shop: 0/2, near: 0/1}, tables: {near.t: [[0, there]]}}`;
     reads: {item: "0", key: a, value: s}
     expect: {rows: [[0, u]]}
 end: {violates: [read-your-writes]}`;
-    expect(await told(scenario(steps, 'invariants: [read-your-writes, monotonic-reads]'))).toEqual([
+    expect(await summaryOf(scenario(steps, 'invariants: [read-your-writes, monotonic-reads]'))).toEqual([
       'shop 2: 0',
       '00.500',
       'near 2: 0',
@@ -158,7 +166,7 @@ end: {violates: [read-your-writes]}`;
     ]);
   });
 
-  it('are no more than any other database to a client that has sent an event', async () => {
+  it('are like any other database for a client that has sent an event', async () => {
     const steps = `  - U: {produce: {topic: t, key: "1", value: {event_id: e1}}}
     writes: "1"
   - U.write: SELECT a FROM t
@@ -168,7 +176,7 @@ end: {violates: [read-your-writes]}`;
     reads: {item: "1", key: a}
 end: {violates: [read-your-writes]}`;
     const rest = 'topics: {t: {partitions: 1}}\ninvariants: [read-your-writes]';
-    expect(await told(scenario(steps, rest))).toEqual(['shop 2: 1', 'as-announced']);
+    expect(await summaryOf(scenario(steps, rest))).toEqual(['shop 2: 1', 'as-announced']);
   });
 
   it('are not to blame for a COMMIT that was answered ROLLBACK', async () => {
@@ -180,6 +188,6 @@ end: {violates: [read-your-writes]}`;
     expect: {tag: ROLLBACK}
   - U.near: SELECT s FROM t
     reads: {item: "0", value: s}`;
-    expect(await told(scenario(steps, 'invariants: [read-your-writes]'))).toEqual(['inconclusive']);
+    expect(await summaryOf(scenario(steps, 'invariants: [read-your-writes]'))).toEqual(['inconclusive']);
   });
 });

@@ -4,7 +4,7 @@ import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
-/** Transaction ids and OIDs depend on all that the server has done before: they are numbered in the order of appearance. */
+/** Transaction ids and OIDs depend on the server's whole history, so they are renumbered in order of appearance. */
 const scenario = `id: ids
 title: ids
 teaches: ids
@@ -50,17 +50,17 @@ end:
   violates: [nothing-above]
 `;
 
-describe('ids that the server counts', () => {
+describe('ids that the server assigns', () => {
   let server: DatabaseServer;
   beforeAll(() => {
     server = openServer();
   });
   afterAll(() => server.close());
 
-  /** What the run has said, without what it meets. */
+  /** The trace and the notes of a run. */
   const said = ({ trace, notes }: Run) => JSON.stringify({ trace, notes });
 
-  it('are numbered in the order in which they appear, and handed back as they are', async () => {
+  it('are renumbered in order of appearance, and translated back in statements', async () => {
     const run = await play(server, scenario);
     expect(run.trace.filter((event) => event.kind === 'expectation' && !event.met)).toEqual([]);
     expect(run.verdict).toEqual('as-announced');

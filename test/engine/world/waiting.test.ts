@@ -15,7 +15,7 @@ afterAll(async () => {
   for (const engine of engines.values()) await engine.close();
 });
 
-/** What is seen is the same on both engines. */
+/** Both engines must give the same results. */
 const names = ['a server', 'PGlite'];
 
 function on(engine: string): DatabaseServer {
@@ -34,8 +34,8 @@ steps:
 ${steps}`;
 }
 
-/** Each operation that waits or has waited, with the number of the step, and everything that was not as expected. */
-function told({ trace }: Run): string[] {
+/** Each operation that is or was blocked, with its step number, and every unmet expectation. */
+function summaryOf({ trace }: Run): string[] {
   let step = 0;
   return trace.flatMap((event) => {
     if (event.kind === 'step-began') step = event.step;
@@ -55,7 +55,7 @@ const insert = (id: string) => `INSERT INTO t VALUES ('${id}', 1)`;
 describe.each(names)('a statement that waits, on %s', (engine) => {
   const rows: [what: string, steps: string, lines: string[]][] = [
     [
-      'goes on when the other one commits, and the step that sent it is judged by what it came to',
+      'resumes when the other session commits, and its step is judged by the final result',
       `  - A: BEGIN
   - A: ${insert('x')}
   - B: ${insert('x')} ON CONFLICT DO NOTHING
@@ -65,7 +65,7 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
       ['3 B sql waiting/blocked by A', '4 B sql ok/done in B INSERT 0 0 later'],
     ],
     [
-      'goes on when the other one rolls back',
+      'resumes when the other session rolls back',
       `  - A: BEGIN
   - A: ${insert('x')}
   - B: ${insert('x')} ON CONFLICT DO NOTHING RETURNING id
@@ -78,7 +78,7 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
       ['3 B sql waiting/blocked by A', '4 B sql ok/done in B INSERT 0 1 later'],
     ],
     [
-      'goes on when the other one dies, when its session is killed, and when its connection is lost',
+      'resumes when the other actor crashes, its session is killed, or its connection is lost',
       `  - A: BEGIN
   - A: ${insert('x')}
   - B: ${insert('x')} ON CONFLICT DO NOTHING
@@ -107,7 +107,7 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
       ],
     ],
     [
-      'ends in an error when the other one was first',
+      'fails if the other session was first',
       `  - A: BEGIN
   - A: ${insert('x')}
   - B: ${insert('x')}
@@ -117,7 +117,7 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
       ['3 B sql waiting/blocked by A', '4 B sql error/refused in B 23505 later'],
     ],
     [
-      'lets its session take no other step, and its actor all that other sessions can do',
+      'blocks its own session, but not the other sessions of its actor',
       `  - A: BEGIN
   - A: ${insert('x')}
   - C.one: ${insert('x')}
@@ -131,7 +131,7 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
       ['3 C sql waiting/blocked by A', '4 skipped: waiting C', '6 C sql ok/done in C.one INSERT 0 1 later'],
     ],
     [
-      'ends with its session, and whoever waits learns that the server has ended it',
+      'ends with its session, and the client learns that the server has ended it',
       `  - A: BEGIN
   - A: ${insert('x')}
   - B: ${insert('x')}
@@ -144,7 +144,7 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
       ['3 B sql waiting/blocked by A', '4 B sql error/refused in B 57P01 later'],
     ],
     [
-      'leaves nothing when whoever sent it dies',
+      'leaves nothing behind if its sender crashes',
       `  - A: BEGIN
   - A: ${insert('x')}
   - B: BEGIN
@@ -157,9 +157,10 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
     expect: {rows: [[old], [x]]}`,
       ['5 B sql waiting/blocked by A'],
     ],
-    // A row that A had changed could be had by C before B: whoever looks for its new version leaves the queue of the old one.
+    // If A had changed the row, C could get it before B: a session that looks for the new version leaves the queue of
+    // the old one.
     [
-      'lets others go on in its turn: a chain',
+      'unblocks others when it resumes: a chain',
       `  - A: BEGIN
   - A: SELECT n FROM t WHERE id = 'old' FOR UPDATE
   - B: UPDATE t SET n = n + 10 WHERE id = 'old'
@@ -178,7 +179,7 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
       ],
     ],
     [
-      'closes a circle: it is the victim, and lets the other one go on',
+      'closes a cycle: it is the deadlock victim, and the other session resumes',
       `  - A: BEGIN
   - A: ${insert('x')}
   - B: BEGIN
@@ -193,7 +194,7 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
       ['5 A sql waiting/blocked by B', '6 A sql ok/done in A INSERT 0 1 later'],
     ],
     [
-      'is told of as it is where something else was expected',
+      'is reported as it is if the step expects something else',
       `  - A: BEGIN
   - A: ${insert('x')}
     expect: {blocked: B}
@@ -212,10 +213,10 @@ describe.each(names)('a statement that waits, on %s', (engine) => {
     ],
   ];
   test.each(rows)('%s', async (_, steps, lines) => {
-    expect(told(await play(on(engine), shop(steps)))).toEqual(lines);
+    expect(summaryOf(await play(on(engine), shop(steps)))).toEqual(lines);
   });
 
-  test('may wait to the end, and the run says who does', async () => {
+  test('may stay blocked until the end, and the run names its session', async () => {
     const steps = `  - A: BEGIN\n  - A: ${insert('x')}\n  - B: ${insert('x')}\n    expect: {blocked: A}`;
     const run = await play(on(engine), shop(steps));
     expect(run.trace.at(-1)).toEqual({ kind: 'run-ended', unfinished: ['A', 'B'], blocked: ['B'] });
@@ -246,7 +247,7 @@ describe.each(names)('a time limit that a transaction has set, on %s', (engine) 
       [],
     ],
     [
-      'ends a session that does nothing, and lets others go on',
+      'ends an idle session, and unblocks others',
       `  - A: BEGIN
   - A: SET LOCAL idle_in_transaction_session_timeout = '5s'
   - A: UPDATE t SET n = 1
@@ -281,7 +282,7 @@ describe.each(names)('a time limit that a transaction has set, on %s', (engine) 
       ['A  idle_in_transaction_session_timeout', 'C two transaction_timeout'],
     ],
     [
-      'is no limit of real time, ends with its savepoint and its transaction, and can be read',
+      'does not limit real time, ends with its savepoint and its transaction, and can be read',
       `  - A: BEGIN
   - A: UPDATE t SET n = 1
   - B: BEGIN
@@ -316,7 +317,7 @@ describe.each(names)('a time limit that a transaction has set, on %s', (engine) 
 });
 
 describe.each(names)('a program that waits, on %s', (engine) => {
-  test('stands still in the middle of its unit, and goes on with it when the step is over that let it', async () => {
+  test('pauses in its unit of work, and resumes after the step that releases the lock', async () => {
     const world = smallWorld(
       `  - publisher: {produce: e1}
   - A: BEGIN
@@ -331,7 +332,7 @@ describe.each(names)('a program that waits, on %s', (engine) => {
       'actors: {A: {database: history}}',
     );
     const run = await play(on(engine), world);
-    expect(told(run)).toEqual([
+    expect(summaryOf(run)).toEqual([
       '4 p tryInbox waiting/blocked by A',
       '5 skipped: waiting p',
       '7 p tryInbox ok/done in p INSERT 0 0 later',
@@ -341,7 +342,7 @@ describe.each(names)('a program that waits, on %s', (engine) => {
 
 describe.each(names)('on %s, the statements that "each" sends after a wait', (engine) => {
   const unmet = async (steps: string) =>
-    told(await play(on(engine), shop(steps))).filter((line) => line.includes('expected'));
+    summaryOf(await play(on(engine), shop(steps))).filter((line) => line.includes('expected'));
   const insertEach = (values: string) => `
   - {C.one: "VALUES ${values}", as: ids}
   - C.one: INSERT INTO t VALUES (\${each.column1}, 1)

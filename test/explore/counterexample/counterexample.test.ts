@@ -19,8 +19,8 @@ afterAll(() => server.close());
 const oneCrash: Bound = { faults: ['crash-before', 'crash-after'], maxFaults: 1, crashes: 1 };
 const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
 
-describe('what breaks', () => {
-  test('is played on PostgreSQL itself: an answer that was remembered wrongly shows', async () => {
+describe('a counterexample', () => {
+  test('is confirmed on PostgreSQL itself, which exposes a wrong cached reply', async () => {
     const silent = (truth: SessionResult): SessionResult => ({ ...truth, changes: [] });
     const world = smallWorld('  - publisher: {produce: e1}', 'invariants: [no-lost-event]');
     const liar = lyingOnce(server, /^COMMIT/i, silent);
@@ -31,13 +31,13 @@ describe('what breaks', () => {
     expect((await explored(server, world, { bound: noFaults })).ends).toEqual([{ violated: [], count: 1n }]);
   });
 
-  test('is told as a scenario of its own', async () => {
+  test('is written as a separate scenario', async () => {
     const { counterexample } = await explored(server, bundledText('split-transaction-bug'), { bound: oneCrash });
     await expect(counterexample?.text).toMatchFileSnapshot('split-transaction-bug-broken.txt');
     expect(counterexample?.run.verdict).toBe('as-announced');
   });
 
-  test('has no story where nobody is to blame but the author', async () => {
+  test('is found for a custom invariant that always fails', async () => {
     const ledger = smallWorld(
       '  - publisher: {produce: e1}',
       'invariants: [{name: never, database: history, sql: SELECT 1, message: always}]',
@@ -51,7 +51,7 @@ describe('what breaks', () => {
 describe('each partition may answer a fetch first', () => {
   const event = (id: string) =>
     `{event_id: ${id}, ticket_id: k, from_status: a, to_status: b, changed_at: "2026-10-03T08:00:00Z"}`;
-  /** e1 is sent first and to the lower partition, so partitions that take turns always hand it out first. */
+  /** e1 is sent first and to the lower partition, so round-robin fetches always return it first. */
   const world = (consumer: string, steps: string) => `id: two-partitions
 title: t
 teaches: t
@@ -98,7 +98,7 @@ describe('a token', () => {
   const world = { source, scenario, branch: null, variant: null, processes: 1 };
   const token = encodeReplayToken(world, { schedule: { steps, without: {} }, violated: ['no-lost-event'] });
 
-  test('brings back the schedule that it was made of', () => {
+  test('restores its schedule', () => {
     const told = applyReplayToken(source, scenario, token);
     const loaded = loadScenario('text' in told ? told.text : '');
     expect(loaded.kind === 'scenario' && loaded.scenario.branches[0]?.steps.map(({ action }) => action)).toEqual([
@@ -112,20 +112,20 @@ describe('a token', () => {
     ['nothing', '', 'no-token'],
     ['a word', 'hello', 'no-token'],
     ['a part of it', token.slice(0, -5), 'no-token'],
-    ['something else that is packed', [version, hash, 'q1YqVrJSKk5NUgIA'].join('.'), 'no-token'],
+    ['other packed data', [version, hash, 'q1YqVrJSKk5NUgIA'].join('.'), 'no-token'],
     ['one of a later version', ['2', hash, packed].join('.'), 'other-version'],
     ['one of another text', [version, 'b4a732d23a40', packed].join('.'), 'other-scenario'],
   ])('is refused: %s', (_, text, problem) => {
     expect(applyReplayToken(source, scenario, text)).toEqual({ problem });
   });
 
-  test('is refused when the scenario has been edited since', () => {
+  test('is refused if the scenario has been edited since', () => {
     const edited = `${source}\n# one more line\n`;
     expect(applyReplayToken(edited, scenarioOf(edited), token)).toEqual({ problem: 'other-scenario' });
   });
 });
 
-test('schedules at random hang on their seed alone', async () => {
+test('random schedules depend only on their seed', async () => {
   const sample = async (seed: number) => {
     const found = await explored(server, bundledText('split-transaction-bug'), {
       ...{ bound: oneCrash, schedules: 12, chooser: createSeededChooser(seed) },

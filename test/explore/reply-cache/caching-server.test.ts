@@ -12,7 +12,7 @@ import { type Schedule, schedules } from '../../postgres/differential/schedule.j
 import { begin, schema } from '../../postgres/differential/schema.js';
 import { openServer } from '../../support/server.js';
 
-/** The tables of the schedules, and the rows that each of them begins with. */
+/** The tables of the schedules, with their initial rows. */
 const definition = [schema, ...begin(schema).slice(1)].join(';\n').replace(/;\s*;/g, ';');
 
 let plain: DatabaseServer;
@@ -29,8 +29,8 @@ afterAll(async () => {
   await asked.close();
 });
 
-/** Everything that the sessions of a schedule hear, a line for each answer, up to where the engine refuses to go on. */
-async function heard(server: DatabaseServer, schedule: Schedule): Promise<string[]> {
+/** The replies to a schedule, one per line, until the engine refuses to continue. */
+async function repliesTo(server: DatabaseServer, schedule: Schedule): Promise<string[]> {
   await server.reset();
   const database = await server.createDatabase('d', definition);
   const sessions = ['S0', 'S1', 'S2'].map((name) => database.session(name));
@@ -60,23 +60,23 @@ async function heard(server: DatabaseServer, schedule: Schedule): Promise<string
   return lines;
 }
 
-describe('a PostgreSQL that is never asked twice', () => {
-  it('answers random schedules as PostgreSQL does, and from memory the second time', async () => {
+describe('the reply cache', () => {
+  it('answers random schedules as PostgreSQL does, and from the cache the second time', async () => {
     let answers = 0;
     const property = fc.asyncProperty(schedules, async (schedule) => {
-      const wanted = await heard(plain, schedule);
-      expect(await heard(remembered, schedule)).toEqual(wanted);
+      const wanted = await repliesTo(plain, schedule);
+      expect(await repliesTo(remembered, schedule)).toEqual(wanted);
       const before = remembered.queries;
-      expect(await heard(remembered, schedule)).toEqual(wanted);
+      expect(await repliesTo(remembered, schedule)).toEqual(wanted);
       expect(remembered.queries).toBe(before);
       answers += wanted.length;
     });
     await fc.assert(property, { numRuns: 30, seed: 20261217 });
-    // Much of what different schedules ask is the same.
+    // Different schedules share many of their queries.
     expect(remembered.queries).toBeLessThan(answers);
   }, 300_000);
 
-  it('lets go on first who has waited longest, though the same sessions wait', async () => {
+  it('resumes the longest waiter first, even if the same sessions wait in another order', async () => {
     const insert = "INSERT INTO inbox VALUES ('new') ON CONFLICT DO NOTHING";
     for (const order of [
       [0, 1, 2],
@@ -84,18 +84,18 @@ describe('a PostgreSQL that is never asked twice', () => {
     ]) {
       const steps = order.flatMap((session) => ['BEGIN', insert].map((text) => ({ session, text })));
       const schedule: Schedule = [...steps, { session: 0, text: 'ROLLBACK' }];
-      expect(await heard(remembered, schedule)).toEqual(await heard(plain, schedule));
+      expect(await repliesTo(remembered, schedule)).toEqual(await repliesTo(plain, schedule));
     }
   });
 
-  it('goes on where somebody else has used the server', async () => {
+  it('still works after other code has used the server', async () => {
     const schedule: Schedule = [
       { session: 0, text: 'BEGIN' },
       { session: 0, text: "INSERT INTO inbox VALUES ('new')" },
     ];
-    const wanted = await heard(plain, schedule);
+    const wanted = await repliesTo(plain, schedule);
     remembered.release();
     await asked.reset();
-    expect(await heard(remembered, schedule)).toEqual(wanted);
+    expect(await repliesTo(remembered, schedule)).toEqual(wanted);
   });
 });

@@ -20,7 +20,7 @@ afterAll(() => server.close());
 
 const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
 
-/** A server that never says that it has been somewhere before: every schedule is played by itself, to its end. */
+/** A server whose states never merge, so every schedule is played separately to its end. */
 function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
   let states = 0;
   const told: StateTracker = {
@@ -53,7 +53,7 @@ async function explored(source: string, bound: Bound, on: DatabaseServer & State
   return { ends: endsOf(explorer.root), unavoidable, played: explorer.played.schedules, states, refused, endless };
 }
 
-/** So many ways there are to bring the steps of several into one order, each keeping its own. */
+/** The number of ways to interleave sequences of these lengths. */
 function multinomial(...counts: readonly number[]): bigint {
   const factorial = (count: number) =>
     Array.from({ length: count }, (_, index) => BigInt(index + 1)).reduce((a, b) => a * b, 1n);
@@ -76,7 +76,7 @@ steps:
   - A: SELECT 5
   - B: SELECT 6`;
 
-/** Two consumers of topics of their own, each of which begins, marks, saves, commits and confirms one event. */
+/** Two consumers with a topic each. Each begins, marks, saves, commits, and commits the offset of one event. */
 const apart = `id: apart
 title: apart
 teaches: apart
@@ -93,7 +93,7 @@ steps:
   - A: {produce: e1}
   - A: {produce: e2}`;
 
-/** Two sessions that want the same key: one waits for the other, and goes on when that ends. */
+/** Two sessions insert the same key, so one waits until the other ends. */
 const waiting = `id: waiting
 title: waiting
 teaches: waiting
@@ -107,7 +107,7 @@ steps:
   - B: INSERT INTO t VALUES (1)
   - B: COMMIT`;
 
-/** One session that writes in ways in which its answers do not show it, beside one that reads. */
+/** One session makes writes that its replies do not reveal, and another one reads. */
 const unseen = (write: string) => `id: unseen
 title: unseen
 teaches: unseen
@@ -126,7 +126,7 @@ steps:
   - B: SELECT n FROM stock
   - A: COMMIT`;
 
-/** A session that has only read a table, and one that empties it. */
+/** One session has only read a table, and another one truncates it. */
 const emptied = `id: emptied
 title: emptied
 teaches: emptied
@@ -166,22 +166,22 @@ describe('an exploration', () => {
     expect(ends).toEqual([{ violated: [], count: multinomial(3, 2, 1) }]);
   });
 
-  it('lets two processes meet in every way', async () => {
+  it('interleaves two processes in every way', async () => {
     const { ends, states } = await explored(apart, noFaults, new CachingServer(server));
-    // Six operations each. The second event comes once the first consumer has done none of them, one of them, and so on.
+    // Each has six operations. The second event arrives after the first consumer has done none, one, two, and so on.
     const ways = Array.from({ length: 7 }, (_, done) => multinomial(6 - done, 6));
     expect(ends).toEqual([{ violated: [], count: ways.reduce((sum, count) => sum + count) }]);
     expect(states).toBe(1 + 7 + 7 * 7);
   });
 
-  it('lets a session wait that empties a table which another one has read', async () => {
+  it('blocks a session that truncates a table which another session has read', async () => {
     const naive = await explored(emptied, noFaults, naively(server));
     const quick = await explored(emptied, noFaults, new CachingServer(server));
     expect([quick.ends, quick.refused.size]).toEqual([naive.ends, 0]);
     expect(quick.ends).toEqual([{ violated: [], count: 4n }]);
   });
 
-  it('gives up a schedule that has no end', async () => {
+  it('abandons a schedule that never ends', async () => {
     const { endless, ends } = await explored(again, noFaults, new CachingServer(server));
     expect([endless, ends]).toEqual([1, []]);
   });
@@ -190,16 +190,16 @@ describe('an exploration', () => {
     ['two sessions, of which one waits', waiting, 1, noFaults, 14n],
     ['a function that writes', unseen('SELECT take()'), 1, noFaults, 4n],
     [
-      'a write beside an INSERT that does nothing',
+      'a write next to an INSERT that does nothing',
       unseen("WITH took AS (UPDATE stock SET n = n - 1) INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING"),
       ...([1, noFaults, 4n] as const),
     ],
     ['one consumer, one fault of every kind', oneEvent, 1, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 }, 41n],
     ['two consumers of one event, no fault', oneEvent, 2, noFaults, 332n],
   ] as const)(
-    'comes to the same as playing every schedule on PostgreSQL: %s',
+    'gives the same result as playing every schedule on PostgreSQL: %s',
     async (_, world, processes, bound, count) => {
-      // Hundreds of schedules are played on its answers, which caching-server.test.ts compares with its own.
+      // Hundreds of schedules are played on cached replies, which caching-server.test.ts compares with PostgreSQL's.
       const postgres = count > 100n ? new CachingServer(server) : server;
       const naive = await explored(world, bound, naively(postgres), processes);
       const quick = await explored(world, bound, new CachingServer(server), processes);
@@ -214,7 +214,7 @@ describe('an exploration', () => {
     ['an inbox consumer', consumer(steps.inbox), FAULT_KINDS, 1],
     ['a consumer without an inbox', consumer([steps.fetch, steps.save, steps.commitOffset], 2), ['lost-reply'], 2],
     ['a writer and a relay', outbox([steps.write, steps.poll, steps.mark, steps.send]), ['crash-after', 'delay'], 1],
-  ] as const)('comes to the same as playing every schedule of actors: %s', async (_, world, faults, maxFaults) => {
+  ] as const)('gives the same result as playing every schedule of actors: %s', async (_, world, faults, maxFaults) => {
     const bound = { faults, maxFaults, crashes: maxFaults };
     const naive = await explored(world, bound, naively(new CachingServer(server)));
     const quick = await explored(world, bound, new CachingServer(server));
@@ -244,7 +244,7 @@ describe('an exploration', () => {
     ['a session timeout', timed.zombie(false, '1m'), noFaults, true],
     ['auto-commit', timed.autoCommit(['3s', '3s']), crash, true],
     ['retention', `${timed.retention('inbox', '1d', 'latest')}  - advance: 7d`, crash, true],
-  ] as const)('comes to the same as playing every schedule with time: %s', async (_, world, bound, isCached) => {
+  ] as const)('gives the same result as playing every schedule with time: %s', async (_, world, bound, isCached) => {
     const naive = await explored(world, bound, naively(isCached ? new CachingServer(server) : server));
     const quick = await explored(world, bound, new CachingServer(server));
     expect([quick.ends, quick.unavoidable, quick.refused.size]).toEqual([naive.ends, naive.unavoidable, 0]);

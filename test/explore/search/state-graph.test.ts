@@ -18,7 +18,7 @@ function state(...next: Next[]): State {
 const end = (...violated: string[]): State => ({ edges: [], violated, done: true });
 
 describe('a graph of states', () => {
-  it('counts every way through it, however many go through one state', () => {
+  it('counts every path, however many share a state', () => {
     const last = end();
     const broken = end('no-lost-event');
     const middle = state(['a', last], ['b', broken]);
@@ -29,13 +29,13 @@ describe('a graph of states', () => {
     ]);
   });
 
-  it('counts more ways than there are numbers', () => {
+  it('counts more paths than a number can hold', () => {
     let root = end();
     for (let depth = 0; depth < 3000; depth++) root = state(['a', root], ['b', root]);
     expect(endsOf(root)).toEqual([{ violated: [], count: 2n ** 3000n }]);
   });
 
-  it('says what one fault does that nothing else would have done', () => {
+  it('blames a fault only for violations that do not happen without it', () => {
     const fine = end();
     const lost = end('no-lost-event');
     const late = end('key-order');
@@ -52,7 +52,7 @@ describe('a graph of states', () => {
     ]);
   });
 
-  it('tells the same operation of two programs apart, but not of two processes of one program', () => {
+  it('distinguishes the same operation in two programs, but not in two processes of one program', () => {
     const root = state(['a', end(), 'error'], ['b', end('no-lost-event'), 'error'], ['c', end(), 'error']);
     const { byOperation, byCallSite } = cellsOf(
       root,
@@ -65,7 +65,7 @@ describe('a graph of states', () => {
     ]);
   });
 
-  it('goes to each state on the shortest way: first few faults, then few turns, then few moves', () => {
+  it('finds the shortest path to each state: fewest faults, then turns, then moves', () => {
     const goal = end('key-order');
     const byTurns = state(['b', state(['a', goal])]);
     const byMoves = state(['a', state(['a', state(['a', goal])])]);

@@ -19,7 +19,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-/** Always the same numbers below `count`. */
+/** A fixed sequence of numbers below `count`. */
 function numbers(): (count: number) => number {
   let seed = 7;
   return (count) => {
@@ -32,8 +32,8 @@ function numbersOf({ serverStateId: state, shared, locals: own, invariants: chec
   return { state, shared: shared.id, own: own.map(({ id }) => id), checks: checks.map(({ id }) => id) };
 }
 
-/** Most moves of an exploration are never made: what comes of them is known from others. Here they are made. */
-describe('what an exploration knows of a move is what comes of it', () => {
+/** An exploration takes most moves from the cache. These tests execute them and compare. */
+describe('a cached move has the same result as an executed one', () => {
   it.each([
     ['duplicate-900', 'inbox', 2],
     ['relay-marks-first', 'claim', 2],

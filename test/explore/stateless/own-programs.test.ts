@@ -150,7 +150,7 @@ test('a program fails if inbox violates the same invariant only under other sche
   expect(found.text).toContain('Your program breaks.');
 });
 
-test('says where two runs parted', async () => {
+test('says where two runs diverged', async () => {
   let calls = 0;
   const found = await explored(async (record, context) => {
     if (++calls === 3) await context.query("SELECT 'e0' FROM inbox");

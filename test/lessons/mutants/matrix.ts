@@ -4,25 +4,25 @@ import type { Program, ProgramVariant } from '../../../src/programs/program.js';
 import { programs } from '../../../src/programs/registry.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 
-/** Which invariants are violated, by the place: the scenario, and its branch if it has any. */
+/** The violated invariants by place. A place is a scenario, with its branch if it has branches. */
 export type Violations = ReadonlyMap<string, readonly string[]>;
 
-/** One program: who of its variants is caught where. */
+/** The places that catch each variant of one program. */
 export interface ProgramMatrix {
   readonly program: Program;
   /**
-   * What is violated with the program's default variant, which is correct: by another program of the scenario, or because
-   * the lesson is about something else than a program. It speaks against no variant.
+   * The violations with the program's default variant, which is correct. Another program causes them, or the lesson is
+   * not about a program, so they count against no variant.
    */
   readonly beside: Violations;
-  /** What is violated besides, by the name of the variant. */
+  /** The other violations, by variant name. */
   readonly caught: ReadonlyMap<string, Violations>;
 }
 
-/** Told of every run, with the program and the place. */
+/** Called after every run. */
 export type Played = (run: Run, program: Program, place: string) => void;
 
-/** Plays every scenario with each variant of the programs that it has. */
+/** Plays every scenario with each variant of its programs. */
 export async function playVariants(
   scenarios: readonly Scenario[],
   servers: CachingServerPool,
@@ -68,8 +68,8 @@ function without(
   return left.length > 0 ? [[place, left]] : [];
 }
 
-/** What correct variants come to that somebody's hand has done, and no program could mend. */
-export const byHand: Readonly<Record<string, string>> = {
+/** The places where an operator's action breaks a correct variant, which no program could prevent. */
+export const brokenByOperator: Readonly<Record<string, string>> = {
   'relay cdc': 'cdc-relay · slot-recreated',
 };
 
@@ -79,7 +79,7 @@ Every variant of every program, played in every bundled scenario that has the pr
 those that are violated there with a correct program too. \`npm run mutants\` writes this page, and the tests compare it.
 `;
 
-/** The matrix as a page. */
+/** Renders the matrix as Markdown. */
 export function pageOf(matrix: readonly ProgramMatrix[]): string {
   return [intro, ...matrix.map(sectionOf)].join('\n');
 }
@@ -96,7 +96,7 @@ function sectionOf({ program, beside, caught }: ProgramMatrix): string {
 }
 
 function rightText(program: Program, name: string): string {
-  const place = byHand[`${program.name} ${name}`];
+  const place = brokenByOperator[`${program.name} ${name}`];
   return `\`${name}\`${place ? ` (but for ${place}, which is an operator's doing)` : ''}`;
 }
 

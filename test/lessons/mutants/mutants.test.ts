@@ -6,28 +6,28 @@ import { runFindings } from '../../../src/report/findings/run-findings.js';
 import { wordings } from '../../../src/wording/wordings.js';
 import { bundledScenarios } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
-import { byHand, type ProgramMatrix, pageOf, playVariants } from './matrix.js';
+import { brokenByOperator, type ProgramMatrix, pageOf, playVariants } from './matrix.js';
 
 let server: DatabaseServer;
 let matrix: readonly ProgramMatrix[];
 /** The runs whose findings do not agree with their verdict. */
-const unlike: string[] = [];
+const mismatches: string[] = [];
 const verdicts = new Set<string>();
 beforeAll(async () => {
   server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
   matrix = await playVariants(bundledScenarios(), new CachingServerPool(server), (run, { name }, place) => {
     verdicts.add(run.verdict);
     const hasFindings = runFindings([run], wordings.en).length > 0;
-    if (hasFindings !== (run.verdict !== 'as-announced')) unlike.push(`${name} ${run.variant} in ${place}`);
+    if (hasFindings !== (run.verdict !== 'as-announced')) mismatches.push(`${name} ${run.variant} in ${place}`);
   });
 }, 600_000);
 afterAll(() => server.close());
 
-test('every wrong variant is caught by a scenario, and no right one by any', () => {
+test('some scenario catches each wrong variant, and none catches a correct one', () => {
   const caught = matrix.flatMap(({ program, caught }) =>
     program.variants
       .map(({ name }) => ({ name: `${program.name} ${name}`, places: [...(caught.get(name) ?? new Map()).keys()] }))
-      .filter(({ name, places }) => places.some((place) => place !== byHand[name]))
+      .filter(({ name, places }) => places.some((place) => place !== brokenByOperator[name]))
       .map(({ name }) => name),
   );
   const wrong = programs.flatMap(({ name, variants }) =>
@@ -36,11 +36,11 @@ test('every wrong variant is caught by a scenario, and no right one by any', () 
   expect(caught).toEqual(wrong);
 });
 
-test('there are findings exactly where a run is not as announced', () => {
-  expect(unlike).toEqual([]);
+test('a run has findings exactly when it does not end as expected', () => {
+  expect(mismatches).toEqual([]);
   expect([...verdicts].sort()).toEqual(['as-announced', 'inconclusive', 'not-as-announced']);
 });
 
-test('the page says who is caught where', async () => {
+test('VARIANTS.md lists the scenarios that catch each variant', async () => {
   await expect(pageOf(matrix)).toMatchFileSnapshot('../../../scenarios/VARIANTS.md');
 });

@@ -12,7 +12,10 @@ beforeAll(async () => {
 });
 afterAll(() => server.close());
 
-/** The halves of the cases that only a server can run: levels above READ COMMITTED, and what a statement does not see that has waited. */
+/**
+ * The parts of the cases that need a server: isolation levels above READ COMMITTED, and rows that a statement misses
+ * after a lock wait.
+ */
 test.each(casesIn(new URL('./', import.meta.url)))('$name', async ({ scenario }) => {
   const runs = await playScenario(scenario, server);
   expect([overallVerdict(runs), runFindings(runs, wordings.en)]).toEqual(['as-announced', []]);

@@ -31,7 +31,7 @@ function chosenOf(all) {
 const folder = values.dir ? resolve(values.dir) : mkdtempSync(join(tmpdir(), 'inbox-sim-clients-'));
 const selection = { folder, languages: chosenOf(EXAMPLES), parts: chosenOf(parts) };
 const json = values.json ? ['--reporter=json', `--outputFile.json=${resolve(values.json)}`] : [];
-// Ctrl-C reaches vitest too. Stay to remove the folder.
+// Ctrl-C reaches vitest too. Stay alive to remove the folder.
 process.on('SIGINT', () => {});
 const { status } = spawnSync(
   process.execPath,

@@ -37,7 +37,7 @@ describe('parseRowText', () => {
     expect(parseRowText(text)).toEqual(values);
   });
 
-  it('reads a part that is quoted only here and there, as PostgreSQL itself does', () => {
+  it('reads a partly quoted field, as PostgreSQL does', () => {
     expect(parseRowText('(a"b,c"d)')).toEqual(['ab,cd']);
   });
 
@@ -47,12 +47,12 @@ describe('parseRowText', () => {
     expect(parseRowText(text)).toEqual(values);
   });
 
-  it.each(['', 'a', '(a', 'a)', '{a}'])('takes %j for no row', (text) => {
+  it.each(['', 'a', '(a', 'a)', '{a}'])('rejects %j', (text) => {
     expect(() => parseRowText(text)).toThrow(`not a row: ${text}`);
   });
 
-  // In a process of its own, because a loop without end cannot be stopped from within.
-  it('takes an open quote, or more than a row, for no row either', () => {
+  // In a new process, because an endless loop cannot be stopped from inside.
+  it('rejects an open quote, and text after the row', () => {
     const texts = ['("a)', '("a\\)', '(a)b)', '(a),(b)'];
     const module = JSON.stringify(new URL('../../../dist/postgres/changes/row-text.js', import.meta.url));
     const script = `

@@ -34,7 +34,7 @@ export function describeChanges(server: ServerOf): void {
       );
     });
 
-    it('keep their order in large transactions, which find the room that earlier ones have left', async () => {
+    it('keep their order in large transactions that reuse the space of earlier ones', async () => {
       const session = await sessionOver(server(), 'CREATE TABLE t(id int PRIMARY KEY, v text)');
       await session.execute("INSERT INTO t SELECT g, repeat('x', 100) FROM generate_series(1, 5000) g");
       for (const [round, count] of [50, 769, 588, 407, 3000].entries()) {
@@ -43,7 +43,7 @@ export function describeChanges(server: ServerOf): void {
         const { answer } = await session.execute(update, [String(count)]);
         const written = answer.kind === 'done' ? answer.result.rows.map(([id]) => id) : [];
         expect(written.length).toEqual(count);
-        // A transaction rolled back in between leaves room of another shape.
+        // A transaction that is rolled back in between leaves free space of another shape.
         const { changes } = round % 4 === 1 ? await session.rollback() : await session.commit();
         expect(changes.map(({ after }) => after?.[0])).toEqual(round % 4 === 1 ? [] : written);
       }
@@ -80,7 +80,7 @@ export function describeChanges(server: ServerOf): void {
       );
     });
 
-    it('of ON CONFLICT are those of the row it met', async () => {
+    it('of ON CONFLICT are those of the conflicting row', async () => {
       const session = await sessionOver(server(), stock);
       const upsert = 'INSERT INTO stock VALUES ($1, 1) ON CONFLICT (id) DO UPDATE SET n = stock.n + 1';
       expect(await session.execute(upsert, ['1'])).toEqual(
@@ -94,7 +94,7 @@ export function describeChanges(server: ServerOf): void {
       );
     });
 
-    it('include what a foreign key carries along', async () => {
+    it('include the cascades of a foreign key', async () => {
       const session = await sessionOver(server(), stock);
       await session.execute('INSERT INTO move VALUES (1, 2), (2, 1)');
       expect(await session.execute('DELETE FROM stock WHERE id = 2')).toEqual(
@@ -107,7 +107,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.execute('SELECT 1 AS one')).toEqual(done('SELECT 1', { columns: ['one'], rows: [['1']] }));
     });
 
-    it('of a failed statement or a transaction rolled back are none, then and later', async () => {
+    it('never include a failed statement or a rolled-back transaction', async () => {
       const session = await sessionOver(server(), stock);
       expect(await session.execute('INSERT INTO stock VALUES (3, 30), (1, 10)')).toEqual(failed('23505', 'stock_pkey'));
       await session.begin();
@@ -122,7 +122,7 @@ export function describeChanges(server: ServerOf): void {
       );
     });
 
-    it('are exactly those that savepoints leave', async () => {
+    it('exclude what was rolled back to a savepoint', async () => {
       const session = await sessionOver(server(), stock);
       await session.begin();
       await session.execute('INSERT INTO stock VALUES (3, 30)');
@@ -151,7 +151,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.commit()).toEqual(done('COMMIT', { changes: [inserted('inbox', 'e2')] }));
     });
 
-    it('come though the session has made itself read-only, and the chained transaction lives', async () => {
+    it('come even if the session has made itself read-only, and the chained transaction stays open', async () => {
       const session = await historySession(server());
       await session.begin();
       await session.execute(tryInbox, ['e1']);
@@ -169,7 +169,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.execute(tryInbox, ['e3'])).toEqual(failed('25006'));
     });
 
-    it('come from a block that commits by itself, though it fails afterwards', async () => {
+    it('come from a block that commits by itself, even if it fails afterwards', async () => {
       const session = await historySession(server());
       const block = "DO $$ BEGIN INSERT INTO inbox VALUES ('e1'); COMMIT; RAISE EXCEPTION 'late'; END $$";
       expect(await session.execute(block)).toEqual({ ...failed('P0001'), changes: [inserted('inbox', 'e1')] });
@@ -180,7 +180,7 @@ export function describeChanges(server: ServerOf): void {
   });
 
   describe('uncommitted changes', () => {
-    it('of an open transaction are told in their order, as often as asked', async () => {
+    it('of an open transaction are returned in order, on every call', async () => {
       const session = await sessionOver(server(), stock);
       await session.begin();
       expect(await session.uncommitted()).toEqual([]);
@@ -193,7 +193,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.uncommitted()).toEqual([]);
     });
 
-    it('of an aborted transaction are none', async () => {
+    it('of an aborted transaction are empty', async () => {
       const session = await sessionOver(server(), stock);
       await session.begin();
       await session.execute('INSERT INTO stock VALUES (3, 30)');
@@ -203,7 +203,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.commit()).toEqual(done('ROLLBACK'));
     });
 
-    it('of an idle session, and of another one while a transaction is open, are none', async () => {
+    it('of an idle session are empty, even while another session has an open transaction', async () => {
       const database = await server().createDatabase('d', stock);
       const [writer, idle] = [database.session('writer'), database.session('idle')];
       await writer.begin();

@@ -6,7 +6,7 @@ import type { ServerOf } from './suite.js';
 
 const instant = Date.UTC(2027, 0, 31, 23, 59, 59, 250);
 
-/** What the session's clock shows. */
+/** The reply of a query that reads the clock. */
 function shown(now: string) {
   return done('SELECT 1', { columns: ['now'], rows: [[now]] });
 }
@@ -18,13 +18,13 @@ async function uuids(session: Session, count: number): Promise<string[]> {
 
 export function describeClock(server: ServerOf): void {
   describe('now()', () => {
-    it('starts at a fixed instant and stands still', async () => {
+    it('starts at a fixed instant and does not move by itself', async () => {
       const session = await historySession(server());
       expect(await session.execute('SELECT now()')).toEqual(shown('2026-10-03 09:00:00+00'));
       expect(await session.execute('SELECT now()')).toEqual(shown('2026-10-03 09:00:00+00'));
     });
 
-    it('moves for the next statement, also for a session that was there before, back too', async () => {
+    it('moves for the next statement, also in an existing session, and also backwards', async () => {
       const database = await server().createDatabase('d', anySchema);
       const [first, second] = [database.session('first'), database.session('second')];
       await first.execute('SELECT now()');
@@ -35,7 +35,7 @@ export function describeClock(server: ServerOf): void {
       expect(await first.execute('SELECT now()')).toEqual(shown('1970-01-01 00:00:00+00'));
     });
 
-    it('stays within an open transaction and moves for the one after it', async () => {
+    it('is fixed within a transaction, and moves for the next one', async () => {
       const session = await historySession(server());
       await session.begin();
       server().setClock(instant);
@@ -48,7 +48,7 @@ export function describeClock(server: ServerOf): void {
       expect(await session.execute('SELECT now()')).toEqual(shown('1970-01-01 00:00:00+00'));
     });
 
-    it('is moved while the tables of another database were asked for', async () => {
+    it('moves even if the tables of another database are read first', async () => {
       const first = await server().createDatabase('first', 'CREATE TABLE t(a int)');
       const second = await server().createDatabase('second', anySchema);
       server().setClock(instant);
@@ -90,7 +90,7 @@ export function describeClock(server: ServerOf): void {
   });
 
   describe('gen_random_uuid()', () => {
-    it('draws the same UUIDs of version 4 in every run', async () => {
+    it('generates the same version 4 UUIDs in every run', async () => {
       const frozen = [
         'c4ca4238-a0b9-4382-8dcc-509a6f75849b',
         'c81e728d-9d4c-4f63-8f06-7f89cc14862c',
@@ -101,7 +101,7 @@ export function describeClock(server: ServerOf): void {
       expect(await uuids(await historySession(server()), 3)).toEqual(frozen);
     });
 
-    it('is the default of a column, and draws no UUID twice, not even in two databases', async () => {
+    it('works as a column default, and never repeats a UUID, even across databases', async () => {
       const definition = 'CREATE TABLE t(id uuid PRIMARY KEY DEFAULT gen_random_uuid())';
       const first = await sessionOver(server(), definition, 'first');
       const second = await sessionOver(server(), definition, 'second');

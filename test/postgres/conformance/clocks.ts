@@ -127,7 +127,7 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
       expect(brief(await b.execute('SELECT now(), statement_timestamp() - now()'))).toBe(`${atStatement},00:00:01`);
     });
 
-    it('stands still while a statement waits', async () => {
+    it('does not move while a statement waits', async () => {
       const [a, b] = await inTransaction();
       const text = 'INSERT INTO plain VALUES (1, clock_timestamp()) RETURNING at, CURRENT_TIMESTAMP(3)';
       expect(brief(await b.execute(text))).toBe('blocked');
@@ -138,7 +138,7 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
     it.each([
       ["SELECT CURRENT_DATE, 'é😀', 'now'::date, missing", '42703', 41],
       ['SELECT CURRENT_TIMESTAMP()', '42601', 26],
-    ])('leaves the error of %s in its place', async (text, code, position) => {
+    ])('keeps the error position of %s', async (text, code, position) => {
       const [a] = await inTransaction();
       expect((await a.execute(text)).answer).toMatchObject({ failure: { code, position } });
     });
@@ -150,7 +150,7 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
       PARTITION BY RANGE (at); CREATE TABLE rest PARTITION OF t DEFAULT`;
     const insert = "INSERT INTO t VALUES (clock_timestamp(), now() + '1s')";
 
-    it('does not judge a row again when another session has run, nor on a replica', async () => {
+    it('does not check a row again after another session has run, or on a replica', async () => {
       const database = await server().createDatabase('d', definition);
       const replica = await server().createReplica('r', 'd');
       const a = database.session('A');
@@ -165,7 +165,7 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
       expect(await replica.tables()).toEqual(await database.tables());
     });
 
-    itWhere(saves)('does not judge a restored row again, but the next one', async () => {
+    itWhere(saves)('does not check a restored row again, but checks the next one', async () => {
       const database = await server().createDatabase('d', definition);
       const a = database.session('A');
       await a.execute(insert);

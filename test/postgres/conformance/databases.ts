@@ -34,7 +34,7 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
       expect([history.name, tickets.name]).toEqual(['history', 'tickets']);
     });
 
-    it('refuse a name qualified with the other, to read, to write and to make something', async () => {
+    it('refuse a name qualified with the other database, for reading, writing and creating', async () => {
       const { inHistory, tickets } = await two();
       for (const statement of [
         'SELECT * FROM tickets.outbox',
@@ -56,23 +56,23 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
       else await expect(insert()).rejects.toEqual(new EngineRefusal('own-schema', ['H', 'history']));
     });
 
-    // A session belongs to one database for good, and its search path is fixed here.
+    // A session always belongs to one database, and its search path is fixed.
     it.each([
       'RESET ROLE',
       'SET ROLE tickets',
       'SET LOCAL ROLE tickets',
       'SET SESSION AUTHORIZATION DEFAULT',
       'RESET SESSION AUTHORIZATION',
-    ])('stay apart after %s in a transaction', async (statement) => {
+    ])('stay isolated after %s in a transaction', async (statement) => {
       const { inHistory } = await two();
       await inHistory.begin();
       await inHistory.execute(statement).catch(refusedByName);
       const { answer } = await inHistory.execute('SELECT * FROM tickets.outbox');
-      // The first statement may have failed instead, and has aborted the transaction then.
+      // The first statement may have failed instead, and aborted the transaction.
       expect(answer.kind === 'error' ? answer.failure.code : answer).toEqual(expect.stringMatching(/^(42501|25P02)$/));
     });
 
-    it('stay apart after RESET ROLE on its own', async () => {
+    it('stay isolated after RESET ROLE outside a transaction', async () => {
       const { inHistory } = await two();
       await inHistory.execute('RESET ROLE').catch(refusedByName);
       expect(await inHistory.execute('SELECT * FROM tickets.outbox')).toEqual(failed('42501'));
@@ -94,7 +94,7 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
     });
   });
 
-  describe('what lies outside the databases', () => {
+  describe('access outside the databases', () => {
     it.each([
       "COPY outbox TO PROGRAM 'cat'",
       "COPY outbox FROM PROGRAM 'echo e1'",
@@ -124,14 +124,14 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
       expect(await database.tables()).toEqual([]);
     });
 
-    it('that is wrong rejects with its SQLSTATE, and the server goes on', async () => {
+    it('that is wrong rejects with its SQLSTATE, and the server keeps working', async () => {
       await expect(server().createDatabase('history', 'CREAT TABLE t(a int)')).rejects.toThrow('42601');
       expect(await (await server().createDatabase('tickets', schema)).tables()).toEqual([
         { table: 'outbox', columns: ['event_id', 'v'], rows: [] },
       ]);
     });
 
-    it('rejects the name of a database that is there already, and leaves that one alone', async () => {
+    it('rejects the name of an existing database, and leaves that database unchanged', async () => {
       const { history, inHistory } = await two();
       await inHistory.execute("INSERT INTO outbox VALUES ('e1', 1)");
       await expect(server().createDatabase('history', schema)).rejects.toThrow(Error);

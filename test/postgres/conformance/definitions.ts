@@ -3,7 +3,7 @@ import { DefinitionFailed } from '../../../src/postgres/definition-failed.js';
 import { sessionOver } from './history-schema.js';
 import type { ServerOf } from './suite.js';
 
-/** What a definition says that may hold much. */
+/** The failure of a definition. */
 const large = `
 SET check_function_bodies = off;
 CREATE TYPE state AS ENUM ('open', 'closed');
@@ -41,7 +41,7 @@ export function describeDefinitions(server: ServerOf): void {
       ['CREATE TABLE inbox_sim.t(a int)', '42501', 'inbox_sim', 'CREATE TABLE inbox_sim.t(a int)'],
       ["SELECT 1; DO $$ BEGIN EXECUTE 'CREATE ROLE x'; END $$", '42501', null, undefined],
       ['SELECT lo_create(900)', '42501', null, undefined],
-    ])('says what PostgreSQL says, and where: %s', async (definition, code, word, failing) => {
+    ])("reports PostgreSQL's message and the position: %s", async (definition, code, word, failing) => {
       const { problem, statement, database } = await failureOf(definition);
       expect([database, problem]).toMatchObject(['d', { kind: 'error', failure: { code } }]);
       const position = problem.kind === 'error' ? problem.failure.position : null;
@@ -63,7 +63,7 @@ export function describeDefinitions(server: ServerOf): void {
       ['CREATE EXTENSION postgis', 'extension', 'CREATE EXTENSION postgis'],
       ['CREATE SCHEMA other', 'schema', 'CREATE SCHEMA other'],
       ['DROP SCHEMA d CASCADE', 'schema', 'DROP SCHEMA d CASCADE'],
-    ])('because of what it may not hold names that: %s', async (definition, code, failing) => {
+    ])('because of a forbidden statement names it: %s', async (definition, code, failing) => {
       const { problem, statement } = await failureOf(definition);
       expect(problem).toMatchObject({ kind: 'refused', refusal: { code } });
       expect(definition.slice(statement?.start, statement?.end)).toEqual(failing);
@@ -85,8 +85,8 @@ export function describeDefinitions(server: ServerOf): void {
     });
   });
 
-  describe('a definition that is taken', () => {
-    it('may hold many statements and insert rows, which are no changes', async () => {
+  describe('a valid definition', () => {
+    it('may have many statements and insert rows, which do not count as changes', async () => {
       const database = await server().createDatabase('d', large);
       expect(await database.tables()).toEqual([
         {
@@ -119,7 +119,7 @@ export function describeDefinitions(server: ServerOf): void {
       ["SELECT 'ё🎫', nothing", 14],
       ['SELECT 1/0', null],
       ['SELEC', 1],
-    ])('says where it lies in the statement: %s', async (statement, position) => {
+    ])('has its position in the statement: %s', async (statement, position) => {
       const { answer } = await (await sessionOver(server(), '')).execute(statement);
       expect(answer).toMatchObject({ kind: 'error', failure: { position } });
     });

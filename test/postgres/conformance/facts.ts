@@ -12,11 +12,11 @@ INSERT INTO outbox(event_id) VALUES ('e1'), ('e2'), ('e3'), ('e4');
 CREATE TABLE progress(part int PRIMARY KEY, last_seen int);
 INSERT INTO progress VALUES (0, 4)`;
 
-/** A session, a statement, and what is answered: to it, and to the statements that it lets go on. */
+/** A session, a statement, its reply, and the replies of the statements that it unblocks. */
 type Step = readonly [session: string, statement: string, answer: string];
 
 interface Fact {
-  /** As the list of values seen on PostgreSQL 15 has it, with the number of the case where it comes from one. */
+  /** The fact as seen on PostgreSQL 15, with the number of its real-life case if it has one. */
   readonly fact: string;
   readonly steps: readonly Step[];
 }
@@ -39,7 +39,7 @@ const skipping = (isolation: string, answer: string): Step[] => [
   ['B', `${poll} SKIP LOCKED`, answer],
 ];
 
-/** What a statement of one session alone answers. */
+/** The replies to the statements of a single session. */
 const alone: readonly Fact[] = [
   {
     fact: 'the statement after 23505 gives 25P02, and COMMIT answers ROLLBACK',
@@ -62,7 +62,7 @@ const alone: readonly Fact[] = [
   },
 ];
 
-/** What sessions with transactions open at once answer, at READ COMMITTED. */
+/** The replies to sessions with concurrent transactions, at READ COMMITTED. */
 const together: readonly Fact[] = [
   {
     fact: 'ON CONFLICT DO NOTHING against an uncommitted row blocks, then gives 0 rows after COMMIT (C4)',
@@ -77,7 +77,7 @@ const together: readonly Fact[] = [
     ],
   },
   {
-    fact: 'opposite-order inserts end in one 40P01, and the other one goes on (C5)',
+    fact: 'opposite-order inserts end in one 40P01, and the other one resumes (C5)',
     steps: [
       ...holds('READ COMMITTED'),
       ['B', mark('e2'), 'INSERT 0 1'],
@@ -136,7 +136,7 @@ const together: readonly Fact[] = [
   },
 ];
 
-/** A statement that reads again after it has waited: an engine on which not all may wait refuses it by name. */
+/** Statements that read again after a wait. An engine without `allWait` refuses them with a named reason. */
 const readingAgain: readonly Fact[] = [
   {
     fact: 'insert-or-select in one statement comes back empty after waiting, and the next statement sees the row (C4)',
@@ -149,7 +149,7 @@ const readingAgain: readonly Fact[] = [
   },
 ];
 
-/** What transactions above READ COMMITTED answer, on engines that have them beside others. */
+/** The replies to transactions above READ COMMITTED, on engines that can run them concurrently. */
 const above: readonly Fact[] = [
   ...['REPEATABLE READ', 'SERIALIZABLE'].flatMap((isolation): Fact[] => [
     {
@@ -186,7 +186,7 @@ const above: readonly Fact[] = [
   },
 ];
 
-/** An answer in a line: the tag and the rows, an SQLSTATE, or who is in the way. */
+/** A reply as one line: the tag and the rows, an SQLSTATE, or the blocking sessions. */
 function inLine(answer: Answer): string {
   if (answer.kind === 'error') return answer.failure.code;
   if (answer.kind === 'blocked') return `blocked by ${answer.by.join(', ')}`;
@@ -194,7 +194,7 @@ function inLine(answer: Answer): string {
   return [tag, ...rows.map((row) => `(${row.join(', ')})`)].join(' ');
 }
 
-function said({ answer, resumed }: SessionResult): string {
+function replyLine({ answer, resumed }: SessionResult): string {
   return [inLine(answer), ...resumed.map((each) => `${each.session.name}: ${inLine(each.answer)}`)].join('; ');
 }
 
@@ -209,7 +209,7 @@ export function describeFacts(server: ServerOf, { allWait, aboveReadCommitted }:
     const session = await sessions();
     const found: Step[] = [];
     for (const [name, statement] of steps) {
-      found.push([name, statement, said(await session(name).execute(statement))]);
+      found.push([name, statement, replyLine(await session(name).execute(statement))]);
     }
     expect(found).toEqual(steps);
   }
@@ -238,7 +238,7 @@ export function describeFacts(server: ServerOf, { allWait, aboveReadCommitted }:
         await a.begin();
         const { answer } = await a.execute('SELECT pg_current_xact_id()');
         const id = answer.kind === 'done' ? (answer.result.rawRows ?? answer.result.rows)[0]?.[0] : undefined;
-        const asked = async () => said(await b.execute('SELECT pg_xact_status($1)', [present(id, 'id')]));
+        const asked = async () => replyLine(await b.execute('SELECT pg_xact_status($1)', [present(id, 'id')]));
         expect(await asked()).toBe('SELECT 1 (in progress)');
         await a[end]();
         expect(await asked()).toBe(`SELECT 1 (${status})`);

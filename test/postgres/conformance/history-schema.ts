@@ -11,7 +11,7 @@ CREATE TABLE history_events(
 /** For tests that need a database and no table in particular. */
 export const anySchema = 'CREATE TABLE anything(a int)';
 
-/** The statement of the inbox, letter for letter as the History repository sends it. */
+/** The inbox statement, exactly as the History repository sends it. */
 export const tryInbox = 'INSERT INTO inbox(event_id) VALUES ($1) ON CONFLICT (event_id) DO NOTHING RETURNING event_id';
 
 export const saveHistory =

@@ -14,7 +14,7 @@ INSERT INTO keyless VALUES ('x', 1.50), ('x', 1.50), (NULL, NULL)`;
 
 const at = '2026-10-03 09:00:00+00';
 
-/** Sessions that speak in turn, so that each finds its transaction where it has left it. */
+/** The sessions take turns, so each must find its transaction as it left it. */
 export function describeOpenTransactions(server: ServerOf): void {
   async function two(definition = schema): Promise<[a: Session, b: Session, database: Database]> {
     const database = await server().createDatabase('d', definition);
@@ -25,8 +25,8 @@ export function describeOpenTransactions(server: ServerOf): void {
     return [a, b, database];
   }
 
-  describe('a transaction that goes on after another session has spoken', () => {
-    it('has its rows, in every kind of change, and hands them on once and in order', async () => {
+  describe('a transaction that continues after another session has run', () => {
+    it('keeps its changes of every kind, and reports them once and in order', async () => {
       const [a, b] = await two();
       const statements = [
         "INSERT INTO parent VALUES (4, 'it''s'), (5, '')",
@@ -72,7 +72,7 @@ export function describeOpenTransactions(server: ServerOf): void {
       expect(await b.commit()).toEqual(done('COMMIT', { changes: [inserted('parent', '99', null)] }));
     });
 
-    it('keeps the numbers that it has drawn, and draws the next ones behind those of others', async () => {
+    it('keeps its sequence values, and takes the next ones after those of other sessions', async () => {
       const [a, b] = await two();
       const insert = 'INSERT INTO child(parent) VALUES (1) RETURNING id';
       const ids = [];
@@ -86,7 +86,7 @@ export function describeOpenTransactions(server: ServerOf): void {
       expect((await b.execute(insert)).changes.map(({ after }) => after?.[0])).toEqual(['6']);
     });
 
-    it('goes back to its savepoints', async () => {
+    it('rolls back to its savepoints', async () => {
       const [a, b] = await two();
       const turns = async (...statements: string[]) => {
         for (const statement of statements) {
@@ -103,7 +103,7 @@ export function describeOpenTransactions(server: ServerOf): void {
       expect(await a.commit()).toEqual(done('COMMIT', { changes }));
     });
 
-    it('is still aborted, and comes out of that by a savepoint', async () => {
+    it('is still aborted, and recovers through a savepoint', async () => {
       const [a, b] = await two();
       await a.execute('INSERT INTO parent VALUES (10)');
       await a.execute('SAVEPOINT s');
@@ -125,7 +125,7 @@ export function describeOpenTransactions(server: ServerOf): void {
       expect(await a.commit()).toEqual({ ...done('ROLLBACK'), transaction: 'none' });
     });
 
-    it('gives up by an error what others may have then', async () => {
+    it('releases its locks on an error', async () => {
       const [a, b] = await two();
       await a.execute("UPDATE parent SET note = 'mine' WHERE id = 1");
       await a.execute('SELEC');
@@ -151,7 +151,7 @@ export function describeOpenTransactions(server: ServerOf): void {
       expect(await b.execute('SELECT now()')).toEqual(done('SELECT 1', { columns: ['now'], rows: [[at]] }));
     });
 
-    it('sees what others have committed meanwhile, though not while it was asked', async () => {
+    it('sees the rows of other sessions once they commit, and not before', async () => {
       const [a, b] = await two();
       await a.execute("UPDATE parent SET note = 'a' WHERE id = 2");
       await b.execute("INSERT INTO parent VALUES (10, 'b')");
@@ -175,7 +175,7 @@ export function describeOpenTransactions(server: ServerOf): void {
       expect((await database.tables())[0]?.rows[0]).toEqual(['1', 'a']);
     });
 
-    it('keeps the locks of the rows that it has only looked at, and gives them back at its savepoint', async () => {
+    it('keeps the locks of rows that it has only selected, and releases them at its savepoint', async () => {
       const [a, b] = await two();
       await a.execute('SELECT FROM parent WHERE id = 1 FOR NO KEY UPDATE');
       await a.execute('SAVEPOINT s');

@@ -14,7 +14,7 @@ CREATE FUNCTION tenth(int) RETURNS int RETURN $1 * 10`;
 const leaves = `
 CREATE FUNCTION leaves() RETURNS void LANGUAGE plpgsql AS $$ BEGIN EXECUTE 'SET LOCAL ' || 'ROLE postgres'; END $$`;
 
-/** What only the owner of a server can take from everybody, and an event trigger, which is for all of its users. */
+/** Only a server's owner can revoke these rights from all users. An event trigger affects all users too. */
 const refusedWhereAlone = [
   'CREATE TEMPORARY TABLE mine(a int)',
   'SELECT 1 AS a INTO TEMPORARY mine',
@@ -67,7 +67,7 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
       const { session } = await two(leaves);
       await session.begin();
       const { answer } = await session.execute(statement);
-      // Elsewhere the other roles have other names: there is no such role then.
+      // On a shared server the other roles have other names, so this role does not exist.
       const refused = alone ? ['42501'] : ['42501', '22023'];
       expect(refused).toContain(answer.kind === 'error' ? answer.failure.code : answer);
     });
@@ -75,14 +75,14 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
     it.each([
       "SELECT set_config('role', 'none', true)",
       "SELECT set_config('session_authorization', 'postgres', true)",
-    ])('and does not cross the border between databases after %s', async (statement) => {
+    ])('and cannot reach another database after %s', async (statement) => {
       const { session } = await two();
       await session.begin();
       const taken = await session.execute(statement).catch(refusedByName);
       if (taken) expect(await session.execute('TABLE tickets.outbox')).toEqual(failed('42501'));
     });
 
-    it('but may read and write rows, draw from sequences and call functions', async () => {
+    it('but may read and write rows, use sequences and call functions', async () => {
       const { session } = await two();
       expect(await session.execute("SELECT nextval('s') AS n, tenth(4)")).toEqual(
         done('SELECT 1', { columns: ['n', 'tenth'], rows: [['1', '40']] }),
@@ -95,8 +95,8 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
     });
   });
 
-  describe('what the server says of the transaction', () => {
-    it('follows the statements, whoever wrote them', async () => {
+  describe('the transaction status', () => {
+    it('follows the statements, whether the scenario or the engine sends them', async () => {
       const { session } = await two();
       const states: string[] = [];
       for (const statement of [

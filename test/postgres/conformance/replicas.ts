@@ -29,13 +29,13 @@ export function describeReplicas(server: ServerOf): void {
   };
 
   describe('a replica', () => {
-    it('begins with what its primary was defined with, drawn only once', async () => {
+    it('starts with the initial rows of its primary, whose generated values are not generated again', async () => {
       const [, , replica, primary] = await standby();
       expect(replica.initial).toEqual(primary.initial);
       expect(await replica.tables()).toEqual(await primary.tables());
     });
 
-    it('repeats commits in their order, one by one, and nothing that was rolled back', async () => {
+    it('replays commits in order, one by one, and nothing that was rolled back', async () => {
       const [writer, reader, replica, primary] = await standby();
       await writer.execute("INSERT INTO orders (id, customer, total) VALUES ('o1', 'anna', 2)");
       await writer.begin();
@@ -54,7 +54,7 @@ export function describeReplicas(server: ServerOf): void {
       expect(await replica.tables()).toEqual(await primary.tables());
     });
 
-    it('repeats what cascades, rows that look the same, and a truncation', async () => {
+    it('replays cascades, identical rows and a truncation', async () => {
       const [writer, , replica, primary] = await standby();
       await writer.execute("DELETE FROM customers WHERE id = 'anna'");
       await writer.execute("INSERT INTO notes VALUES ('a'), ('a'), (NULL), ('b')");
@@ -67,7 +67,7 @@ export function describeReplicas(server: ServerOf): void {
       expect(await replica.tables()).toEqual(await primary.tables());
     });
 
-    it('repeats partitions, virtual columns and constraints that look only at the end', async () => {
+    it('replays partitions, virtual columns and deferred constraints', async () => {
       const [writer, , replica, primary] = await standby(`
         CREATE TABLE parts (k int, v text) PARTITION BY LIST (k);
         CREATE TABLE parts_1 (v text, k int);
@@ -85,7 +85,7 @@ export function describeReplicas(server: ServerOf): void {
       expect(await replica.tables()).toEqual(await primary.tables());
     });
 
-    it('tells how far it has come, and its primary how far there is to go', async () => {
+    it('reports its replay position, and its primary reports the end of the log', async () => {
       const [writer, reader, replica] = await standby();
       const current = 'SELECT pg_current_wal_lsn(), pg_is_in_recovery()';
       const replayed = 'SELECT pg_last_wal_replay_lsn(), pg_last_wal_receive_lsn(), pg_is_in_recovery()';
@@ -103,7 +103,7 @@ export function describeReplicas(server: ServerOf): void {
       expect(await rowsOf(reader, 'SELECT pg_last_xact_replay_timestamp() = now()')).toEqual([['t']]);
     });
 
-    it('is told of a position within a transaction of the primary', async () => {
+    it('has a primary whose position moves only at the commit', async () => {
       const [writer] = await standby();
       await writer.begin();
       await writer.execute("INSERT INTO notes VALUES ('n')");
@@ -114,7 +114,7 @@ export function describeReplicas(server: ServerOf): void {
       ]);
     });
 
-    it('refuses what a hot standby refuses, as it does', async () => {
+    it('refuses the same statements as a hot standby, with the same errors', async () => {
       const [, reader] = await standby();
       const refused: readonly (readonly [string, string])[] = [
         ["INSERT INTO notes VALUES ('n')", '25006'],
@@ -133,7 +133,7 @@ export function describeReplicas(server: ServerOf): void {
       expect(await rowsOf(reader, 'SHOW transaction_read_only')).toEqual([['on']]);
     });
 
-    it('refuses a little more within a transaction, which is aborted then', async () => {
+    it('also refuses strong table locks in a transaction, and aborts it', async () => {
       const [, reader] = await standby();
       await reader.begin();
       expect(await reader.execute('LOCK TABLE notes IN ROW SHARE MODE')).toEqual(done('LOCK TABLE'));
@@ -149,12 +149,12 @@ export function describeReplicas(server: ServerOf): void {
       await reader.rollback();
     });
 
-    it('does not tell how a sequence stands', async () => {
+    it('refuses to show the state of a sequence', async () => {
       const [, reader] = await standby();
       expect(await reader.execute('SELECT last_value FROM orders_seq_seq')).toEqual(failed('42501'));
     });
 
-    it('has replicas beside it, each at a position of its own', async () => {
+    it('may have siblings, each at its own position', async () => {
       const [writer, , first] = await standby();
       const second = await server().createReplica('second', 'orders');
       await writer.execute("INSERT INTO notes VALUES ('n')");
@@ -165,7 +165,7 @@ export function describeReplicas(server: ServerOf): void {
       expect(await rowsOf(writer, 'SELECT pg_current_wal_lsn()')).toEqual([['0/2']]);
     });
 
-    it('shows an open transaction what it showed it before, or what has been replayed since', async () => {
+    it('shows an open transaction either its earlier snapshot or the commits replayed since', async () => {
       const [writer, reader, replica] = await standby();
       await reader.begin();
       expect(await rowsOf(reader, 'SELECT count(*) FROM notes')).toEqual([['1']]);

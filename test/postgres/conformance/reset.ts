@@ -5,7 +5,7 @@ import { itWhere } from '../../support/where.js';
 import { anySchema, historySchema, tryInbox } from './history-schema.js';
 import type { EngineTraits, ServerOf } from './suite.js';
 
-/** Everything that a session may leave in a server, each with a question whose answer shows it. */
+/** Everything that a session may leave in a server, each with a query that reveals it. */
 const traces: readonly (readonly [
   what: string,
   leave: string,
@@ -29,7 +29,7 @@ const traces: readonly (readonly [
     [],
   ],
   [
-    'settings that nobody had before',
+    'custom settings',
     "SELECT set_config('app.tenant', 'a', true)",
     "SELECT current_setting('app.tenant', true) AS tenant",
     ['tenant'],
@@ -59,7 +59,7 @@ const traces: readonly (readonly [
   ],
 ];
 
-/** What only a definition can leave. */
+/** State that only a definition can leave. */
 const defined: readonly (readonly [what: string, leave: string, question: string])[] = [
   ['tables', 'CREATE TABLE left_over(a int)', "SELECT FROM pg_class WHERE relname = 'left_over'"],
   ['sequences', 'CREATE SEQUENCE left_over', "SELECT FROM pg_class WHERE relname = 'left_over'"],
@@ -69,7 +69,7 @@ const defined: readonly (readonly [what: string, leave: string, question: string
 
 export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): void {
   describe('reset', () => {
-    it('removes tables, rows, sequences and roles, so that a database of the same name can be made again', async () => {
+    it('removes tables, rows, sequences and roles, so that a database of the same name can be created again', async () => {
       const definition = 'CREATE TABLE t(seq bigint GENERATED ALWAYS AS IDENTITY, v text)';
       for (const round of ['one', 'two']) {
         const database = await server().createDatabase('history', definition);
@@ -131,7 +131,7 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
       expect(await after.execute('SELECT gid FROM pg_prepared_xacts')).toEqual(done('SELECT 0', { columns: ['gid'] }));
     });
 
-    it('draws the seed of chance anew, which a session may have chosen', async () => {
+    it('reseeds random(), whose seed a session may have set', async () => {
       const drawn = [];
       for (let round = 0; round < 2; round++) {
         const before = (await server().createDatabase('history', anySchema)).session('before');
@@ -157,7 +157,7 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
       );
     });
 
-    it('rolls back what is open and ends every session', async () => {
+    it('rolls back open transactions and ends every session', async () => {
       const before = (await server().createDatabase('history', historySchema)).session('before');
       await before.begin();
       await before.execute(tryInbox, ['e1']);
@@ -189,7 +189,7 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
       }
     });
 
-    it('may be asked of a server that is empty', async () => {
+    it('works on an empty server', async () => {
       await server().reset();
       await server().reset();
       expect(await (await server().createDatabase('history', 'CREATE TABLE t(a int)')).tables()).toEqual([

@@ -21,7 +21,7 @@ CREATE SEQUENCE "Own" INCREMENT 10`;
 const awkward = 'a,"b"\\ (c) \'d\'\nё 🎫';
 
 export function describeSaving(server: ServerOf, { saves }: EngineTraits): void {
-  itWhere(!saves)('save and restore are refused by name', async () => {
+  itWhere(!saves)('save and restore are refused with a named reason', async () => {
     const state = { tables: [], sequences: [], numbers: { transaction: [], object: [] } };
     const refusal = new EngineRefusal('saved-state', []);
     await expect(server().save()).rejects.toEqual(refusal);
@@ -29,7 +29,7 @@ export function describeSaving(server: ServerOf, { saves }: EngineTraits): void 
   });
 
   describeWhere(saves)('save and restore', () => {
-    it('bring back rows, sequences, generated columns and tables that refer to each other', async () => {
+    it('restore rows, sequences, generated columns and tables that refer to each other', async () => {
       const database = await server().createDatabase('d', schema);
       const session = database.session('S');
       for (const statement of [
@@ -104,7 +104,7 @@ export function describeSaving(server: ServerOf, { saves }: EngineTraits): void 
       );
     });
 
-    it('may be done again from one state, over all databases', async () => {
+    it('may be repeated from one state, for all databases', async () => {
       const first = await server().createDatabase('first', 'CREATE TABLE t(id int PRIMARY KEY)');
       const second = await server().createDatabase('second', 'CREATE TABLE t(id int PRIMARY KEY, v text)');
       await first.session('S').execute('INSERT INTO t VALUES (1)');
@@ -141,7 +141,7 @@ export function describeSaving(server: ServerOf, { saves }: EngineTraits): void 
       );
     });
 
-    it('bring back the UUIDs that are drawn next, so that a run from a saved state is the same run', async () => {
+    it('restore the next UUIDs, so that a run from a saved state repeats exactly', async () => {
       const session = (await server().createDatabase('d', anySchema)).session('S');
       const state = await server().save();
       const drawn = await session.execute('SELECT gen_random_uuid()');

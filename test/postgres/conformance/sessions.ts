@@ -27,7 +27,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       );
     });
 
-    it('that is closed with an aborted transaction leaves the way free', async () => {
+    it('that is closed with an aborted transaction blocks no other session', async () => {
       const [lost, next] = (await sessions('lost', 'next')) as [Session, Session];
       await lost.begin();
       await lost.raise('40001');
@@ -35,7 +35,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       expect(await next.begin()).toEqual(done('BEGIN'));
     });
 
-    it('that is closed while idle changes nothing, nor does closing it again', async () => {
+    it('that is closed while idle changes nothing, even if it is closed again', async () => {
       const [closed, open] = (await sessions('closed', 'open')) as [Session, Session];
       await closed.execute(tryInbox, ['e1']);
       await open.begin();
@@ -48,7 +48,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       );
     });
 
-    it('that is closed answers no more', async () => {
+    it('that is closed rejects further statements', async () => {
       const [closed] = (await sessions('closed')) as [Session];
       await closed.close();
       await expect(closed.execute('SELECT 1')).rejects.toThrow(Error);
@@ -61,7 +61,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       expect(await second.execute(tryInbox, ['e1'])).toEqual(done('INSERT 0 0', { columns: ['event_id'] }));
     });
 
-    // What follows belongs to a connection: it is kept for each session, or refused by name.
+    // The state below belongs to a connection. An engine keeps it for each session, or refuses it with a named reason.
     it('keeps its settings to itself', async () => {
       const [first, second] = (await sessions('first', 'second')) as [Session, Session];
       await first.execute("SET TIME ZONE 'Europe/Moscow'").catch(refusedByName);
@@ -77,7 +77,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       ['inbox_sim.now', "DO $$ BEGIN EXECUTE $a$SET inbox_sim.now = '2001-01-01'$a$; END $$"],
       ['TimeZone', "DO $$ BEGIN EXECUTE $a$SET timezone = 'Europe/Moscow'$a$; COMMIT; PERFORM 1 / 0; END $$"],
     ])(
-      'that changes %s by %s is refused, and the next one finds it as it was',
+      'that changes %s by %s is refused, and the next session finds it unchanged',
       async (setting, statement, where = '') => {
         const [first, second] = (await sessions('first', 'second')) as [Session, Session];
         if (where !== '') await first.begin();
@@ -92,7 +92,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       },
     );
 
-    it('may change within a transaction how it prints, and a function may have a search path of its own', async () => {
+    it('may change its output formats within a transaction, and a function may have its own search path', async () => {
       const database = await server().createDatabase(
         'd',
         `CREATE FUNCTION f() RETURNS text LANGUAGE plpgsql SET search_path = pg_catalog
@@ -123,7 +123,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       expect(await second.execute('TABLE inbox')).toEqual(done('SELECT 0', { columns: ['event_id'] }));
     });
 
-    itWhere(ownSessions)('takes its prepared statements and advisory locks along when it ends', async () => {
+    itWhere(ownSessions)('loses its prepared statements and advisory locks when it ends', async () => {
       const [lost, next] = (await sessions('lost', 'next')) as [Session, Session];
       await lost.execute('PREPARE p AS SELECT 1');
       await lost.execute('SELECT pg_advisory_lock(900)');

@@ -26,29 +26,31 @@ import { describeWaitOrder } from './wait-order.js';
 import { describeWaiting } from './waiting.js';
 import { describeWaitsAcrossDatabases } from './waits-across-databases.js';
 
-/** In what engines may differ. */
+/** The allowed differences between engines. An engine that lacks a feature refuses it with a named reason. */
 export interface EngineTraits {
-  /** Whether the server is the engine's alone: schemas are called as the databases are, and nothing belongs to others. */
+  /**
+   * Whether the engine has the server to itself: schemas have the names of the databases, and there are no other users.
+   */
   readonly alone: boolean;
-  /** Whether rows can be saved and put back; the engine refuses it by name else. */
+  /** Whether rows can be saved and restored. */
   readonly saves: boolean;
-  /** Whether each session has a connection of its own; what belongs to one is refused by name else. */
+  /** Whether each session has its own connection, with the state that belongs to one. */
   readonly ownSessions: boolean;
-  /** Whether every statement may wait; else those of some forms alone, and the engine refuses the others by name. */
+  /** Whether every statement may wait for a lock, and not only those of some forms. */
   readonly allWait: boolean;
-  /** Whether the victim of a deadlock is whoever closes the circle, even where it is a COMMIT that does. */
+  /** Whether the victim of a deadlock is always the statement that closes the cycle, even a COMMIT. */
   readonly exactVictims: boolean;
-  /** Whether levels above READ COMMITTED may be open while others speak; it is refused by name else. */
+  /** Whether a transaction above READ COMMITTED may stay open while other sessions run. */
   readonly aboveReadCommitted: boolean;
 }
 
 /** A part of the suite. */
 export type Part = (server: ServerOf, traits: EngineTraits) => void;
 
-/** Gives a part of the suite the server that it may use; each test finds it without any database. */
+/** Returns the server for a part of the suite. Each test starts with no database on it. */
 export type ServerOf = () => DatabaseServer;
 
-/** All that every engine has to answer, whoever runs PostgreSQL underneath. */
+/** The tests that every engine must pass. */
 const parts: readonly Part[] = [
   ...[describeTransactions, describeChanges, describeValues, describeClock, describeSessions, describeDatabases],
   ...[describeDefinitions, describeOwnership, describeTableKinds, describeColumnNames, describeSaving, describeReset],
@@ -69,7 +71,7 @@ const parts: readonly Part[] = [
   ],
 ];
 
-/** What an engine has to answer; `some` for one of which only a part is in question. */
+/** Defines the suite for an engine. `some` limits it to those parts. */
 export function describeConformance(
   name: string,
   traits: EngineTraits,
@@ -85,7 +87,7 @@ export function describeConformance(
       try {
         await server.reset();
       } catch (error) {
-        // This test has to fail, and the ones after it have to find a server that is whole.
+        // This test must fail, but the later ones need a working server.
         await server.close();
         server = await open();
         throw error;

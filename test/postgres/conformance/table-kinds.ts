@@ -13,7 +13,7 @@ ALTER TABLE e ATTACH PARTITION e_high FOR VALUES FROM (10) TO (20);
 CREATE FUNCTION empty_low() RETURNS void LANGUAGE sql SECURITY DEFINER AS 'TRUNCATE e_low'`;
 
 export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): void {
-  /** Puts the rows back after `change`, where the engine does that, and then looks at `after`. */
+  /** Restores the rows after `change` if the engine can, and then checks `after`. */
   async function restoring(change: () => Promise<unknown>, after: () => Promise<unknown>): Promise<void> {
     const state = saves ? await server().save() : null;
     await change();
@@ -23,7 +23,7 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
   }
 
   describe('the changes of', () => {
-    it('a partitioned table carry its name and its columns, wherever the row lies', async () => {
+    it('a partitioned table have its name and columns, whichever partition holds the row', async () => {
       const database = await server().createDatabase('d', partitioned);
       const session = database.session('S');
       expect(await session.execute("INSERT INTO e VALUES (1, 7, 'a'), (11, 8, 'b, c')")).toEqual(
@@ -69,7 +69,7 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
       );
     });
 
-    it('generated columns show what they are computed to, stored or not', async () => {
+    it('generated columns show the computed values, stored or virtual', async () => {
       const database = await server().createDatabase(
         'd',
         `CREATE TABLE g(a int, "B b" text, s int GENERATED ALWAYS AS (a * 2) STORED,
@@ -90,7 +90,7 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
       );
     });
 
-    it('a table with heirs are only its own, and so are its rows', async () => {
+    it('a table with child tables are only its own, and so are its rows', async () => {
       const database = await server().createDatabase(
         'd',
         'CREATE TABLE parent(id int); CREATE TABLE child(v text) INHERITS (parent); INSERT INTO child VALUES (0, NULL)',
@@ -112,7 +112,7 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
       );
     });
 
-    it('any table are the text that the tables show, whatever the session has set for its own answers', async () => {
+    it('any table use the same text as the tables, whatever output settings the session has', async () => {
       const database = await server().createDatabase(
         'd',
         'CREATE TABLE t(at timestamptz, i interval, d date, b bytea, f float8, r regclass)',
@@ -133,7 +133,7 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
       expect((await database.tables())[0]?.rows).toEqual([row]);
     });
 
-    it('own types are their text', async () => {
+    it('user-defined types are their text', async () => {
       const session = await sessionOver(
         server(),
         `CREATE TYPE state AS ENUM ('open', 'closed'); CREATE DOMAIN small AS int CHECK (VALUE < 10);
@@ -169,7 +169,7 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
       ]);
     });
 
-    it('a cascade and a deferred constraint are in the commit, or nowhere', async () => {
+    it('a cascade and a deferred constraint come with the commit, or not at all', async () => {
       const session = await sessionOver(
         server(),
         `CREATE TABLE a(id int PRIMARY KEY); CREATE TABLE b(id int PRIMARY KEY, a int REFERENCES a ON DELETE CASCADE);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../../src/postgres/database.js';
-import { blocked, done, failed, gone, inserted, releasing, truncated } from '../../support/answers.js';
+import { blocked, done, failed, inserted, releasing, resumedWith, truncated } from '../../support/answers.js';
 import type { ServerOf } from './suite.js';
 
 const schema = `
@@ -39,8 +39,8 @@ export function describeTableLocks(server: ServerOf): void {
     return [a, b, c];
   }
 
-  describe('a table that is locked', () => {
-    it('keeps out what its mode excludes, and nothing else', async () => {
+  describe('a locked table', () => {
+    it('blocks exactly the statements that its mode excludes', async () => {
       const [a, b] = await three();
       const found: Record<string, string[]> = {};
       for (const mode of Object.keys(openTo)) {
@@ -60,24 +60,24 @@ export function describeTableLocks(server: ServerOf): void {
       expect(found).toEqual(openTo);
     });
 
-    it('is read and written when its lock is given back, in the order in which the sessions came', async () => {
+    it('is read and written after its lock is released, in the order in which the sessions arrived', async () => {
       const [a, b, c] = await three();
       await c.rollback();
       expect(await a.execute('LOCK TABLE t')).toEqual(locked);
-      // Both go on at once, so that one may or may not see what the other has written.
+      // Both resume at once, so one may or may not see what the other writes.
       expect(await b.execute(`${read} WHERE id <> 2`)).toEqual(blocked('A'));
       expect(await c.execute('INSERT INTO t VALUES (2, 2)')).toEqual(blocked('A'));
       await a.execute('INSERT INTO t VALUES (3, 3)');
       expect(await a.commit()).toEqual(
         releasing(
           done('COMMIT', { changes: [inserted('t', '3', '3')] }),
-          gone(b, done('SELECT 2', { columns: ['v'], rows: [['0'], ['3']] })),
-          gone(c, done('INSERT 0 1', { changes: [inserted('t', '2', '2')] })),
+          resumedWith(b, done('SELECT 2', { columns: ['v'], rows: [['0'], ['3']] })),
+          resumedWith(c, done('INSERT 0 1', { changes: [inserted('t', '2', '2')] })),
         ),
       );
     });
 
-    it('stays locked while its session goes on, whoever speaks meanwhile', async () => {
+    it('stays locked while its session continues, whichever sessions run meanwhile', async () => {
       const [a, b, c] = await three();
       await a.execute(lock('SHARE ROW EXCLUSIVE'));
       await a.execute('INSERT INTO t VALUES (2, 2)');
@@ -85,21 +85,21 @@ export function describeTableLocks(server: ServerOf): void {
       await a.execute('UPDATE t SET v = 1 WHERE id = 2');
       expect(await b.execute('INSERT INTO t VALUES (4, 4)')).toEqual(blocked('A'));
       expect(await c.execute(read)).toEqual(row);
-      expect(await a.rollback()).toEqual(releasing(done('ROLLBACK'), gone(b, done('INSERT 0 1'))));
+      expect(await a.rollback()).toEqual(releasing(done('ROLLBACK'), resumedWith(b, done('INSERT 0 1'))));
     });
   });
 
   describe('a session that wants to lock a whole table', () => {
-    it('waits for those who have only read it, and keeps out who comes later', async () => {
+    it('waits for sessions that have only read it, and blocks later ones', async () => {
       const [a, b, c] = await three();
       await a.execute(read);
       expect(await b.execute('LOCK TABLE t')).toEqual(blocked('A'));
       expect(await c.execute(read)).toEqual(blocked('B'));
-      expect(await a.commit()).toEqual(releasing(done('COMMIT'), gone(b, locked)));
-      expect(await b.commit()).toEqual(releasing(done('COMMIT'), gone(c, row)));
+      expect(await a.commit()).toEqual(releasing(done('COMMIT'), resumedWith(b, locked)));
+      expect(await b.commit()).toEqual(releasing(done('COMMIT'), resumedWith(c, row)));
     });
 
-    it('keeps out nobody whom it waits for', async () => {
+    it('does not block a session that it waits for', async () => {
       const [a, b] = await three();
       await a.execute(read);
       expect(await b.execute('LOCK TABLE t')).toEqual(blocked('A'));
@@ -113,30 +113,30 @@ export function describeTableLocks(server: ServerOf): void {
       expect(await b.execute('DELETE FROM t WHERE id = 1')).toEqual(blocked('A'));
       expect(await c.execute(lock('SHARE'))).toEqual(blocked('A', 'B'));
       expect(await a.commit()).toMatchObject({ resumed: [{ answer: { result: { tag: 'DELETE 1' } } }] });
-      expect(await b.rollback()).toEqual(releasing(done('ROLLBACK'), gone(c, locked)));
+      expect(await b.rollback()).toEqual(releasing(done('ROLLBACK'), resumedWith(c, locked)));
     });
 
-    it('ends in a deadlock where two share the table and both write', async () => {
+    it('deadlocks if two sessions share the table and both write', async () => {
       const [a, b] = await three();
       await a.execute(lock('SHARE'));
       await b.execute(lock('SHARE'));
       expect(await a.execute('INSERT INTO t VALUES (2, 2)')).toEqual(blocked('B'));
       expect(await b.execute('INSERT INTO t VALUES (3, 3)')).toEqual(
-        releasing(failed('40P01'), gone(a, done('INSERT 0 1'))),
+        releasing(failed('40P01'), resumedWith(a, done('INSERT 0 1'))),
       );
     });
 
-    it('waits to empty it, also outside a transaction', async () => {
+    it('waits to truncate it, also outside a transaction', async () => {
       const [a, b] = await three();
       await b.rollback();
       await a.execute(read);
       expect(await b.execute('TRUNCATE t')).toEqual(blocked('A'));
       expect(await a.commit()).toEqual(
-        releasing(done('COMMIT'), gone(b, done('TRUNCATE TABLE', { changes: [truncated('t')] }))),
+        releasing(done('COMMIT'), resumedWith(b, done('TRUNCATE TABLE', { changes: [truncated('t')] }))),
       );
     });
 
-    it('gets nothing with NOWAIT', async () => {
+    it('fails with NOWAIT', async () => {
       const [a, b] = await three();
       await a.execute(read);
       expect(await b.execute('LOCK TABLE t NOWAIT')).toEqual(failed('55P03'));

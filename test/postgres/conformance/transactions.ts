@@ -14,7 +14,7 @@ export function describeTransactions(server: ServerOf): void {
     });
 
     it.each(['SET TRANSACTION ISOLATION LEVEL SERIALIZABLE', 'SET TRANSACTION READ WRITE'])(
-      'may be given another mode before its first query: %s',
+      'may change its mode before its first query: %s',
       async (statement) => {
         const session = await historySession(server());
         expect(await session.execute('BEGIN READ ONLY')).toEqual(done('BEGIN'));
@@ -22,7 +22,7 @@ export function describeTransactions(server: ServerOf): void {
       },
     );
 
-    it('answers COMMIT and ROLLBACK also where none is open, and BEGIN where one is: PostgreSQL only warns', async () => {
+    it('accepts COMMIT and ROLLBACK outside a transaction and BEGIN inside one, because PostgreSQL only warns', async () => {
       const session = await historySession(server());
       expect(await session.commit()).toEqual(done('COMMIT'));
       expect(await session.rollback()).toEqual(done('ROLLBACK'));
@@ -34,7 +34,7 @@ export function describeTransactions(server: ServerOf): void {
       expect(await session.commit()).toEqual(done('COMMIT', { changes: [inserted('inbox', 'e1')] }));
     });
 
-    it('answers the statement of the inbox with a row for a new event and with none for a known one', async () => {
+    it('returns a row from the inbox statement for a new event, and none for a known one', async () => {
       const session = await historySession(server());
       await session.begin();
       expect(await session.execute(tryInbox, ['event-ticket-900'])).toEqual(
@@ -86,7 +86,7 @@ export function describeTransactions(server: ServerOf): void {
       expect(await session.execute('SELECT 1 AS one')).toEqual(done('SELECT 1', { columns: ['one'], rows: [['1']] }));
     });
 
-    it('goes back to a savepoint, out of an error too', async () => {
+    it('rolls back to a savepoint, also after an error', async () => {
       const session = await historySession(server());
       await session.begin();
       await session.execute(tryInbox, ['e1']);
@@ -100,7 +100,7 @@ export function describeTransactions(server: ServerOf): void {
       expect(await session.commit()).toEqual(done('COMMIT', { changes }));
     });
 
-    it('fails at COMMIT for a deferred constraint and is over then', async () => {
+    it('fails at COMMIT on a deferred constraint, and ends', async () => {
       const session = await sessionOver(
         server(),
         'CREATE TABLE t(v int CONSTRAINT one_v UNIQUE DEFERRABLE INITIALLY DEFERRED)',
@@ -128,7 +128,7 @@ export function describeTransactions(server: ServerOf): void {
       expect(await session.execute('SELECT $1::int', ['one'])).toEqual(failed('22P02'));
     });
 
-    it('refuses several statements in one, and does none of them', async () => {
+    it('refuses several statements in one text, and runs none of them', async () => {
       const session = await historySession(server());
       expect(await session.execute("INSERT INTO inbox VALUES ('e1'); INSERT INTO inbox VALUES ('e2')")).toEqual(
         failed('42601'),
@@ -163,7 +163,7 @@ export function describeTransactions(server: ServerOf): void {
   });
 
   describe('a statement', () => {
-    it('answers its tag with the number of rows', async () => {
+    it('returns its tag with the number of rows', async () => {
       const session = await sessionOver(server(), 'CREATE TABLE t(id int, v text)');
       expect((await session.execute("INSERT INTO t VALUES (1, 'a'), (2, 'b')")).answer).toEqual(
         done('INSERT 0 2').answer,
@@ -176,7 +176,7 @@ export function describeTransactions(server: ServerOf): void {
       expect(await session.execute('LOCK TABLE t')).toEqual(failed('25P01'));
     });
 
-    it('keeps columns of one name apart, and may have none', async () => {
+    it('may return columns with the same name, or no columns', async () => {
       const session = await historySession(server());
       expect(await session.execute('SELECT 1 AS a, 2 AS a')).toEqual(
         done('SELECT 1', { columns: ['a', 'a'], rows: [['1', '2']] }),

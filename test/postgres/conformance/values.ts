@@ -102,7 +102,7 @@ export function describeValues(server: ServerOf): void {
   });
 
   describe('tables', () => {
-    it('come in the order in which they were made, with their columns, also when they are empty', async () => {
+    it('are listed in order of creation, with their columns, even if they are empty', async () => {
       const database = await server().createDatabase(
         'd',
         'CREATE TABLE z(b int, a int); CREATE TABLE a("Large C" int)',
@@ -113,7 +113,7 @@ export function describeValues(server: ServerOf): void {
       ]);
     });
 
-    it('have quoted names, and columns that are gone are not shown', async () => {
+    it('may have quoted names, and do not show dropped columns', async () => {
       const database = await server().createDatabase(
         'd',
         'CREATE TABLE "Ta""b.le"("Co""l" text PRIMARY KEY, gone int, kept int); ALTER TABLE "Ta""b.le" DROP COLUMN gone',
@@ -124,7 +124,7 @@ export function describeValues(server: ServerOf): void {
       expect(await database.tables()).toEqual([{ table: 'Ta"b.le', columns: ['Co"l', 'kept'], rows: [['v', '1']] }]);
     });
 
-    it('are ordered by their columns, as numbers where it is a number, as bytes where it is text', async () => {
+    it('are ordered by their columns: numbers by value, and text by bytes', async () => {
       const database = await server().createDatabase(
         'd',
         `CREATE TABLE n(v text, id int PRIMARY KEY); INSERT INTO n VALUES ('a', 10), ('b', 9), ('c', -1);
@@ -144,7 +144,7 @@ export function describeValues(server: ServerOf): void {
       ]);
     });
 
-    it('are ordered by all columns where there is no key, equal rows and nulls included', async () => {
+    it('are ordered by all columns if there is no key, including equal rows and nulls', async () => {
       const database = await server().createDatabase(
         'd',
         "CREATE TABLE t(a int, b text UNIQUE); INSERT INTO t VALUES (2, NULL), (1, 'b'), (2, NULL), (1, 'a'), (NULL, 'c')",
@@ -164,7 +164,7 @@ export function describeValues(server: ServerOf): void {
       ]);
     });
 
-    it('without a key may have a column whose type has no order of its own', async () => {
+    it('without a key may have a column whose type has no ordering', async () => {
       const database = await server().createDatabase('d', `CREATE TABLE t(a json); INSERT INTO t VALUES ('{"a":1}')`);
       expect(await database.tables()).toEqual([{ table: 't', columns: ['a'], rows: [['{"a":1}']] }]);
     });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Bug } from '../../../src/base/assert.js';
 import type { Database, Session } from '../../../src/postgres/database.js';
-import { blocked, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
+import { blocked, done, failed, inserted, releasing, resumedWith, updated } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import type { EngineTraits, ServerOf } from './suite.js';
 
@@ -47,8 +47,8 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
     expect(resumed.map(({ answer }) => answer.kind === 'done' && answer.result.rows)).toEqual([[[value]]]);
   });
 
-  describe('transactions that are open at once', () => {
-    it('do not see what is not committed, nor do the tables', async () => {
+  describe('concurrent transactions', () => {
+    it('hide their uncommitted rows from each other and from the tables', async () => {
       const [a, b, , , database] = await four(2);
       await a.execute(add(1));
       await b.execute('INSERT INTO other VALUES (7)');
@@ -89,7 +89,7 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       ]);
     });
 
-    it('draw numbers from a sequence that no rollback gives back', async () => {
+    it('take sequence values that a rollback does not return', async () => {
       const database = await server().createDatabase('d', 'CREATE TABLE s(id serial, v text)');
       const [a, b] = [database.session('A'), database.session('B')];
       await a.begin();
@@ -102,22 +102,24 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
   });
 
   describe('sessions that wait', () => {
-    it('in a chain go on one after another', async () => {
+    it('in a chain resume one after another', async () => {
       const [a, b, c] = await four(3);
       await a.execute(add(1));
       await b.execute(add(2));
       await c.execute(add(3));
       expect(await c.execute(add(2))).toEqual(blocked('B'));
       expect(await b.execute(add(1))).toEqual(blocked('A'));
-      expect(await a.commit()).toEqual(releasing(done('COMMIT', { changes: [added(1, 0)] }), gone(b, inTransaction)));
+      expect(await a.commit()).toEqual(
+        releasing(done('COMMIT', { changes: [added(1, 0)] }), resumedWith(b, inTransaction)),
+      );
       expect(await b.commit()).toEqual(
-        releasing(done('COMMIT', { changes: [added(2, 0), added(1, 1)] }), gone(c, inTransaction)),
+        releasing(done('COMMIT', { changes: [added(2, 0), added(1, 1)] }), resumedWith(c, inTransaction)),
       );
       expect(await c.commit()).toEqual(done('COMMIT', { changes: [added(3, 0), added(2, 1)] }));
     });
 
-    // PostgreSQL has them look for the row anew once it has changed, and the first to find it has it.
-    it('for the same row may overtake each other, and are told in the order in which they wrote', async () => {
+    // After the row changes, PostgreSQL makes them look for it again, and the first to find it gets it.
+    it('for the same row may overtake each other, and are reported in the order in which they wrote', async () => {
       const [a, b, c, d] = await four(1);
       await a.execute(add(1));
       expect(await b.execute(add(1))).toEqual(blocked('A'));
@@ -130,7 +132,7 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       expect(new Set(resumed.map(({ session }) => session))).toEqual(new Set([b, c, d]));
     });
 
-    it('for the same event all go on at once, in the order in which they blocked', async () => {
+    it('for the same event all resume at once, in the order in which they blocked', async () => {
       const [a, b, c, d] = await four(1);
       const insert = 'INSERT INTO t VALUES (9, 9) ON CONFLICT DO NOTHING';
       await a.execute(insert);
@@ -140,23 +142,26 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       expect(await a.commit()).toEqual(
         releasing(
           done('COMMIT', { changes: [inserted('t', '9', '9')] }),
-          ...[c, b, d].map((session) => gone(session, done('INSERT 0 0'))),
+          ...[c, b, d].map((session) => resumedWith(session, done('INSERT 0 0'))),
         ),
       );
     });
 
-    it('for the same row go on waiting for whoever has got it, where that one keeps it', async () => {
+    it('for the same row keep waiting if the session that gets it holds on to it', async () => {
       const [a, b, c] = await four(2);
       await a.execute(add(1));
       expect(await b.execute(add(1))).toEqual(blocked('A'));
       expect(await c.execute(add(1))).toEqual(blocked('B'));
-      expect(await a.rollback()).toEqual(releasing(done('ROLLBACK'), gone(b, inTransaction)));
+      expect(await a.rollback()).toEqual(releasing(done('ROLLBACK'), resumedWith(b, inTransaction)));
       expect(await b.commit()).toEqual(
-        releasing(done('COMMIT', { changes: [added(1, 0)] }), gone(c, done('UPDATE 1', { changes: [added(1, 1)] }))),
+        releasing(
+          done('COMMIT', { changes: [added(1, 0)] }),
+          resumedWith(c, done('UPDATE 1', { changes: [added(1, 1)] })),
+        ),
       );
     });
 
-    itWhere(allWait)('for two others need both: of a table at once, of a row one after the other', async () => {
+    itWhere(allWait)('for two others need both: at once for a table, and one after the other for a row', async () => {
       const [a, b, c, d] = await four(2);
       await b.execute('SELECT * FROM other');
       await a.execute('SELECT * FROM other');
@@ -169,16 +174,16 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       expect({ answer, resumed }).toEqual({
         answer: done('COMMIT').answer,
         resumed: [
-          gone(c, {
+          resumedWith(c, {
             ...done('TRUNCATE TABLE'),
             changes: [{ table: 'other', kind: 'truncate', before: null, after: null }],
           }),
-          gone(d, done('UPDATE 1', { changes: [added(1, 0)] })),
+          resumedWith(d, done('UPDATE 1', { changes: [added(1, 0)] })),
         ],
       });
     });
 
-    it('takes nothing else, and what it was asked stays under way', async () => {
+    it('accept no other statement, and the blocked one stays pending', async () => {
       const [a, b] = await four(1);
       await a.execute(add(1));
       expect(await b.execute(add(1))).toEqual(blocked('A'));
@@ -193,20 +198,23 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
         await expect(ask()).rejects.toThrow(Bug);
       }
       expect(await a.commit()).toEqual(
-        releasing(done('COMMIT', { changes: [added(1, 0)] }), gone(b, done('UPDATE 1', { changes: [added(1, 1)] }))),
+        releasing(
+          done('COMMIT', { changes: [added(1, 0)] }),
+          resumedWith(b, done('UPDATE 1', { changes: [added(1, 1)] })),
+        ),
       );
       expect(await b.execute('SELECT 1 AS one')).toEqual(done('SELECT 1', { columns: ['one'], rows: [['1']] }));
     });
   });
 
   describe('closing a session', () => {
-    it('that waits ends its wait and rolls back what it had done; whoever waited for it goes on', async () => {
+    it('that waits ends its wait, rolls back its changes, and unblocks the sessions that waited for it', async () => {
       const [a, b, c, , database] = await four(2);
       await a.execute(add(1));
       await b.execute(add(2));
       expect(await b.execute(add(1))).toEqual(blocked('A'));
       expect(await c.execute(add(2))).toEqual(blocked('B'));
-      expect(await b.close()).toEqual([gone(c, done('UPDATE 1', { changes: [added(2, 0)] }))]);
+      expect(await b.close()).toEqual([resumedWith(c, done('UPDATE 1', { changes: [added(2, 0)] }))]);
       expect(await a.commit()).toEqual(done('COMMIT', { changes: [added(1, 0)] }));
       expect((await database.tables())[0]?.rows).toEqual([
         ['1', '1'],
@@ -217,57 +225,65 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       expect(await b.close()).toEqual([]);
     });
 
-    it('that waits moves up those behind it', async () => {
+    it('that waits advances the queue behind it', async () => {
       const [a, b, c] = await four(1);
       await a.execute(add(1));
       expect(await b.execute(add(1))).toEqual(blocked('A'));
       expect(await c.execute(add(1))).toEqual(blocked('B'));
       expect(await b.close()).toEqual([]);
       expect(await a.commit()).toEqual(
-        releasing(done('COMMIT', { changes: [added(1, 0)] }), gone(c, done('UPDATE 1', { changes: [added(1, 1)] }))),
+        releasing(
+          done('COMMIT', { changes: [added(1, 0)] }),
+          resumedWith(c, done('UPDATE 1', { changes: [added(1, 1)] })),
+        ),
       );
     });
 
-    it('that nobody waits for lets nobody go on', async () => {
+    it('that blocks no session resumes none', async () => {
       const [a, b, c] = await four(2);
       await a.execute(add(1));
       await b.execute(add(2));
       expect(await c.execute(add(1))).toEqual(blocked('A'));
       expect(await b.close()).toEqual([]);
-      expect(await a.close()).toEqual([gone(c, done('UPDATE 1', { changes: [added(1, 0)] }))]);
+      expect(await a.close()).toEqual([resumedWith(c, done('UPDATE 1', { changes: [added(1, 0)] }))]);
     });
   });
 
   describe('a deadlock', () => {
-    it('is an error of whoever closes the circle, and lets the other one go on', async () => {
+    it('fails the statement that closes the cycle, and unblocks the other session', async () => {
       const [a, b] = await four(2);
       await a.execute(add(1));
       await b.execute(add(2));
       expect(await a.execute(add(2))).toEqual(blocked('B'));
       expect(await b.execute(add(1))).toEqual(
-        releasing({ ...failed('40P01'), transaction: 'aborted' }, gone(a, inTransaction)),
+        releasing({ ...failed('40P01'), transaction: 'aborted' }, resumedWith(a, inTransaction)),
       );
       expect(await b.execute('SELECT 1')).toEqual(failed('25P02'));
       expect(await b.commit()).toEqual(done('ROLLBACK'));
       expect(await a.commit()).toEqual(done('COMMIT', { changes: [added(1, 0), added(2, 0)] }));
     });
 
-    it.each([0, 1, 2])('of three is one of whoever closes it, wherever it begins: %i', async (first) => {
-      const [a, b, c] = await four(3);
-      const all = [a, b, c] as const;
-      for (const [index, session] of all.entries()) await session.execute(add(index + 1));
-      const names = ['A', 'B', 'C'] as const;
-      const turn = (by: number) => (first + by) % 3;
-      const next = (index: number) => (index + 1) % 3;
-      for (const index of [turn(0), turn(1)]) {
-        expect(await all[index]?.execute(add(next(index) + 1))).toEqual(blocked(names[next(index)] ?? ''));
-      }
-      const [closer, released] = [all[turn(2)] as Session, all[turn(1)] as Session];
-      expect(await closer.execute(add(turn(0) + 1))).toEqual(releasing(failed('40P01'), gone(released, inTransaction)));
-      expect((await released.commit()).resumed).toEqual([gone(all[turn(0)] as Session, inTransaction)]);
-    });
+    it.each([0, 1, 2])(
+      'of three fails the statement that closes the cycle, whichever session begins: %i',
+      async (first) => {
+        const [a, b, c] = await four(3);
+        const all = [a, b, c] as const;
+        for (const [index, session] of all.entries()) await session.execute(add(index + 1));
+        const names = ['A', 'B', 'C'] as const;
+        const turn = (by: number) => (first + by) % 3;
+        const next = (index: number) => (index + 1) % 3;
+        for (const index of [turn(0), turn(1)]) {
+          expect(await all[index]?.execute(add(next(index) + 1))).toEqual(blocked(names[next(index)] ?? ''));
+        }
+        const [closer, released] = [all[turn(2)] as Session, all[turn(1)] as Session];
+        expect(await closer.execute(add(turn(0) + 1))).toEqual(
+          releasing(failed('40P01'), resumedWith(released, inTransaction)),
+        );
+        expect((await released.commit()).resumed).toEqual([resumedWith(all[turn(0)] as Session, inTransaction)]);
+      },
+    );
 
-    it('of advisory locks and rows is one too, and a savepoint brings back the transaction', async () => {
+    it('of advisory locks and rows is detected too, and a savepoint recovers the transaction', async () => {
       const [a, b] = await four(2);
       await a.execute('SELECT pg_advisory_xact_lock(900)');
       await b.execute(add(1));
@@ -275,7 +291,9 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       expect(await a.execute(add(1))).toEqual(blocked('B'));
       expect(await b.execute('SELECT pg_advisory_xact_lock(900)')).toEqual(failed('40P01'));
       expect(await b.execute('ROLLBACK TO s')).toEqual(done('ROLLBACK'));
-      expect(await b.commit()).toEqual(releasing(done('COMMIT', { changes: [added(1, 0)] }), gone(a, inTransaction)));
+      expect(await b.commit()).toEqual(
+        releasing(done('COMMIT', { changes: [added(1, 0)] }), resumedWith(a, inTransaction)),
+      );
     });
 
     itWhere(allWait && exactVictims)('may be closed by a COMMIT', async () => {
@@ -284,7 +302,7 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       const [a, b] = [database.session('A'), database.session('B')];
       await a.begin();
       await b.begin();
-      // Whoever comes second at a key has to look again when he commits.
+      // The second session to write a key must check it again when it commits.
       await a.execute('INSERT INTO one VALUES (1)');
       await b.execute('INSERT INTO two VALUES (1)');
       await a.execute('INSERT INTO two VALUES (1)');
@@ -294,7 +312,7 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       expect(await b.commit()).toEqual(
         releasing(
           { ...failed('40P01'), transaction: 'none' },
-          gone(a, { ...done('COMMIT', { changes }), transaction: 'none' }),
+          resumedWith(a, { ...done('COMMIT', { changes }), transaction: 'none' }),
         ),
       );
     });

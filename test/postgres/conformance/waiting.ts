@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Session, SessionResult } from '../../../src/postgres/database.js';
-import { blocked, deleted, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
+import { blocked, deleted, done, failed, inserted, releasing, resumedWith, updated } from '../../support/answers.js';
 import { itWhere } from '../../support/where.js';
 import { tryInbox } from './history-schema.js';
 import type { EngineTraits, ServerOf } from './suite.js';
@@ -18,11 +18,11 @@ CREATE TABLE child(id int PRIMARY KEY, parent int REFERENCES parent)`;
 
 interface Row {
   readonly what: string;
-  /** What one session does in a transaction, and another one then has to wait for. */
+  /** A statement that one session runs in a transaction, and a statement of another session that must wait for it. */
   readonly holds: string;
   readonly waits: string;
   readonly parameters?: readonly string[];
-  /** What the other one answers when the transaction has been committed, and when it has not. */
+  /** The reply to the waiting statement after a commit, and after a rollback. */
   readonly afterCommit: SessionResult;
   readonly afterRollback: SessionResult;
 }
@@ -32,7 +32,7 @@ const lock = done('SELECT 1', { columns: ['pg_advisory_xact_lock'], rows: [['']]
 
 const rows: readonly Row[] = [
   {
-    what: 'an event that somebody is about to take',
+    what: 'an event that another transaction is inserting',
     holds: "INSERT INTO inbox VALUES ('e1')",
     waits: tryInbox,
     parameters: ['e1'],
@@ -49,7 +49,7 @@ const rows: readonly Row[] = [
     }),
   },
   {
-    what: 'a row that is being updated, where the search for it takes only some of the parameters',
+    what: 'a row that is being updated, if the WHERE clause uses only some of the parameters',
     holds: 'UPDATE t SET v = v + 1 WHERE id = 1',
     waits: 'UPDATE t SET v = v + $1 WHERE id = $3 AND v < $2 RETURNING v',
     parameters: ['10', '5', '1'],
@@ -59,7 +59,7 @@ const rows: readonly Row[] = [
     }),
   },
   {
-    what: 'a row that is being updated, and then no longer is the one that was looked for',
+    what: 'a row that is being updated, and then no longer matches',
     holds: 'UPDATE t SET v = 5 WHERE id = 1',
     waits: 'UPDATE t SET v = 9 WHERE id = 1 AND v = 0',
     afterCommit: done('UPDATE 0'),
@@ -80,7 +80,7 @@ const rows: readonly Row[] = [
     afterRollback: done('UPDATE 1', { changes: [updated('t', ['1', '0'], ['1', '9'])] }),
   },
   {
-    what: 'a row that is being inserted, to update it if it is there',
+    what: 'a row that is being inserted, to upsert it',
     holds: 'INSERT INTO t VALUES (3, 7)',
     waits: 'INSERT INTO t VALUES (3, 1) ON CONFLICT (id) DO UPDATE SET v = t.v + 1',
     afterCommit: done('INSERT 0 1', { changes: [updated('t', ['3', '7'], ['3', '8'])] }),
@@ -101,14 +101,14 @@ const rows: readonly Row[] = [
     afterRollback: oneRow('0'),
   })),
   {
-    what: 'a key that somebody is about to use',
+    what: 'a key that another transaction is inserting',
     holds: 'INSERT INTO u VALUES (1)',
     waits: 'INSERT INTO u VALUES (1)',
     afterCommit: failed('23505', 'u_a_key'),
     afterRollback: done('INSERT 0 1', { changes: [inserted('u', '1')] }),
   },
   {
-    what: 'a key of a partial index that somebody is about to use',
+    what: 'a key of a partial index that another transaction is inserting',
     holds: 'INSERT INTO part VALUES (1, false)',
     waits: 'INSERT INTO part VALUES (1, false)',
     afterCommit: failed('23505', 'one_living'),
@@ -122,14 +122,14 @@ const rows: readonly Row[] = [
     afterRollback: done('INSERT 0 1', { changes: [inserted('child', '1', '1')] }),
   },
   {
-    what: 'a parent that is being given a child, to delete it',
+    what: 'a parent whose child is being inserted, to delete it',
     holds: 'INSERT INTO child VALUES (1, 1)',
     waits: 'DELETE FROM parent WHERE id = 1',
     afterCommit: failed('23503', 'child_parent_fkey'),
     afterRollback: done('DELETE 1', { changes: [deleted('parent', '1', null)] }),
   },
   {
-    what: 'a row that a subquery has found: it is the same when it is free, whatever would be found then',
+    what: 'a row that a subquery has found, and keeps that row even if the subquery would now find another',
     holds: 'UPDATE t SET v = 5 WHERE id = 1',
     waits: 'UPDATE t SET v = v + 1 WHERE id = (SELECT id FROM t WHERE v < 5 ORDER BY id LIMIT 1) RETURNING id, v',
     afterCommit: done('UPDATE 1', {
@@ -148,7 +148,7 @@ const rows: readonly Row[] = [
     afterRollback: done('UPDATE 1', { changes: [updated('t', ['1', '0'], ['1', '4'])] }),
   },
   {
-    what: 'one of several events, and keeps those that it has taken before',
+    what: 'one of several events, and keeps those that it has already inserted',
     holds: "INSERT INTO inbox VALUES ('e2')",
     waits: "INSERT INTO inbox VALUES ('e1'), ($1), ('e3') ON CONFLICT DO NOTHING RETURNING event_id",
     parameters: ['e2'],
@@ -161,14 +161,14 @@ const rows: readonly Row[] = [
     }),
   },
   {
-    what: 'an event that is not there yet, as far as a subquery sees',
+    what: 'an event that a subquery does not see yet',
     holds: "INSERT INTO inbox VALUES ('e1')",
     waits: "INSERT INTO inbox SELECT 'e1' WHERE NOT EXISTS (SELECT FROM inbox WHERE event_id = 'e1')",
     afterCommit: failed('23505', 'inbox_pkey'),
     afterRollback: done('INSERT 0 1', { changes: [inserted('inbox', 'e1')] }),
   },
   {
-    what: 'a table that is being emptied, to read it',
+    what: 'a table that is being truncated, to read it',
     holds: 'TRUNCATE t',
     waits: 'SELECT v FROM t WHERE id = 1',
     afterCommit: done('SELECT 0', { columns: ['v'] }),
@@ -229,7 +229,7 @@ export function describeWaiting(server: ServerOf, { allWait }: EngineTraits): vo
         await holder.begin();
         expect((await holder.execute(holds)).answer.kind).toEqual('done');
         expect(await waiter.execute(waits, parameters)).toEqual({ ...blocked('holder'), transaction: 'none' });
-        const released = [gone(waiter, { ...expected, transaction: 'none' })];
+        const released = [resumedWith(waiter, { ...expected, transaction: 'none' })];
         if (end === 'close') expect(await holder.close()).toEqual(released);
         else expect((await holder[end]()).resumed).toEqual(released);
         expect(await waiter.execute('SELECT 42 AS answer')).toEqual(
@@ -239,7 +239,7 @@ export function describeWaiting(server: ServerOf, { allWait }: EngineTraits): vo
       }
     });
 
-    it('one of several rows, while others wait for those that it has written', async () => {
+    it('one of several rows, while other sessions wait for the rows that it has written', async () => {
       const database = await server().createDatabase('d', 'CREATE TABLE s(v text PRIMARY KEY)');
       const [a, b, c] = ['A', 'B', 'C'].map((name) => database.session(name)) as [Session, Session, Session];
       await a.begin();
@@ -248,28 +248,31 @@ export function describeWaiting(server: ServerOf, { allWait }: EngineTraits): vo
       expect(await c.execute("INSERT INTO s VALUES ('x') ON CONFLICT DO NOTHING")).toEqual(blocked('B'));
       const changes = [inserted('s', 'x'), inserted('s', 'z')];
       expect((await a.commit()).resumed).toEqual([
-        gone(b, done('INSERT 0 2', { changes })),
-        gone(c, done('INSERT 0 0')),
+        resumedWith(b, done('INSERT 0 2', { changes })),
+        resumedWith(c, done('INSERT 0 0')),
       ]);
     });
 
-    itWhere(allWait)('one of several rows, behind which it draws what others have left', async () => {
-      const database = await server().createDatabase('d', 'CREATE TABLE s(id serial, v text UNIQUE)');
-      const [a, b, c] = ['A', 'B', 'C'].map((name) => database.session(name)) as [Session, Session, Session];
-      await a.begin();
-      await a.execute("INSERT INTO s(v) VALUES ('y')");
-      expect(await b.execute("INSERT INTO s(v) VALUES ('x'), ('y'), ('z') ON CONFLICT DO NOTHING")).toEqual(
-        blocked('A'),
-      );
-      expect(await c.execute("INSERT INTO s(v) VALUES ('x') ON CONFLICT DO NOTHING")).toEqual(blocked('B'));
-      const changes = [inserted('s', '2', 'x'), inserted('s', '5', 'z')];
-      expect((await a.commit()).resumed).toEqual([
-        gone(b, done('INSERT 0 2', { changes })),
-        gone(c, done('INSERT 0 0')),
-      ]);
-    });
+    itWhere(allWait)(
+      'one of several rows, and then takes the sequence values that other sessions have left',
+      async () => {
+        const database = await server().createDatabase('d', 'CREATE TABLE s(id serial, v text UNIQUE)');
+        const [a, b, c] = ['A', 'B', 'C'].map((name) => database.session(name)) as [Session, Session, Session];
+        await a.begin();
+        await a.execute("INSERT INTO s(v) VALUES ('y')");
+        expect(await b.execute("INSERT INTO s(v) VALUES ('x'), ('y'), ('z') ON CONFLICT DO NOTHING")).toEqual(
+          blocked('A'),
+        );
+        expect(await c.execute("INSERT INTO s(v) VALUES ('x') ON CONFLICT DO NOTHING")).toEqual(blocked('B'));
+        const changes = [inserted('s', '2', 'x'), inserted('s', '5', 'z')];
+        expect((await a.commit()).resumed).toEqual([
+          resumedWith(b, done('INSERT 0 2', { changes })),
+          resumedWith(c, done('INSERT 0 0')),
+        ]);
+      },
+    );
 
-    it('the end of a savepoint: what has been rolled back to it is free', async () => {
+    it('a rollback to a savepoint, which releases the later locks', async () => {
       const [holder, waiter] = await two();
       await holder.begin();
       await holder.execute('UPDATE t SET v = 1 WHERE id = 1');
@@ -281,17 +284,20 @@ export function describeWaiting(server: ServerOf, { allWait }: EngineTraits): vo
         transaction: 'open',
       });
       expect(await holder.execute('ROLLBACK TO s')).toEqual(
-        releasing(done('ROLLBACK'), gone(waiter, { ...done('UPDATE 1'), transaction: 'open' })),
+        releasing(done('ROLLBACK'), resumedWith(waiter, { ...done('UPDATE 1'), transaction: 'open' })),
       );
       expect(await waiter.execute('UPDATE t SET v = 9 WHERE id = 1')).toEqual(blocked('holder'));
       expect(await holder.commit()).toEqual(
-        releasing(done('COMMIT', { changes: [updated('t', ['1', '0'], ['1', '1'])] }), gone(waiter, done('UPDATE 1'))),
+        releasing(
+          done('COMMIT', { changes: [updated('t', ['1', '0'], ['1', '1'])] }),
+          resumedWith(waiter, done('UPDATE 1')),
+        ),
       );
       const changes = [updated('t', ['2', '0'], ['2', '9']), updated('t', ['1', '1'], ['1', '9'])];
       expect(await waiter.commit()).toEqual(done('COMMIT', { changes }));
     });
 
-    itWhere(allWait)('another transaction when it is committed, because of a deferred key', async () => {
+    itWhere(allWait)('another transaction at its own commit, because of a deferred key', async () => {
       const database = await server().createDatabase('d', 'CREATE TABLE t(v int UNIQUE DEFERRABLE INITIALLY DEFERRED)');
       const [holder, waiter] = [database.session('holder'), database.session('waiter')];
       await holder.begin();
@@ -302,7 +308,7 @@ export function describeWaiting(server: ServerOf, { allWait }: EngineTraits): vo
       expect(await holder.rollback()).toEqual(
         releasing(
           done('ROLLBACK'),
-          gone(waiter, { ...done('COMMIT', { changes: [inserted('t', '1')] }), transaction: 'none' }),
+          resumedWith(waiter, { ...done('COMMIT', { changes: [inserted('t', '1')] }), transaction: 'none' }),
         ),
       );
     });

@@ -10,7 +10,9 @@ import { fixed, scheduleOf } from './fixed.js';
 import { Player } from './player.js';
 import { schedules } from './schedule.js';
 
-/** How many schedules are drawn, and from where: a few that are always the same. `npm run differential` draws many others. */
+/**
+ * The number of random schedules and their seed: by default a few fixed ones. `npm run differential` draws many more.
+ */
 const count = Number(process.env.INBOX_SIM_SCHEDULES ?? 40);
 const seed = Number(process.env.INBOX_SIM_SEED ?? 1);
 const longestMilliseconds = 24 * 3_600_000;
@@ -20,7 +22,7 @@ let servers: { readonly ours: DatabaseServer; readonly real: DatabaseServer };
 let players: { readonly ours: Player; readonly real: Player };
 beforeAll(async () => {
   embedded = await sharedServer();
-  // All schedules are one scenario to a server.
+  // For the server, all schedules are one scenario.
   const limits = { scenarioMilliseconds: longestMilliseconds };
   servers = {
     ours: openServer({ limits }),
@@ -33,7 +35,7 @@ afterAll(async () => {
   await servers.real.close();
 });
 
-describe('the embedded engine and a server answer the same', () => {
+describe('the embedded engine and a server give the same replies', () => {
   it.each(fixed)('%s', async (_what, steps) => {
     expect(await compare(scheduleOf(steps), players.ours, players.real, emptyTally())).toBe(null);
   });
@@ -54,7 +56,7 @@ describe('the embedded engine and a server answer the same', () => {
       const { refused, ...counts } = tally;
       console.log(JSON.stringify({ seed, ...counts, refused: Object.fromEntries(refused) }));
       expect({ failed, difference, steps, seed }).toEqual({ failed: false, difference: null, steps: undefined, seed });
-      // A test in which nobody waits, or in which the engine refuses to go on, would say nothing.
+      // The test would prove nothing if no statement waited, or if the engine refused most schedules.
       const refusals = [...refused.values()].reduce((sum, each) => sum + each, 0);
       expect(tally.blocked).toBeGreaterThanOrEqual(Math.floor(count / 10));
       expect(refusals + tally.leftOpen).toBeLessThan(Math.max(count / 10, 5));

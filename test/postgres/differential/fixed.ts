@@ -1,9 +1,9 @@
 import type { Schedule } from './schedule.js';
 
-/** Schedules in which the embedded engine once differed from a server, each under what was wrong. */
+/** Schedules in which the embedded engine once differed from a server, each named after the mistake. */
 export const fixed: readonly (readonly [what: string, steps: readonly string[]])[] = [
   [
-    'a table without a key: its row is taken up again after a deadlock of somebody else',
+    'a table without a key: its row is found again after a deadlock of another session',
     [
       '0 BEGIN',
       '1 BEGIN',
@@ -14,7 +14,7 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
     ],
   ],
   [
-    'a lock on the key of a row that somebody else has changed and not yet committed',
+    'a lock on the key of a row that another session has changed and not yet committed',
     [
       '0 BEGIN',
       '1 BEGIN',
@@ -28,7 +28,7 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
     ],
   ],
   [
-    'who shares the lock of a row does not stand in the queue for it',
+    'a session that shares the lock of a row does not queue for it',
     [
       '0 BEGIN',
       '1 BEGIN',
@@ -42,7 +42,7 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
     ],
   ],
   [
-    'a lock that was there before a savepoint stays when the change behind it is undone',
+    'a lock from before a savepoint stays when the later change is undone',
     [
       '0 BEGIN',
       "0 SELECT reserved FROM inventory WHERE product_id = 'p1' FOR UPDATE",
@@ -67,7 +67,7 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
     ],
   ],
   [
-    'a key that was changed behind a lock',
+    'a key that was changed after a lock',
     [
       '0 BEGIN',
       '1 BEGIN',
@@ -90,7 +90,7 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
     ],
   ],
   [
-    'of several who share a lock, it is the first that is waited for',
+    'a statement waits for the first of several sessions that share a lock',
     [
       '1 BEGIN',
       '0 BEGIN',
@@ -108,7 +108,7 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
     ],
   ],
   [
-    'a locking read comes to the rows in the order that they had before it waited',
+    'a locking read visits the rows in the order that they had before it waited',
     [
       '0 BEGIN',
       "0 UPDATE inventory SET reserved = reserved + 5 WHERE product_id = 'p1'",
@@ -130,7 +130,7 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
     ],
   ],
   [
-    'a key that is written again while somebody waits for the row that had it',
+    'a key that is written again while a session waits for the row that had it',
     [
       "0 INSERT INTO inbox VALUES ('e3')",
       '0 BEGIN',
@@ -142,7 +142,7 @@ export const fixed: readonly (readonly [what: string, steps: readonly string[]])
     ],
   ],
   [
-    'an UPDATE comes to the rows of a subquery in the order of its plan',
+    'an UPDATE visits the rows of a subquery in the order of its plan',
     [
       '0 BEGIN',
       "0 UPDATE inventory SET reserved = 1 WHERE product_id = 'p1'",

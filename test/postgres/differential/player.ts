@@ -11,22 +11,24 @@ import {
 import type { Schedule } from './schedule.js';
 import { begin, schema } from './schema.js';
 
-/** What an engine made of a schedule: a line for each statement, then the rows. */
+/** The result of a schedule on one engine: a line for each statement, then the rows. */
 export interface Played {
   readonly lines: readonly string[];
-  /** The line at which it refused to go on; null where it came to the end. */
+  /** The line at which the engine refused to continue; null if it finished. */
   readonly refused: { readonly line: number; readonly why: string } | null;
   /**
-   * The first line at which more than one statement could go on at once, so that PostgreSQL leaves open which one came
-   * first to what they all had waited for; infinite where there is none.
+   * The first line at which several statements could resume at once, in an order that PostgreSQL does not define;
+   * Infinity if there is none.
    */
   readonly open: number;
 }
 
-/** Nobody cleans up in the catalogue of the embedded engine behind emptied tables, so a database serves so many schedules. */
+/**
+ * The embedded engine never vacuums its catalogue after TRUNCATE, so a database is replaced after this many schedules.
+ */
 const schedulesPerDatabase = 1000;
 
-/** A session is known by its place among them; those that one waits for are named in this order. */
+/** A session is identified by its index. Blocking sessions are listed in this order. */
 const sessionNames = ['S0', 'S1', 'S2'];
 
 /** A database and its sessions. */
@@ -39,7 +41,7 @@ interface Stage {
 export class Player {
   #stage: Stage | null = null;
   #played = 0;
-  /** Statements that may have changed the tables since they were as at the beginning. */
+  /** Statements that may have changed the tables since they were last restored. */
   #written = '';
 
   constructor(readonly server: DatabaseServer) {}
@@ -77,7 +79,7 @@ export class Player {
         const session = sessionOf(index);
         if (!blocked.has(session)) note(session, text, await session.execute(text));
       }
-      // Whoever waits at the end goes on when the others have ended.
+      // A session that is still blocked at the end resumes after the others have ended.
       for (let round = 0; round < sessions.size; round++) {
         for (const session of sessions) {
           if (!blocked.has(session)) note(session, 'COMMIT', await session.commit());
@@ -85,7 +87,7 @@ export class Player {
       }
       for (const { table, rows } of await database.tables()) lines.push(`${table}: ${JSON.stringify(rows)}`);
     } catch (error) {
-      // What was begun is not brought to an end then: the next schedule finds everything anew.
+      // The open transactions cannot be finished now, so the next schedule gets a new database.
       this.#stage = null;
       if (!(error instanceof EngineRefusal)) {
         return { lines: [...lines, `${(error as Error).stack}`], refused: null, open };
@@ -95,7 +97,7 @@ export class Player {
     return { lines, refused: null, open };
   }
 
-  /** A database whose tables are as at the beginning, and its sessions, which serve one schedule after another. */
+  /** A database with its initial rows, and its sessions, which all schedules reuse. */
   async #begin(schedule: Schedule): Promise<Stage> {
     if (!this.#stage || ++this.#played % schedulesPerDatabase === 0) {
       await this.server.reset();
@@ -136,7 +138,7 @@ function sortedUnlessOrdered(rows: readonly (readonly (string | null)[])[], text
   return /^SELECT .* ORDER BY/.test(text) ? rows : rows.map((row) => JSON.stringify(row)).toSorted();
 }
 
-/** Rows that one statement has changed come in the order in which they lie, which is nobody's to say. */
+/** The rows that one statement changes come in physical order, which is undefined. */
 function inAnyOrder(changes: readonly RowChange[]): RowChange[] {
   const runs: RowChange[][] = [];
   for (const change of changes) {

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 
 /** One statement of one session. */
 export interface Step {
-  /** From 0. */
+  /** Starts at 0. */
   readonly session: number;
   readonly text: string;
 }
 
 export type Schedule = readonly Step[];
 
-/** The first of `values` more often than all others, so that sessions meet there. */
+/** Draws the first of `values` more often than all others, so that sessions collide on it. */
 const mostly = (...values: [string, ...string[]]) =>
   fc.oneof({ weight: 3, arbitrary: fc.constant(values[0]) }, { weight: 1, arbitrary: fc.constantFrom(...values) });
 
@@ -21,7 +21,7 @@ const savepoint = fc.constantFrom('a', 'b');
 const strength = fc.constantFrom('UPDATE', 'NO KEY UPDATE', 'SHARE', 'KEY SHARE');
 const patience = fc.constantFrom('', '', '', ' NOWAIT', ' SKIP LOCKED');
 
-/** A text of which some parts are drawn. */
+/** A text with random parts. */
 function form(weight: number, write: (...parts: never[]) => string, ...parts: fc.Arbitrary<unknown>[]) {
   return {
     weight,
@@ -221,7 +221,7 @@ const others = [
   form(1, (key: number) => `SELECT pg_try_advisory_xact_lock(${key})`, number),
 ];
 
-/** Each of them takes one of a few things and keeps it, so that sessions come to wait in a circle. */
+/** Each of these takes one of a few locks and keeps it, so that sessions deadlock. */
 const takers = [
   form(
     3,
@@ -233,10 +233,10 @@ const takers = [
   form(1, (key: number) => `SELECT pg_advisory_xact_lock(hashtext('${key}'))`, fc.constantFrom(1, 2)),
 ];
 
-/** A statement as its place among those that a schedule has to choose from. */
+/** A statement as its index among the statements of a schedule. */
 const choice = fc.nat({ max: 59 });
 
-/** What one session does on its own: a transaction, or a statement outside one. */
+/** The work of one session: a transaction, or a statement outside one. */
 const unit: fc.Arbitrary<readonly (string | number)[]> = fc.oneof(
   {
     weight: 9,
@@ -257,12 +257,12 @@ const unit: fc.Arbitrary<readonly (string | number)[]> = fc.oneof(
 const fewestSteps = 3;
 const mostSteps = 14;
 
-/** Whose turn it is, up to 14 times. */
+/** The session of each turn, for up to 14 turns. */
 const turns = (minLength: number) => fc.array(fc.nat({ max: 2 }), { minLength, maxLength: mostSteps, size: 'max' });
 
 /**
- * 3 to 14 statements of two or three sessions, each of which does one thing after another while the others do theirs.
- * A schedule has few statements to choose from, so that its sessions meet.
+ * 3 to 14 interleaved statements of two or three sessions. A schedule has few statements to choose from, so that its
+ * sessions collide.
  */
 const schedulesOf = (statement: fc.Arbitrary<string>): fc.Arbitrary<Schedule> =>
   fc
@@ -285,7 +285,7 @@ const schedulesOf = (statement: fc.Arbitrary<string>): fc.Arbitrary<Schedule> =>
       });
     });
 
-/** Most of them stay with a few tables. */
+/** Most schedules use only a few tables. */
 export const schedules: fc.Arbitrary<Schedule> = fc.noBias(
   fc.oneof(
     schedulesOf(fc.oneof(...markers)),

@@ -1,4 +1,4 @@
-/** The tables of both seeds that several sessions meet in, and a partial unique index besides. */
+/** The tables of both seeds in which sessions collide, and a partial unique index. */
 export const schema = `
 CREATE TABLE inbox (event_id text PRIMARY KEY);
 CREATE TABLE history_events (
@@ -16,7 +16,7 @@ CREATE TABLE leases (name text NOT NULL, owner text NOT NULL, gone boolean NOT N
 CREATE UNIQUE INDEX one_lease ON leases (name) WHERE NOT gone;
 `;
 
-/** The tables in groups that have to be emptied together, and what puts each group back to where every schedule begins. */
+/** The groups of tables that must be truncated together, each with the SQL that restores its initial rows. */
 const groups: readonly (readonly [tables: readonly string[], fill: readonly string[]])[] = [
   [
     ['inbox', 'history_events'],
@@ -34,14 +34,14 @@ const groups: readonly (readonly [tables: readonly string[], fill: readonly stri
   ],
   [['processed_events'], ["INSERT INTO processed_events VALUES ('e1', now())"]],
   [['inventory'], ["INSERT INTO inventory VALUES ('p1', 0), ('p2', 0)"]],
-  // As texts these ids have another order.
+  // These ids sort differently as text.
   [['jobs'], ["INSERT INTO jobs VALUES (1, 0, 'aa'), (2, 0, 'ab'), (10, 0, 'ac')"]],
   [['leases'], ["INSERT INTO leases VALUES ('l1', 'x')"]],
 ];
 
 /**
- * What brings all tables that `written` names back to where every schedule begins. They are emptied as a whole: where rows
- * come to lie in the room that others have left is nobody's to say, and it decides which of several a statement meets first.
+ * SQL that restores the initial rows of all tables that `written` names. It truncates them, because the position of
+ * rows in reused space is undefined, and decides which row a statement finds first.
  */
 export function begin(written: string): string[] {
   const named = groups.filter(([tables]) => tables.some((table) => written.includes(table)));

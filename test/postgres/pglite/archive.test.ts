@@ -13,7 +13,7 @@ const pglite = JSON.parse(
 ) as { version: string };
 
 describe('the archive', () => {
-  it('is the only one there, and its name holds the version of PGlite and a digest of what is in it', () => {
+  it('is the only one, and its name has the version of PGlite and a digest of its contents', () => {
     const digest = createHash('sha256')
       .update(bootstrapSql + serverSettings.join('\n'))
       .digest('hex')
@@ -23,7 +23,7 @@ describe('the archive', () => {
     expect(readdirSync(folder).filter((entry) => entry.startsWith('data-'))).toEqual([facts, name]);
     const archive = readArchive();
     expect(archive?.length).toEqual(readFileSync(`${folder}${name}`).length);
-    // A tar tells what it is at offset 257 of its first header.
+    // The magic string of a tar is at offset 257 of its first header.
     expect(String.fromCharCode(...(archive?.slice(257, 262) ?? []))).toEqual('ustar');
   });
 });
@@ -38,8 +38,8 @@ describe('a server without the archive', () => {
   });
 
   it('answers the same', async () => {
-    const story = await tell(plain);
-    expect(story).toEqual(await tell(archived));
+    const story = await probe(plain);
+    expect(story).toEqual(await probe(archived));
     expect(story.tables).toEqual([
       {
         table: 't',
@@ -50,13 +50,13 @@ describe('a server without the archive', () => {
   });
 
   it('answers the same after a reset', async () => {
-    const before = await tell(plain);
-    expect(await tell(plain)).toEqual(before);
+    const before = await probe(plain);
+    expect(await probe(plain)).toEqual(before);
   });
 });
 
-/** Answers in which a wrong setting, locale, clock or privilege of the server would show. */
-async function tell(server: DatabaseServer): Promise<{ answers: Answer[]; tables: readonly TableRows[] }> {
+/** Replies that would reveal a wrong setting, locale, clock or privilege of the server. */
+async function probe(server: DatabaseServer): Promise<{ answers: Answer[]; tables: readonly TableRows[] }> {
   const database = await server.createDatabase(
     'history',
     `CREATE TABLE t(id uuid PRIMARY KEY DEFAULT gen_random_uuid(), seq bigint GENERATED ALWAYS AS IDENTITY,

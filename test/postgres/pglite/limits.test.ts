@@ -10,7 +10,7 @@ import { openNewServer } from '../../support/server.js';
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
 const schema = 'CREATE TABLE t(id int PRIMARY KEY)';
 
-/** How far the host's clocks are ahead of the machine's, so that no test waits for a limit. */
+/** How far the host's clocks are ahead of the real ones, so that no test waits for a limit. */
 let ahead = 0;
 const host = {
   ...nodeHost,
@@ -40,7 +40,7 @@ function limitOf(promise: Promise<unknown>): Promise<unknown> {
   );
 }
 
-/** The next scenario finds a server as good as new. */
+/** Checks that the next scenario gets a clean server. */
 async function expectFresh(): Promise<void> {
   await server.reset();
   const session = (await server.createDatabase('d', schema)).session('next');
@@ -50,7 +50,7 @@ async function expectFresh(): Promise<void> {
   });
 }
 
-/** Sends something, and lets so much time pass before its answer can be there. */
+/** Sends a request, and advances the clock before its reply can arrive. */
 async function late<T>(milliseconds: number, send: () => Promise<T>): Promise<T> {
   const answer = send();
   ahead += milliseconds;
@@ -62,7 +62,7 @@ describe('the time of a statement', () => {
     'SELECT count(*) FROM generate_series(1, 1e12)',
     'DO $$ BEGIN LOOP END LOOP; END $$',
     'SELECT pg_sleep(100)',
-  ])('ends %s, what waits behind it, and whatever comes until the next reset', async (statement) => {
+  ])('ends %s, the requests queued behind it, and all later ones until the next reset', async (statement) => {
     const [session, database] = await sessionWith({});
     const outcomes = await late(5001, () =>
       Promise.all([session.execute(statement), session.execute('SELECT 1'), database.tables()].map(limitOf)),
@@ -74,7 +74,7 @@ describe('the time of a statement', () => {
     await expectFresh();
   });
 
-  it('ends a definition too, and can be another', async () => {
+  it('ends a definition too, and can be configured', async () => {
     await sessionWith({ statementMilliseconds: 8000 });
     await server.reset();
     const endless = 'DO $$ BEGIN LOOP END LOOP; END $$';
@@ -92,7 +92,7 @@ describe('the time of a statement', () => {
     expect(await session.execute('SELECT 42 AS answer')).toEqual(answer42);
   });
 
-  it('is not used up by a main thread that was busy while the answer came', async () => {
+  it('is not used up if the main thread is busy when the reply arrives', async () => {
     const [session] = await sessionWith({});
     const answer = session.execute('SELECT 42 AS answer');
     const begun = performance.now();
@@ -103,7 +103,7 @@ describe('the time of a statement', () => {
 });
 
 describe('the time of a scenario', () => {
-  it('is that of all its statements since the reset, and only of them', async () => {
+  it('is the total of its statements since the reset, and nothing else', async () => {
     const [session] = await sessionWith({});
     await late(20_000, () => session.execute('SELECT 1'));
     await server.reset();
@@ -131,7 +131,7 @@ describe('the memory', () => {
 });
 
 describe('limits that change', () => {
-  /** The number of a table that a scenario makes; a thread counts them upwards. */
+  /** The OID of a table that a scenario creates. OIDs only grow within a thread. */
   async function oidOfTable(name: string): Promise<number> {
     await server.reset();
     const session = (await server.createDatabase('d', `CREATE TABLE ${name}(id int)`)).session('S');
@@ -139,7 +139,7 @@ describe('limits that change', () => {
     return Number(answer.kind === 'done' ? answer.result.rows[0]?.[0] : Number.NaN);
   }
 
-  it('hold from then on, and those that are not named are the usual ones', async () => {
+  it('apply from then on, and the omitted ones return to their defaults', async () => {
     const [session] = await sessionWith({ rowsPerAnswer: 1 });
     const outcomes = [];
     for (const changed of [{ rowsPerAnswer: 3 }, { statementMilliseconds: 2000 }]) {
@@ -150,7 +150,7 @@ describe('limits that change', () => {
     expect(outcomes).toEqual([['answer-rows', 3, 'rows'], 'an answer', ['statement-time', 2000, 'ms']]);
   });
 
-  it('take another thread where less memory is allowed, because a thread gives none back', async () => {
+  it('replace the thread if less memory is allowed, because a thread never frees any', async () => {
     server.setLimits({});
     const first = await oidOfTable('one');
     server.setLimits({ residentBytes: 2 * limits.engine.residentBytes });
@@ -160,8 +160,8 @@ describe('limits that change', () => {
   });
 });
 
-describe('an answer', () => {
-  it('of a million rows is refused, and the session goes on', async () => {
+describe('a reply', () => {
+  it('of a million rows is refused, and the session continues', async () => {
     const [session] = await sessionWith({});
     expect(await limitOf(session.execute('SELECT * FROM generate_series(1, 1000000)'))).toEqual([
       ...['answer-rows', 10_000, 'rows'],
@@ -175,7 +175,7 @@ describe('an answer', () => {
     expect(await limitOf(session.execute('SELECT * FROM generate_series(1, 4)'))).toEqual(['answer-rows', 3, 'rows']);
   });
 
-  it('of many bytes is refused, in one row or in many, and the session goes on', async () => {
+  it('of many bytes is refused, in one row or in many, and the session continues', async () => {
     const [session] = await sessionWith({ answerBytes: 1_000_000 });
     const refused = ['answer-bytes', 1_000_000, 'bytes'];
     expect(await limitOf(session.execute("SELECT repeat('x', 2000000)"))).toEqual(refused);
@@ -191,7 +191,7 @@ describe('an answer', () => {
     await expectFresh();
   });
 
-  it('that is refused has taken effect, and the transaction can go on', async () => {
+  it('that is refused has still taken effect, and the transaction can continue', async () => {
     const [session, database] = await sessionWith({ rowsPerAnswer: 1 });
     await session.begin();
     const both = session.execute('INSERT INTO t VALUES (1), (2) RETURNING id');
@@ -200,7 +200,7 @@ describe('an answer', () => {
     expect((await database.tables())[0]?.rows).toEqual([['1'], ['2']]);
   });
 
-  it('of tables and saved states is not bounded', async () => {
+  it('with tables or saved states has no limit', async () => {
     const [session, database] = await sessionWith({ rowsPerAnswer: 10, answerBytes: 100 });
     await session.execute('INSERT INTO t SELECT generate_series(1, 1000)');
     expect((await database.tables())[0]?.rows.length).toEqual(1000);
@@ -208,8 +208,8 @@ describe('an answer', () => {
   });
 });
 
-describe('an engine that breaks', () => {
-  it.each(['sql', 'plpgsql'])('does not by an endless recursion in %s: 54001', async (language) => {
+describe('the engine', () => {
+  it.each(['sql', 'plpgsql'])('survives an endless recursion in %s: 54001', async (language) => {
     const body = language === 'sql' ? 'SELECT f($1 + 1)' : 'BEGIN RETURN f($1 + 1); END';
     const definition = `CREATE FUNCTION f(int) RETURNS int LANGUAGE ${language} AS $$ SELECT 1 $$;`;
     const [session] = await sessionWith(
@@ -223,7 +223,7 @@ describe('an engine that breaks', () => {
   });
 
   it.each(['SELECT pg_terminate_backend(pg_backend_pid())', "COPY t TO PROGRAM 'cat'", "COPY t FROM PROGRAM 'echo 1'"])(
-    'does not by %s: sessions may not',
+    'survives %s, which sessions may not run',
     async (statement) => {
       const [session] = await sessionWith({});
       expect(await session.execute(statement)).toEqual(failed('42501'));
@@ -231,14 +231,14 @@ describe('an engine that breaks', () => {
     },
   );
 
-  it('does not by COPY FROM STDIN, which nobody has data for', async () => {
+  it('survives COPY FROM STDIN, which gets no data', async () => {
     const [session] = await sessionWith({});
     expect(await session.execute('COPY t FROM STDIN')).toEqual(failed('57014'));
     expect(await session.execute('SELECT 42 AS answer')).toEqual(answer42);
   });
 
-  it('is thrown away by the next reset', async () => {
-    // Only the server's own role can break it; a session becomes that here without the words that are looked for.
+  it('is replaced by the next reset if it breaks', async () => {
+    // Only the server's role can break it. Here a session takes that role without using the words that are refused.
     const leave = "EXECUTE 'SET SESSION AUTHORI' || 'ZATION postgres'";
     const [session] = await sessionWith(
       {},

@@ -15,7 +15,7 @@ const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
 
 const opened: PgliteServer[] = [];
 
-/** A server for one test, which may do with it what it likes. */
+/** A separate server, which the test may break or close. */
 function open(): PgliteServer {
   const server = openNewServer();
   opened.push(server);
@@ -25,7 +25,7 @@ function open(): PgliteServer {
 const shared = openServer();
 afterAll(() => shared.close());
 
-/** The server that tests share which only ask it something. */
+/** The server of the tests that only send it queries. */
 async function reset(): Promise<PgliteServer> {
   await shared.reset();
   return shared;
@@ -35,12 +35,12 @@ afterEach(async () => {
   for (const server of opened.splice(0)) await server.close();
 });
 
-/** A file of the built code, as an import writes it. */
+/** The path of a built file, quoted for an import. */
 function built(path: string): string {
   return JSON.stringify(new URL(`../../../dist/${path}`, import.meta.url));
 }
 
-/** The value of `promise`, or a word that it did not come; a thread that is lost never answers. */
+/** The value of `promise`, or a note that it timed out. A lost thread never replies. */
 function within<T>(milliseconds: number, promise: Promise<T>): Promise<T | 'no answer'> {
   let timer: NodeJS.Timeout;
   const late = new Promise<'no answer'>((resolve) => {
@@ -49,8 +49,8 @@ function within<T>(milliseconds: number, promise: Promise<T>): Promise<T | 'no a
   return Promise.race([promise, late]).finally(() => clearTimeout(timer));
 }
 
-describe('requests made at once', () => {
-  it('of one session are answered in their order', async () => {
+describe('concurrent requests', () => {
+  it('of one session are answered in order', async () => {
     const server = await reset();
     const database = await server.createDatabase('d', 'CREATE TABLE t(seq bigint GENERATED ALWAYS AS IDENTITY, v int)');
     const session = database.session('S');
@@ -81,7 +81,7 @@ describe('requests made at once', () => {
     );
   });
 
-  it('of several sessions, the database and the server are done in their order too', async () => {
+  it('of several sessions, the database and the server run in order too', async () => {
     const server = await reset();
     const database = await server.createDatabase('d', schema);
     const [first, second] = [database.session('first'), database.session('second')];
@@ -103,7 +103,7 @@ describe('requests made at once', () => {
 });
 
 describe('close', () => {
-  it('rejects what is pending and whatever comes later', async () => {
+  it('rejects pending and later requests', async () => {
     const server = open();
     const database = await server.createDatabase('d', schema);
     const session = database.session('S');
@@ -137,7 +137,7 @@ describe('close', () => {
     expect(await endless).toBeInstanceOf(Error);
   });
 
-  it('may be asked before the server has started, and again', async () => {
+  it('may be called before the server has started, and twice', async () => {
     const server = open();
     const started = server.startedFromArchive().catch((error: unknown) => error);
     await server.close();
@@ -146,12 +146,12 @@ describe('close', () => {
     server.setClock(0);
   });
 
-  it('leaves no rejection that nobody handles, which would end the process', async () => {
+  it('leaves no unhandled rejection, which would end the process', async () => {
     const ended = await script(`
       const { PgliteServer } = await import(${built('postgres/pglite/pglite-server.js')});
       const server = new PgliteServer();
       const database = await server.createDatabase('d', ${JSON.stringify(schema)});
-      // Answers that still come while the thread ends must not let the process go before that.
+      // Replies that arrive while the thread is ending must not let the process exit early.
       for (let number = 0; number < 300; number++) database.session('never used');
       await server.close();
       database.session('never used either');
@@ -162,7 +162,7 @@ describe('close', () => {
 });
 
 describe('the process', () => {
-  it('lives on while an answer is waited for or a thread is replaced, and ends when the server is idle', async () => {
+  it('stays alive while a reply is pending or a thread is replaced, and exits when the server is idle', async () => {
     const ended = await script(`
       const { PgliteServer } = await import(${built('postgres/pglite/pglite-server.js')});
       const { nodeHost } = await import(${built('platform/node/host.js')});
@@ -199,7 +199,7 @@ describe('a worker that cannot start', () => {
   });
 });
 
-/** A worker that answers each request, and its start, as the real one does when PostgreSQL does not start. */
+/** A worker that answers its start and each request as the real one does when PostgreSQL fails to start. */
 function failing(message: string): string {
   return `import { parentPort } from 'node:worker_threads';
     const fail = (id) => parentPort.postMessage({ id, kind: 'failed', failure: { name: 'Bug', message: ${JSON.stringify(message)} } });
@@ -208,7 +208,7 @@ function failing(message: string): string {
 }
 
 describe('reset', () => {
-  it('gives back the room that captured changes took, so that the next scenario is as fast as the first', async () => {
+  it('frees the space of captured changes, so that the next scenario is as fast as the first', async () => {
     const server = await reset();
     const before = (await server.createDatabase('d', schema)).session('before');
     await before.execute('INSERT INTO t SELECT generate_series(1, 1000)');
@@ -220,8 +220,8 @@ describe('reset', () => {
   });
 });
 
-describe('a server that has made as many databases as a thread may', () => {
-  it('starts a new thread, which counts its objects from the beginning', async () => {
+describe('a server that reaches the limit of databases per thread', () => {
+  it('starts a new thread, whose OIDs start again', async () => {
     const server = open();
     const oids: number[] = [];
     const rounds = Math.ceil(limits.databasesPerThread / limits.databases);
@@ -239,7 +239,7 @@ describe('a server that has made as many databases as a thread may', () => {
 });
 
 describe('a bug', () => {
-  it('is told apart from an answer of PostgreSQL, and the server goes on', async () => {
+  it('is not mistaken for a reply of PostgreSQL, and the server keeps working', async () => {
     const server = await reset();
     await server.createDatabase('d', '');
     await expect(server.createDatabase('d', '')).rejects.toThrow(Bug);
@@ -249,10 +249,10 @@ describe('a bug', () => {
   });
 });
 
-// PGlite has one backend and no client that could send data or end a wait: refuse, or survive.
+// PGlite has one backend, and no client that could send data or end a wait. So it must refuse these or survive them.
 describe('a statement that could poison the backend', () => {
   it.each(['COPY t TO STDOUT', 'LISTEN a', 'NOTIFY a', 'CHECKPOINT', 'SELECT pg_notify($$a$$, $$b$$)'])(
-    'leaves it whole: %s',
+    'leaves it working: %s',
     async (statement) => {
       const server = await reset();
       const session = (await server.createDatabase('d', schema)).session('S');
@@ -264,7 +264,7 @@ describe('a statement that could poison the backend', () => {
     },
   );
 
-  it('leaves it whole: a recursion without end', async () => {
+  it('leaves it working: an endless recursion', async () => {
     const definition = 'CREATE FUNCTION f(int) RETURNS int LANGUAGE plpgsql AS $$ BEGIN RETURN f($1 + 1); END $$';
     const server = await reset();
     const session = (await server.createDatabase('d', definition)).session('S');
@@ -273,7 +273,7 @@ describe('a statement that could poison the backend', () => {
     expect(await session.execute('SELECT 42 AS answer')).toEqual(answer42);
   });
 
-  it('does not keep reset from ending: PREPARE TRANSACTION, which keeps its locks', async () => {
+  it('does not block reset: PREPARE TRANSACTION, which keeps its locks', async () => {
     const server = await reset();
     const session = (await server.createDatabase('d', schema)).session('S');
     await session.begin();

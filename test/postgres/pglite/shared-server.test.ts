@@ -17,16 +17,16 @@ function share(): SharedServer {
   });
 }
 
-/** Counts rows, and tells how many an answer may have. */
+/** Counts rows, which shows how many a reply may have. */
 async function rows(server: PgliteServer, count: number): Promise<string> {
   await server.reset();
   const session = (await server.createDatabase('d', '')).session('S');
   const { answer } = await session.execute(`SELECT * FROM generate_series(1, ${count})`);
-  if (answer.kind === 'blocked') throw new Error('nobody else is there');
+  if (answer.kind === 'blocked') throw new Error('no other session exists');
   return answer.kind === 'done' ? answer.result.tag : answer.failure.code;
 }
 
-test('one after another, in the order in which they asked, whoever fails', async () => {
+test('callers use the server in turn and in order, even if one fails', async () => {
   const shared = share();
   const told: string[] = [];
   const use = (name: string, fails = false) =>
@@ -46,14 +46,14 @@ test('one after another, in the order in which they asked, whoever fails', async
   expect(opened.length).toBe(1);
 });
 
-test('none is started before somebody asks', async () => {
+test('no server starts before the first use', async () => {
   const shared = share();
   expect(opened.length).toBe(0);
   await shared.use({}, async () => {});
   expect(opened.length).toBe(1);
 });
 
-test('each with limits of its own, the usual ones among them', async () => {
+test('each use has its own limits, with defaults for the rest', async () => {
   const shared = share();
   const outcome = (limits: { rowsPerAnswer?: number }, count: number) =>
     shared.use(limits, (server) => rows(server, count)).catch((error: Error) => error.message);

@@ -6,8 +6,8 @@ import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 
 /**
- * Facts about what belongs to a backend: notifications, and locks of a session. The language refuses both by name, on every
- * engine; what the cases A16 and A19 tell of them is proved here.
+ * Facts about the state of a backend: notifications and session locks. The language refuses both on every engine, so
+ * these tests prove what the cases A16 and A19 say about them.
  */
 let embedded: EmbeddedServer;
 let server: DatabaseServer;
@@ -25,10 +25,10 @@ beforeEach(async () => {
 });
 afterEach(() => server.reset());
 
-/** A client that listens, and what it has heard. */
+/** A listening client, and the notifications that it has received. */
 async function listener(): Promise<{ client: pg.Client; heard(): Promise<string[]>; pid: string }> {
   const client = new pg.Client({ connectionString: embedded.url });
-  // The connection may be ended by the server, which is no error of the test.
+  // The server may end the connection, which does not fail the test.
   client.on('error', () => {});
   await client.connect();
   const payloads: string[] = [];
@@ -38,7 +38,7 @@ async function listener(): Promise<{ client: pg.Client; heard(): Promise<string[
   return {
     client,
     pid: String(rows[0]?.pid),
-    // Whatever has been sent is delivered before the answer to a statement.
+    // Pending notifications are delivered before the reply to a statement.
     heard: async () => {
       await client.query('SELECT 1');
       return [...payloads];
@@ -47,7 +47,7 @@ async function listener(): Promise<{ client: pg.Client; heard(): Promise<string[
 }
 
 describe('a notification (A19)', () => {
-  test('is heard only after COMMIT', async () => {
+  test('is delivered only after COMMIT', async () => {
     const { client, heard } = await listener();
     await writer.begin();
     await writer.execute("INSERT INTO outbox VALUES ('e1')");
@@ -58,7 +58,7 @@ describe('a notification (A19)', () => {
     await client.end();
   });
 
-  test('is never heard after ROLLBACK', async () => {
+  test('is never delivered after ROLLBACK', async () => {
     const { client, heard } = await listener();
     await writer.begin();
     await writer.execute("SELECT pg_notify('outbox', 'e1')");
@@ -68,7 +68,7 @@ describe('a notification (A19)', () => {
     await client.end();
   });
 
-  test('is not kept for whoever is gone; a poll finds the row', async () => {
+  test('is not kept for a disconnected listener, but a poll finds the row', async () => {
     const first = await listener();
     await embedded.ask(`SELECT pg_terminate_backend(${first.pid}, 5000)`);
     await writer.begin();
@@ -87,7 +87,7 @@ describe('a notification (A19)', () => {
   });
 });
 
-test('the advisory lock of a session goes with its backend, and its client still believes in it (A16)', async () => {
+test('the advisory lock of a session ends with its backend, and its client does not notice (A16)', async () => {
   const got = { kind: 'done', result: { tag: 'SELECT 1', columns: ['got'], rows: [['t']] } };
   const missed = { kind: 'done', result: { tag: 'SELECT 1', columns: ['got'], rows: [['f']] } };
   const holder = new pg.Client({ connectionString: embedded.url });

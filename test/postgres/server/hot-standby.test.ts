@@ -22,7 +22,7 @@ afterAll(async () => {
   await embedded.stop();
 });
 
-/** What a real standby says: an SQLSTATE, or `ok`. */
+/** The reply of a real standby: an SQLSTATE, or `ok`. */
 async function byStandby(statement: string): Promise<string> {
   try {
     await standby.query(statement);

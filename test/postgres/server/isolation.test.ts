@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { EngineRefusal, type Session } from '../../../src/postgres/database.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
-import { blocked, done, failed, gone, inserted, releasing, updated } from '../../support/answers.js';
+import { blocked, done, failed, inserted, releasing, resumedWith, updated } from '../../support/answers.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 
 let server: PostgresServer;
@@ -28,11 +28,11 @@ async function two(level: string): Promise<[Session, Session]> {
 
 const value = (v: string) => done('SELECT 1', { columns: ['v'], rows: [[v]] });
 
-test('a repeatable read sees the moment of its first query, which nobody but its author asks', async () => {
+test('a repeatable read takes its snapshot at its own first query, not at a query of the engine', async () => {
   const [a, b] = await two('REPEATABLE READ');
   await a.execute('UPDATE t SET v = 1 WHERE id = 1');
   expect(await a.commit()).toEqual(done('COMMIT', { changes: [updated('t', ['1', '0'], ['1', '1'])] }));
-  // Looking at its uncommitted rows has not been its first query.
+  // Reading its uncommitted rows did not count as its first query.
   expect(await b.execute('SELECT v FROM t WHERE id = 1')).toEqual(value('1'));
   await a.execute('UPDATE t SET v = 2 WHERE id = 1');
   expect(await b.execute('SELECT v FROM t WHERE id = 1')).toEqual(value('1'));
@@ -42,7 +42,7 @@ test('a repeatable read sees the moment of its first query, which nobody but its
   expect(await b.commit()).toEqual(done('COMMIT', { changes: [inserted('other', '1')] }));
 });
 
-test('a repeatable read that waited for a change is refused with 40001, and done where there was none', async () => {
+test('a repeatable read that waited fails with 40001 if the row has changed, and succeeds otherwise', async () => {
   for (const [end, answer] of [
     ['commit', { ...failed('40001'), transaction: 'aborted' }],
     ['rollback', { ...done('UPDATE 1'), transaction: 'open' }],
@@ -50,12 +50,12 @@ test('a repeatable read that waited for a change is refused with 40001, and done
     const [a, b] = await two('REPEATABLE READ');
     await a.execute('UPDATE t SET v = 1 WHERE id = 1');
     expect(await b.execute('UPDATE t SET v = 2 WHERE id = 1')).toEqual(blocked('A'));
-    expect((await a[end]()).resumed).toEqual([gone(b, answer)]);
+    expect((await a[end]()).resumed).toEqual([resumedWith(b, answer)]);
     await server.reset();
   }
 });
 
-test('a serializable transaction that would not fit into any order is refused with 40001', async () => {
+test('a serializable transaction that fits no serial order fails with 40001', async () => {
   const [a, b] = await two('SERIALIZABLE');
   expect(await a.execute('SELECT v FROM t WHERE id = 1')).toEqual(value('0'));
   expect(await b.execute('SELECT v FROM t WHERE id = 2')).toEqual(value('0'));
@@ -65,7 +65,7 @@ test('a serializable transaction that would not fit into any order is refused wi
   expect(await b.commit()).toEqual(failed('40001'));
 });
 
-test('serializable transactions that fit are not refused because their changes are written down and looked at', async () => {
+test('capturing changes does not make serializable transactions fail', async () => {
   const [a, b] = await two('SERIALIZABLE');
   for (const [session, id] of [
     [a, '1'],
@@ -78,7 +78,7 @@ test('serializable transactions that fit are not refused because their changes a
   expect(await b.commit()).toEqual(done('COMMIT', { changes: [inserted('other', '2')] }));
 });
 
-test('a transaction that waits until its snapshot is safe is blocked by whoever may spoil it', async () => {
+test('a transaction that waits for a safe snapshot is blocked by the sessions that could make it unsafe', async () => {
   const database = await server.createDatabase('d', schema);
   const [a, b] = [database.session('A'), database.session('B')];
   await a.execute('BEGIN ISOLATION LEVEL SERIALIZABLE');
@@ -86,11 +86,11 @@ test('a transaction that waits until its snapshot is safe is blocked by whoever 
   await b.execute('BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE');
   expect(await b.execute('SELECT v FROM t WHERE id = 1')).toEqual(blocked('A'));
   expect(await a.commit()).toEqual(
-    releasing(done('COMMIT', { changes: [updated('t', ['1', '0'], ['1', '1'])] }), gone(b, value('0'))),
+    releasing(done('COMMIT', { changes: [updated('t', ['1', '0'], ['1', '1'])] }), resumedWith(b, value('0'))),
   );
 });
 
-test('the tables cannot be read while a session has one for itself, and whose it is is said', async () => {
+test('the tables cannot be read while a session locks one exclusively, and the refusal names the session', async () => {
   const database = await server.createDatabase('d', schema);
   const [a, b] = [database.session('A'), database.session('B')];
   await b.begin();

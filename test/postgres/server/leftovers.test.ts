@@ -28,7 +28,7 @@ async function open(): Promise<PostgresServer> {
   return server;
 }
 
-/** Everything on the server that a run may have made, by its kind: how much there is of it. */
+/** Counts the objects of each kind that a run may have created on the server. */
 async function found(): Promise<Record<string, number>> {
   const rows = await embedded.ask(`
     SELECT 'schemas', count(*) FROM pg_namespace WHERE nspname ~ '^inbox_sim'
@@ -98,7 +98,7 @@ describe('nothing is left on the server', () => {
     expect(await found()).toEqual(nothing);
   });
 
-  test('after closing in the middle of a definition, or while a connection is being made', async () => {
+  test('after closing in the middle of a definition, or while a connection is opening', async () => {
     for (const definition of ['SELECT count(*) FROM generate_series(1, 1e11)', 'SELECT 1']) {
       const server = await open();
       const defined = server.createDatabase('shop', definition).catch((error: unknown) => error);
@@ -126,7 +126,7 @@ describe('nothing is left on the server', () => {
   });
 });
 
-describe('what a program has left that was killed', () => {
+describe('the leftovers of a killed program', () => {
   /** Starts a program that has two sessions, one waiting for the other, and kills it. */
   async function killOne(): Promise<void> {
     const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-killed-'));
@@ -154,16 +154,16 @@ describe('what a program has left that was killed', () => {
     rmSync(folder, { recursive: true });
   }
 
-  test('is dropped by the next one, as soon as the server has noticed', async () => {
+  test('are dropped by the next run, as soon as the server has noticed', async () => {
     await killOne();
-    // The one that waited would not notice by itself that its client is gone, nor that the other has made way.
+    // By default, the blocked session would notice neither that its client is gone nor that the lock is free.
     await expect.poll(async () => (await found()).connections, { timeout: 10_000 }).toBe(0);
     expect(await found()).toEqual({ ...nothing, schemas: 2, roles: 2 });
     await open();
     expect(await found()).toEqual(onlyViews);
   });
 
-  test('is left alone as long as somebody uses it, and so is what others have called alike', async () => {
+  test("stay while they are in use, and so do other users' objects with similar names", async () => {
     const living = await open();
     const database = await living.createDatabase('shop', 'CREATE TABLE t(id int)');
     await embedded.ask(

@@ -14,7 +14,7 @@ beforeAll(async () => {
   embedded = await sharedServer();
 });
 
-/** How far the host's clocks are ahead of the machine's, so that no test waits for a limit. */
+/** How far the host's clocks are ahead of the real ones, so that no test waits for a limit. */
 let ahead = 0;
 const host = {
   ...nodeHost,
@@ -22,10 +22,10 @@ const host = {
   cpuMilliseconds: () => nodeHost.cpuMilliseconds() + ahead,
 };
 
-/** Sends something, and lets so much time pass before its answer can be there. */
+/** Sends a request, and advances the clock before its reply can arrive. */
 async function late<T>(milliseconds: number, send: () => Promise<T>): Promise<T> {
   const answer = send();
-  // The time of a statement begins when those before it have ended.
+  // The time of a statement begins when the earlier ones have ended.
   await new Promise((resolve) => setImmediate(resolve));
   ahead += milliseconds;
   return answer;
@@ -40,13 +40,13 @@ async function sessionWith(limits: Partial<EngineLimits>): Promise<[Session, Dat
   return [database.session('S'), database];
 }
 
-/** What was too much in `promise`. */
+/** The limit that `promise` exceeds. */
 async function limitOf(promise: Promise<unknown>): Promise<unknown> {
   const error = await promise.catch((reason: unknown) => reason);
   return error instanceof LimitExceeded ? [error.limit, error.value, error.unit] : error;
 }
 
-/** How many processes of the server work for a run. */
+/** The number of server processes that work for a run. */
 async function working(): Promise<number> {
   const [[count] = []] = await embedded.ask(
     "SELECT count(*) FROM pg_stat_activity WHERE application_name ~ '^inbox_sim_[0-9a-f]+ '",
@@ -59,7 +59,7 @@ describe('a statement that takes too long', () => {
     'DO $$ BEGIN LOOP END LOOP; END $$',
     'SELECT pg_sleep(60)',
     'SELECT count(*) FROM generate_series(1, 1e11)',
-  ])('is ended at the server, and a reset brings a new start: %s', async (statement) => {
+  ])('is ended on the server, and a reset makes the engine usable again: %s', async (statement) => {
     const [session] = await sessionWith({ statementMilliseconds: 300 });
     expect(await late(301, () => limitOf(session.execute(statement)))).toEqual(['statement-time', 300, 'ms']);
     expect(await limitOf(session.execute('SELECT 1'))).toEqual(['statement-time', 300, 'ms']);
@@ -69,7 +69,7 @@ describe('a statement that takes too long', () => {
     expect(await again.execute('SELECT 42 AS answer')).toEqual(answer42);
   });
 
-  test('because somebody outside of the run is in its way is too long too, and not blocked', async () => {
+  test('because a session outside the run holds a lock exceeds the limit, and does not count as blocked', async () => {
     const [session] = await sessionWith({ statementMilliseconds: 300 });
     const other = await openPostgres(embedded.url, { host: nodeHost });
     const holder = (await other.createDatabase('d', '')).session('holder');
@@ -80,7 +80,7 @@ describe('a statement that takes too long', () => {
     await other.close();
   });
 
-  test('is no statement that waits for another session, however long that takes', async () => {
+  test('is never one that waits for another session of the run, however long it waits', async () => {
     const [holder, database] = await sessionWith({ statementMilliseconds: 300, scenarioMilliseconds: 2000 });
     const waiter = database.session('waiter');
     await holder.begin();
@@ -91,7 +91,7 @@ describe('a statement that takes too long', () => {
     expect(resumed.map(({ changes }) => changes)).toEqual([[inserted('t', '1')]]);
   });
 
-  test('is one of many, where the scenario takes too long', async () => {
+  test('may be one of many that together exceed the limit of the scenario', async () => {
     const [session] = await sessionWith({ scenarioMilliseconds: 400 });
     for (let round = 0; round < 3; round++) await late(100, () => session.execute('SELECT 1'));
     const last = late(101, () => limitOf(session.execute('SELECT pg_sleep(60)')));
@@ -99,8 +99,8 @@ describe('a statement that takes too long', () => {
   });
 });
 
-describe('an answer', () => {
-  test('of too many rows or bytes is refused alone: it has taken effect, and the session goes on', async () => {
+describe('a reply', () => {
+  test('of too many rows or bytes is refused, but the statement has taken effect and the session continues', async () => {
     const [session] = await sessionWith({ rowsPerAnswer: 3, answerBytes: 1_000_000 });
     await session.begin();
     const many = session.execute('INSERT INTO t SELECT generate_series(1, 4) RETURNING id');
@@ -111,14 +111,14 @@ describe('an answer', () => {
     expect((await session.commit()).changes.length).toBe(4);
   });
 
-  test('of one large text is thrown away unread', async () => {
+  test('of one large text is discarded unread', async () => {
     const [session] = await sessionWith({});
     const bytes = 16 * 1024 * 1024;
     expect(await limitOf(session.execute("SELECT repeat('x', 60000000)"))).toEqual(['answer-bytes', bytes, 'bytes']);
     expect(await session.execute('SELECT 42 AS answer')).toEqual(answer42);
   });
 
-  test('of COPY has no rows, and nobody has data for it', async () => {
+  test('to COPY has no rows, and COPY gets no data', async () => {
     const [session] = await sessionWith({});
     await session.execute('INSERT INTO t VALUES (1), (2)');
     expect(await session.execute('COPY t TO STDOUT')).toEqual(done('COPY 2'));

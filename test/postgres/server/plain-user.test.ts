@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { nodeHost } from '../../../src/platform/node/host.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
-import { blocked, done, failed, gone, inserted } from '../../support/answers.js';
+import { blocked, done, failed, inserted, resumedWith } from '../../support/answers.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 import { describeChanges } from '../conformance/changes.js';
 import { describeReplicas } from '../conformance/replicas.js';
@@ -13,7 +13,7 @@ let embedded: EmbeddedServer;
 beforeAll(async () => {
   embedded = await sharedServer();
   await embedded.ask("CREATE ROLE plain LOGIN PASSWORD 'plain'");
-  // Such a user cannot have a session look for deadlocks at once, and a second is long to wait in each test.
+  // Such a user cannot shorten deadlock_timeout, and each test would wait a second.
   await embedded.ask("ALTER ROLE plain SET deadlock_timeout = '100ms'");
   await embedded.ask('CREATE DATABASE app');
   await embedded.ask('GRANT CREATE ON DATABASE app TO plain');
@@ -34,7 +34,7 @@ describeConformance(
   [describeChanges, describeWaitOrder, describeReplicas],
 );
 
-test('such a user gets no roles, and no word of the looks for deadlocks', async () => {
+test('such a user gets no roles and no notices of lock waits', async () => {
   const server = await open();
   expect(server.facts).toMatchObject({ hasSeparateRoles: false, hasLockNotices: false });
   const before = await roles();
@@ -43,7 +43,7 @@ test('such a user gets no roles, and no word of the looks for deadlocks', async 
   await server.close();
 });
 
-test('databases stay apart by their names', async () => {
+test('databases stay isolated by their names', async () => {
   const server = await open();
   const shop = await server.createDatabase('shop', 'CREATE TABLE t(id int)');
   await server.createDatabase('stock', 'CREATE TABLE t(id int)');
@@ -55,7 +55,7 @@ test('databases stay apart by their names', async () => {
   await server.close();
 });
 
-test('who was granted SET on what tells the looks for deadlocks is told', async () => {
+test('a user who may set the lock logging parameters gets notices of lock waits', async () => {
   const settings = 'deadlock_timeout, log_lock_waits, log_min_messages, lc_messages';
   await embedded.ask(`GRANT SET ON PARAMETER ${settings} TO plain`);
   const server = await open();
@@ -65,7 +65,7 @@ test('who was granted SET on what tells the looks for deadlocks is told', async 
   await a.begin();
   await a.execute('INSERT INTO t VALUES (1)');
   expect(await b.execute('INSERT INTO t VALUES (1)')).toEqual(blocked('A'));
-  expect(await a.close()).toEqual([gone(b, done('INSERT 0 1', { changes: [inserted('t', '1')] }))]);
+  expect(await a.close()).toEqual([resumedWith(b, done('INSERT 0 1', { changes: [inserted('t', '1')] }))]);
   await server.close();
   await embedded.ask(`REVOKE SET ON PARAMETER ${settings} FROM plain`);
 });

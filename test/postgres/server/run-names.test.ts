@@ -4,7 +4,7 @@ import { RunNames } from '../../../src/postgres/server/run-names.js';
 
 const long = 'a'.repeat(51);
 
-test('schemas and roles carry the run, and no name is longer than PostgreSQL keeps', () => {
+test("names of schemas and roles include the run id, and fit PostgreSQL's length limit", () => {
   const names = new RunNames('0123abcd');
   expect(names.shared).toBe('inbox_sim_0123abcd');
   expect(names.schemaOf('shop')).toBe('inbox_sim_0123abcd_shop');
@@ -15,7 +15,7 @@ test('schemas and roles carry the run, and no name is longer than PostgreSQL kee
   expect(names.databases).toEqual(['shop', `${long.slice(1)}b`, `${long.slice(1)}c`]);
 });
 
-test('are shown as they are called where the server is the run’s alone', () => {
+test('names are shown without the run id, as on the embedded PostgreSQL', () => {
   const names = new RunNames('0123abcd');
   const [shop, cut] = [names.schemaOf('shop'), names.schemaOf(long)];
   const role = names.roles(1).session;
@@ -25,7 +25,7 @@ test('are shown as they are called where the server is the run’s alone', () =>
   expect(names.normalise('shop inbox_sim')).toBe('shop inbox_sim');
 });
 
-test('the rows of an answer are shown with both, and keep what PostgreSQL gave where that differs', () => {
+test('the rows of a reply show normalised names and ids, and keep the raw values if they differ', () => {
   const shown = new ReplyNormaliser(new RunNames('0123abcd'));
   const [text, oid] = [25, 26];
   const rows = [['inbox_sim_0123abcd_d.t', '16411', null]];

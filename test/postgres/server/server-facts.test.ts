@@ -16,7 +16,7 @@ afterAll(async () => {
   await embedded.ask('DROP DATABASE lands');
 });
 
-test('a server that is set otherwise, and sorts as a country does, answers as PGlite does', async () => {
+test('a server with other settings and a national collation gives the same replies as PGlite', async () => {
   const server = await openPostgres(embedded.url.replace(/postgres$/, 'lands'), { host: nodeHost });
   expect(server.facts).toEqual({
     version: expect.stringMatching(/^18\./),
@@ -41,7 +41,7 @@ test('a server that is set otherwise, and sorts as a country does, answers as PG
   await server.close();
 });
 
-test('the run is known on the server by the names of its sessions, and by nothing of its scenario else', async () => {
+test('the application names on the server show the run and its sessions, and nothing else of the scenario', async () => {
   const server = await openPostgres(embedded.url, { host: nodeHost });
   const database = await server.createDatabase('shop', 'CREATE TABLE t(id int)');
   await database.session('W1').execute('SELECT 1');

@@ -34,7 +34,7 @@ async function open(url: string): Promise<PostgresServer> {
   return server;
 }
 
-/** Why there is no server under `url`; nothing of the error tells the password or the user. */
+/** Why no server is available at `url`. The error must not reveal the password or the user. */
 async function reasonFor(url: string): Promise<{ reason: string; place: string; message: string }> {
   const error = await open(url).catch((reason: unknown) => reason);
   if (!(error instanceof ServerUnavailable)) throw new Error(`not unavailable but ${inspect(error)}`);
@@ -44,7 +44,7 @@ async function reasonFor(url: string): Promise<{ reason: string; place: string; 
   return { reason, place, message };
 }
 
-/** A port where somebody answers as `answer` says, and not as PostgreSQL does. */
+/** A port that answers with `answer` instead of PostgreSQL's protocol. */
 async function answering(answer: (socket: Socket) => void): Promise<number> {
   const server = createServer((socket) => {
     socket.on('error', () => {});
@@ -64,7 +64,7 @@ describe('a URL', () => {
     'postgres://somebody:hidden-word@localhost:port/db',
     'postgres://somebody:hidden-word@localhost:99999/db',
     'postgres://somebody:hidden#word@localhost/db',
-  ])('that is none is refused without a word of it: %s', async (url) => {
+  ])('that is invalid is refused without being quoted: %s', async (url) => {
     expect(await reasonFor(url)).toEqual({
       reason: 'bad-url',
       place: '',
@@ -72,7 +72,7 @@ describe('a URL', () => {
     });
   });
 
-  test('may name its settings, its certificate and a folder of sockets', () => {
+  test('may name its settings, its certificate and a socket folder', () => {
     const { place, options, connectionString } = readAddress(
       'postgresql:///db?host=/var/run/pg&options=-c%20work_mem%3D1MB&application_name=x&sslmode=require',
     );
@@ -86,14 +86,14 @@ describe('a URL', () => {
     );
   });
 
-  test('hides its password and its user in what others say', () => {
+  test('has its password and user hidden in the messages of the driver', () => {
     const address = readAddress('postgres://somebody:hidden%2Dword@localhost/db');
     expect(withoutSecrets('somebody said hidden-word', address)).toBe('*** said ***');
   });
 });
 
 describe('a server is unavailable', () => {
-  test('where there is no such host', async () => {
+  test('if the host does not exist', async () => {
     expect(await reasonFor('postgres://somebody:hidden-word@no-such-host.invalid/db')).toEqual({
       reason: 'no-host',
       place: 'no-such-host.invalid:5432/db',
@@ -101,7 +101,7 @@ describe('a server is unavailable', () => {
     });
   });
 
-  test('where nobody listens', async () => {
+  test('if the port is closed', async () => {
     const port = await answering(() => {});
     for (const server of listening.splice(0)) server.close();
     expect(await reasonFor(`postgres://somebody:hidden-word@127.0.0.1:${port}/db`)).toEqual({
@@ -111,7 +111,7 @@ describe('a server is unavailable', () => {
     });
   });
 
-  test('where somebody else listens, who hangs up', async () => {
+  test('if another program listens on the port and hangs up', async () => {
     const port = await answering((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     const { reason } = await reasonFor(`postgres://somebody:hidden-word@127.0.0.1:${port}/db`);
     expect(reason).toBe('other');
@@ -134,13 +134,13 @@ describe('a server is unavailable', () => {
     });
   });
 
-  test('and is left alone after that: no connection waits for a password', async () => {
+  test('and no connection stays open afterwards, waiting for a password', async () => {
     expect((await reasonFor(at('postgres'))).reason).toBe('password');
     const waiting = "SELECT count(*) FROM pg_stat_activity WHERE state = 'starting'";
     await expect.poll(() => embedded.ask(waiting)).toEqual([['0']]);
   });
 
-  test('where it lets nobody in, or nobody without TLS', async () => {
+  test('if it rejects all clients, or all without TLS', async () => {
     const [[file = ''] = []] = await embedded.ask('SHOW hba_file');
     const rules = (await embedded.ask(`SELECT pg_read_file('${file}')`))[0]?.[0] ?? '';
     const write = async (text: string) => {
@@ -150,7 +150,7 @@ describe('a server is unavailable', () => {
     await write(
       `host all barred all reject\nhostssl all reader all scram-sha-256\n${rules.replaceAll(' all ', ' postgres ')}`,
     );
-    // The server reads its rules soon, not at once.
+    // The server reloads its rules after a short delay.
     await expect
       .poll(async () => (await reasonFor(at('barred:hidden-word'))).reason, { timeout: 10_000 })
       .toBe('not-allowed');
@@ -161,13 +161,13 @@ describe('a server is unavailable', () => {
       .toBe('no-right');
   });
 
-  test('where it only reads', async () => {
+  test('if it is read-only', async () => {
     const standby = await startStandby();
     expect(await reasonFor(standby.url)).toMatchObject({ reason: 'read-only' });
     await standby.stop();
   });
 
-  test('where it is too old', async () => {
+  test('if it is too old', async () => {
     const runInternal = () => Promise.resolve({ tag: '', columns: [], types: [], rows: [['140005', '14.5']] });
     await expect(readFacts({ runInternal } as never, 'h:1/d')).rejects.toEqual(
       new ServerUnavailable('too-old', 'h:1/d', '14.5'),
@@ -183,11 +183,11 @@ describe('a server is unavailable', () => {
     [{ code: 'SELF_SIGNED_CERT_IN_CHAIN' }, 'certificate'],
     [new AggregateError([{ code: 'ECONNREFUSED' }, { code: 'ENETUNREACH' }]), 'refused'],
     [new Error('something else'), 'other'],
-  ])('as the error says: %o', (error, reason) => {
+  ])('for the reason in the error: %o', (error, reason) => {
     expect(reasonOf(error)).toBe(reason);
   });
 
-  test('where it has no connection left, at the start or in the middle', async () => {
+  test('if it has no free connection, at the start or during a run', async () => {
     const server = await open(at('single:hidden-word'));
     expect(await reasonFor(at('single:hidden-word'))).toMatchObject({ reason: 'connections' });
     await expect(server.createDatabase('shop', 'CREATE TABLE t(id int)')).rejects.toMatchObject({
@@ -200,10 +200,10 @@ describe('a server is unavailable', () => {
   });
 });
 
-describe('a server that goes away in the middle', () => {
+describe('a server that goes away during a run', () => {
   const gone = { name: 'ServerUnavailable', reason: 'gone' };
 
-  test('rejects what is asked and whatever comes later, until it is back and reset', async () => {
+  test('rejects pending and later requests, until it is back and reset', async () => {
     const lost = await startServer();
     const server = await open(lost.url);
     const database = await server.createDatabase('shop', 'CREATE TABLE t(id int)');
@@ -224,7 +224,7 @@ describe('a server that goes away in the middle', () => {
     await server.close();
   });
 
-  test('for one session alone is gone for the scenario, and there again for the next', async () => {
+  test('for only one session is unavailable for this scenario, and available for the next', async () => {
     const server = await open(embedded.url);
     const database = await server.createDatabase('shop', 'CREATE TABLE t(id int)');
     const [one, other] = [database.session('one'), database.session('other')];
@@ -240,7 +240,7 @@ describe('a server that goes away in the middle', () => {
     expect((await again.execute('SELECT 1')).answer.kind).toBe('done');
   });
 
-  test('with the connection of the views is there again for the next scenario, and nothing is left', async () => {
+  test("for the engine's own connection is available for the next scenario, and has no leftovers", async () => {
     const server = await open(embedded.url);
     await (await server.createDatabase('shop', 'CREATE TABLE t(id int)')).session('S').execute('SELECT 1');
     await embedded.ask(
@@ -254,7 +254,7 @@ describe('a server that goes away in the middle', () => {
   });
 });
 
-test('a server whose owner has forbidden something that a run needs says so', async () => {
+test('a server that denies a privilege that a run needs says so', async () => {
   await embedded.ask('CREATE DATABASE guarded');
   const url = embedded.url.replace(/postgres$/, 'guarded');
   await embedded.ask(

@@ -9,7 +9,7 @@ beforeAll(async () => {
 });
 afterAll(() => backend.close());
 
-/** What `text` waits for while another transaction has written row 1 of `t` and lock 7 is held, and where it was then. */
+/** What `text` waits for, and where, while another transaction has written row 1 of `t` and holds advisory lock 7. */
 function waitOf(text: string): unknown {
   backend.runInternal('BEGIN');
   backend.runInternal('UPDATE t SET v = 1 WHERE id = 1');
@@ -23,25 +23,25 @@ function waitOf(text: string): unknown {
 }
 
 describe('a wait', () => {
-  it('is recognised in the PGlite that the build has found', () => {
+  it('is detected in the installed PGlite', () => {
     expect(backend.waitDetector.selfTest((text) => backend.script(text))).toBe(true);
     expect(backend.waitDetector.offset).toBe(readWaitOffset());
   });
 
-  it('for a transaction is given up, and names it', () => {
+  it('for a transaction is abandoned, and names the transaction', () => {
     expect(waitOf('UPDATE t SET v = 2 WHERE id = 1')).toMatchObject({
       ...{ code: '57014', context: 'while updating tuple (0,1) in relation "t"', kind: 5, mode: 5, isHolder: true },
     });
   });
 
-  it('for an advisory lock is given up, and names its key', () => {
+  it('for an advisory lock is abandoned, and names its key', () => {
     expect(waitOf('SELECT pg_advisory_xact_lock(7)')).toMatchObject({
       ...{ code: '57014', kind: 10, mode: 7, fields: [expect.any(Number), 0, 7, 1] },
     });
   });
 
   it.each(['SELECT * FROM t', 'UPDATE t SET v = 2 WHERE id = 3'])(
-    'is none of %s, nor of what comes after it',
+    'is not reported for %s, or for the statement after it',
     (text) => {
       expect(waitOf(text)).toMatchObject({ code: undefined, kind: 0 });
       expect(backend.runInternal('SELECT 42').rows).toEqual([['42']]);
@@ -49,7 +49,7 @@ describe('a wait', () => {
   );
 });
 
-it('the next transaction id is the one that is given next', () => {
+it('nextXid is the id that the next transaction gets', () => {
   const next = backend.waitDetector.nextXid();
   expect(backend.runInternal('SELECT pg_current_xact_id()').rows).toEqual([[String(next)]]);
   expect(backend.waitDetector.nextXid()).toBe(next + 1);

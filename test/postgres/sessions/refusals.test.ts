@@ -28,7 +28,7 @@ async function three(definition = schema): Promise<[a: Session, b: Session, c: S
   return [database.session('A'), database.session('B'), database.session('C')];
 }
 
-/** Why the engine refuses `asked`, and whom it names. */
+/** The reason why the engine refuses `asked`, and the sessions that it names. */
 function refusalOf(asked: Promise<unknown>): Promise<unknown> {
   return asked.then(
     (answer) => answer,
@@ -36,16 +36,19 @@ function refusalOf(asked: Promise<unknown>): Promise<unknown> {
   );
 }
 
-describe('beside a transaction that is open, the embedded engine refuses', () => {
-  it.each(['REPEATABLE READ', 'SERIALIZABLE'])('to speak while one is %s', async (level) => {
-    const [a, b] = await three();
-    await a.execute(`BEGIN ISOLATION LEVEL ${level}`);
-    await a.execute('SELECT * FROM t');
-    expect(await refusalOf(b.execute('SELECT 1'))).toEqual(['isolation', 'B', 'A']);
-    expect(await a.commit()).toEqual(done('COMMIT'));
-  });
+describe('while a transaction is open, the embedded engine refuses', () => {
+  it.each(['REPEATABLE READ', 'SERIALIZABLE'])(
+    "another session's statement if the transaction is %s",
+    async (level) => {
+      const [a, b] = await three();
+      await a.execute(`BEGIN ISOLATION LEVEL ${level}`);
+      await a.execute('SELECT * FROM t');
+      expect(await refusalOf(b.execute('SELECT 1'))).toEqual(['isolation', 'B', 'A']);
+      expect(await a.commit()).toEqual(done('COMMIT'));
+    },
+  );
 
-  it('to speak while one has something deferred', async () => {
+  it("another session's statement if the transaction has deferred work", async () => {
     const [a, b] = await three('CREATE TABLE t(v int UNIQUE DEFERRABLE INITIALLY DEFERRED)');
     await a.begin();
     await a.execute('INSERT INTO t VALUES (1), (1)');
@@ -64,7 +67,7 @@ describe('beside a transaction that is open, the embedded engine refuses', () =>
     expect(await b.execute('SELECT count(*) FROM t')).toEqual(done('SELECT 1', { columns: ['count'], rows: [['3']] }));
   });
 
-  it('a sixteenth one that holds something', async () => {
+  it('a sixteenth transaction that holds locks', async () => {
     const database = await server.createDatabase('d', 'CREATE TABLE t(id int)');
     const sessions = Array.from({ length: 17 }, (_, index) => database.session(`S${index + 1}`));
     const asked = [];
@@ -77,13 +80,13 @@ describe('beside a transaction that is open, the embedded engine refuses', () =>
   });
 });
 
-describe('a transaction can only end when another session has spoken', () => {
+describe('after another session has run, a transaction can only end', () => {
   it.each([
     ['its id has been seen', 'SELECT pg_current_xact_id() IS NOT NULL, pg_current_xact_id()'],
     ['its id is stored', 'INSERT INTO stamped VALUES (1)'],
     ['it has a cursor', 'DECLARE c CURSOR FOR SELECT * FROM t'],
-    ['it has emptied a table', 'TRUNCATE keyless'],
-    ['it has locked a table behind a savepoint', 'SAVEPOINT s', 'LOCK TABLE keyless'],
+    ['it has truncated a table', 'TRUNCATE keyless'],
+    ['it has locked a table after a savepoint', 'SAVEPOINT s', 'LOCK TABLE keyless'],
   ])('if %s', async (_why, ...statements) => {
     const [a, b] = await three();
     await a.begin();
@@ -94,7 +97,7 @@ describe('a transaction can only end when another session has spoken', () => {
     expect((await a.commit()).changes).toContainEqual(inserted('t', '4', '4'));
   });
 
-  it('if somebody has seen which transactions are open', async () => {
+  it('if a statement has seen which transactions are open', async () => {
     const [a, b] = await three();
     await a.begin();
     await a.execute('INSERT INTO t VALUES (4, 4)');
@@ -103,7 +106,7 @@ describe('a transaction can only end when another session has spoken', () => {
     expect(await a.rollback()).toEqual(done('ROLLBACK'));
   });
 
-  it('if it has an advisory lock behind a savepoint', async () => {
+  it('if it has taken an advisory lock after a savepoint', async () => {
     const [a, b] = await three();
     await a.begin();
     await a.execute('SAVEPOINT s');
@@ -113,7 +116,7 @@ describe('a transaction can only end when another session has spoken', () => {
   });
 });
 
-describe('a wait is refused that would not come to the same, and the refusal names what stands in the way', () => {
+describe('a wait that could end differently on a server is refused, and the refusal names the obstacle', () => {
   it.each([
     ['UPDATE t SET v = 2 WHERE id = 2', 'UPDATE t SET v = 1', 'rows', 't'],
     ['UPDATE t SET v = 2 WHERE id = 1', 'UPDATE t SET v = (SELECT t.v) WHERE id = 1', 'query', 'SELECT'],
@@ -160,7 +163,7 @@ describe('a wait is refused that would not come to the same, and the refusal nam
     expect((await b.execute(waits)).answer.kind).not.toEqual('blocked');
   });
 
-  it('for a shared advisory lock that somebody waits to have alone', async () => {
+  it('for a shared advisory lock that another session waits to take exclusively', async () => {
     const [a, b, c] = await three();
     await a.begin();
     await a.execute('SELECT pg_advisory_xact_lock_shared(1)');
@@ -168,7 +171,7 @@ describe('a wait is refused that would not come to the same, and the refusal nam
     expect(await refusalOf(c.execute('SELECT pg_advisory_xact_lock_shared(1)'))).toEqual(['waits', 'C', 'B']);
   });
 
-  it('for a row whose key somebody writes again', async () => {
+  it('for a row whose key another session writes again', async () => {
     const [a, b] = await three('CREATE TABLE p(id int PRIMARY KEY, v int); CREATE TABLE c(id int REFERENCES p)');
     await a.execute('INSERT INTO p VALUES (1, 1), (2, 2)');
     await a.begin();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseWaitingForm, withUsedParameters } from '../../../src/postgres/sessions/waiting-form.js';
 
-/** What is told of the rows of a form, with an `id` to look for among them. */
+/** Describes the rows of a waiting form; an `id` is looked up among them. */
 function rowsOf(text: string): unknown {
   const form = parseWaitingForm(text);
   if (!form || form.kind === 'insert' || form.kind === 'advisory') return form;
@@ -19,7 +19,7 @@ describe('a statement that may wait', () => {
     expect(parseWaitingForm(text)).toMatchObject({ kind: 'insert', table, onConflict, rowCount });
   });
 
-  it('has parts that stand alone where it writes several rows', () => {
+  it('can be split by rows if it inserts several', () => {
     const form = parseWaitingForm("INSERT INTO t (a, b) VALUES (1, 'a,b'), ($1, f), (3, (4)) ON CONFLICT DO NOTHING");
     const texts = [[1], [0, 2]].map((rows) => (form?.kind === 'insert' ? form.withRows(rows) : null));
     expect(texts).toEqual([
@@ -95,7 +95,7 @@ describe('a statement that may wait', () => {
   });
 });
 
-it('a part of a statement keeps the parameters that it has, numbered anew', () => {
+it('a part of a statement keeps its parameters, renumbered', () => {
   const call = { kind: 'execute', text: '', parameters: ['a', 'b', 'c'], types: [21, 22, 23] } as const;
   expect(withUsedParameters('SELECT 1', call)).toEqual({
     kind: 'execute',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { adaptDefinition, withoutPublic } from '../../../src/postgres/sql/adapted-sql.js';
 
-/** What is left of a definition, with one blank for many; nothing may have moved. */
+/** The adapted definition, with runs of spaces collapsed. No position may have moved. */
 function left(sql: string): string {
   const adapted = adaptDefinition(sql);
   expect(adapted).toHaveLength(sql.length);
@@ -59,7 +59,7 @@ test.each([
     "CREATE FUNCTION public.f() RETURNS int LANGUAGE sql SET search_path TO 'public' AS $$ SELECT a FROM public.t $$",
     'CREATE FUNCTION f() RETURNS int LANGUAGE sql AS $$ SELECT a FROM t $$',
   ],
-])('of %s stays what a scenario has', (sql, expected) => {
+])('%s is reduced to what a scenario needs', (sql, expected) => {
   expect(left(sql)).toBe(expected);
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { mayChangeSettings, maySurviveReset } from '../../../src/postgres/sql/setting-changes.js';
 
-describe('isIndelible', () => {
+describe('maySurviveReset', () => {
   it.each([
     "SET LOCAL app.tenant = 'a'",
     'set app.tenant to default',
@@ -18,7 +18,7 @@ describe('isIndelible', () => {
     'DO $$ BEGIN ALTER ROLE CURRENT_USER SET a = 1; END $$',
     'DO $$ BEGIN ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO PUBLIC; END $$',
     'DO $$ BEGIN DROP OWNED BY CURRENT_USER; END $$',
-  ])('says so of %s', (text) => {
+  ])('is true for %s', (text) => {
     expect(maySurviveReset(text)).toBe(true);
   });
 
@@ -31,11 +31,11 @@ describe('isIndelible', () => {
     'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE',
     'GRANT EXECUTE ON FUNCTION f TO PUBLIC; CREATE TRIGGER a AFTER INSERT ON t EXECUTE FUNCTION f()',
     'SELECT executed, offset_config FROM t.dataset',
-  ])('does not of %s', (text) => {
+  ])('is false for %s', (text) => {
     expect(maySurviveReset(text)).toBe(false);
   });
 
-  it('reads a long text at once', () => {
+  it('reads a long text quickly', () => {
     const text = `SET ${'/'.repeat(100_000)} SET ${'-'.repeat(100_000)} ${'set '.repeat(100_000)}`;
     const begun = performance.now();
     expect(maySurviveReset(text)).toBe(false);
@@ -57,7 +57,7 @@ describe('mayChangeSettings', () => {
     "DO $$ BEGIN EXECUTE 'x'; END $$",
     'DO $$ BEGIN IF true THEN SET LOCAL timezone = 3; END IF; END $$',
     String.raw`DO E'BEGIN\nSET ROLE x; END'`,
-  ])('says so of %s', (text) => {
+  ])('is true for %s', (text) => {
     expect(mayChangeSettings(text)).toBe(true);
   });
 
@@ -68,7 +68,7 @@ describe('mayChangeSettings', () => {
     'UPDATE t SET a = 1, b = time',
     "UPDATE t SET role = 'discard', execute = 'set_config(' -- RESET ALL",
     'DO $$ BEGIN UPDATE t SET time = 1; /* EXECUTE */ END $$',
-  ])('does not of %s', (text) => {
+  ])('is false for %s', (text) => {
     expect(mayChangeSettings(text)).toBe(false);
   });
 });

@@ -34,7 +34,7 @@ describe('tokensOf', () => {
     for (const token of found) expect(text.slice(token.start, token.end)).toEqual(token.text);
   });
 
-  it('knows what is meant, and whether it ends', () => {
+  it('gives the value of each token, and whether it is closed', () => {
     expect(tokensOf(`SELECT "A""b" 'it''s' $q$x$q$ \${n.m}`).map(({ value }) => value)).toEqual([
       ...['select', 'A"b', "it's", 'x', 'n.m'],
     ]);
@@ -64,7 +64,7 @@ describe('splitStatements', () => {
       'CREATE RULE r AS ON INSERT TO t DO ALSO (SELECT 1; SELECT 2); BEGIN; END',
       ['CREATE RULE r AS ON INSERT TO t DO ALSO (SELECT 1; SELECT 2)', 'BEGIN', 'END'],
     ],
-  ])('divides %s', (text, statements) => {
+  ])('splits %s', (text, statements) => {
     expect(splitStatements(text).map(({ start, end }) => text.slice(start, end))).toEqual(statements);
   });
 });
@@ -89,11 +89,11 @@ describe('describeStatement', () => {
     ['RELEASE SAVEPOINT s', 'release', null, false],
     ['SELECT 1', 'query', null, false],
     ['"begin"', 'query', null, false],
-  ])('tells what %s is', (text, kind, isolation, chain) => {
+  ])('classifies %s', (text, kind, isolation, chain) => {
     expect(describeStatement(text)).toMatchObject({ kind, isolation, chain, refusal: null, unrepeatable: [] });
   });
 
-  it('counts, and says where the second begins', () => {
+  it('counts the statements, and says where the second begins', () => {
     expect(describeStatement('SELECT 1;')).toMatchObject({ count: 1, second: null });
     expect(describeStatement('SELECT 1; ;SELECT 2')).toMatchObject({ count: 2, second: { start: 11, end: 19 } });
   });
@@ -159,7 +159,7 @@ describe('describeStatement', () => {
     ['DO $$ BEGIN PERFORM pg_sleep(1); END $$', 'sleep', 'pg_sleep'],
     ["SELECT dblink('x', 'y')", 'other-server', 'dblink'],
     ['SELECT 1; COPY t TO STDOUT', 'copy', 'COPY'],
-  ])('refuses %s by name: %s', (text, code, words) => {
+  ])('refuses %s with a named reason: %s', (text, code, words) => {
     const { refusal } = describeStatement(text);
     expect(refusal).toMatchObject({ code, words });
     const last = words.split(' ').at(-1) ?? '';
@@ -186,7 +186,7 @@ describe('describeStatement', () => {
     'SELECT \'COPY t\', $$pg_sleep(1)$$, "create", copy FROM t -- SET ROLE x',
     'SELECT pg_sleep FROM t',
     'CALL p(1)',
-  ])('takes %s', (text) => {
+  ])('accepts %s', (text) => {
     expect(describeStatement(text)).toMatchObject({ count: 1, refusal: null });
   });
 
@@ -218,7 +218,7 @@ describe('describeDefinition', () => {
     expect(describeDefinition(text).refusal?.code).toEqual(code);
   });
 
-  it('takes what makes tables, and settings that end with it', () => {
+  it('accepts table definitions, and settings that end with the definition', () => {
     const text = `SET check_function_bodies = off; CREATE TABLE a(b int); CREATE INDEX ON a(b); COMMENT ON TABLE a IS 'x';
       GRANT SELECT ON a TO PUBLIC; INSERT INTO a VALUES (1); DROP TABLE a; CREATE TABLE c AS SELECT 1; SELECT 1 INTO d;
       CREATE FUNCTION f() RETURNS int LANGUAGE sql AS $$ SELECT 1 $$; DO $$ BEGIN NULL; END $$`;
@@ -227,7 +227,7 @@ describe('describeDefinition', () => {
 });
 
 describe('tablesOf', () => {
-  it('names the tables in their order, with their columns where they are written', () => {
+  it('lists the tables in order, with their columns if the SQL names them', () => {
     const text = `CREATE TABLE inbox(event_id text PRIMARY KEY, "At" timestamptz DEFAULT now(), n numeric(10, 2),
         CONSTRAINT c CHECK (n > 0), UNIQUE (event_id, n));
       CREATE UNLOGGED TABLE IF NOT EXISTS public."Own T" (a int); CREATE TABLE Copied (LIKE inbox);
@@ -267,7 +267,7 @@ describe('tablesOf', () => {
   });
 });
 
-describe('places and counts', () => {
+describe('positions and counts', () => {
   it.each([
     ...([
       ['INSERT 0 2', 2],

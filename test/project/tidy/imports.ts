@@ -4,7 +4,7 @@ import { lineOf, type Source } from './source.js';
 export interface Import {
   /** As written: `../base/assert.js`, `yaml`, `node:fs`. */
   readonly specifier: string;
-  /** The file it means, relative to `src`; null for a package. */
+  /** The imported file, relative to `src`; null for a package. */
   readonly file: string | null;
   readonly line: number;
 }

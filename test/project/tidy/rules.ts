@@ -1,10 +1,10 @@
 import { type Import, importsOf } from './imports.js';
 import { lineOf, type Source } from './source.js';
 
-/** A house rule: what it finds in the sources, as sentences that name the place and say what to do instead. */
+/** A house rule. Each finding is a sentence that names the place and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
 
-/** The ranks of docs/architecture.md. A file in `src` itself counts as a folder of its own. */
+/** The ranks of docs/architecture.md. A file directly in `src` counts as a folder. */
 export const ranks: Readonly<Record<string, number>> = {
   base: 0,
   model: 1,
@@ -86,7 +86,7 @@ export const determinismRule: Rule = (sources) =>
       ),
     );
 
-/** The only folders that know a package. What is not named here belongs nowhere yet. */
+/** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['postgres'],
   pg: ['postgres'],

@@ -35,7 +35,7 @@ describe('the scanner', () => {
     ]);
   });
 
-  it('takes nothing in comments, strings, templates and other words for an import', () => {
+  it('ignores the word import in comments, strings, templates and longer words', () => {
     const text = [
       "// import { a } from './a.js';",
       "/* import './b.js'; */",

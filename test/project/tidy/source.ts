@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A file of TypeScript as the house rules see it. */
+/** A TypeScript file, prepared for the house rules. */
 export interface Source {
   /** Relative to `src`, with `/`: `kafka/murmur2.ts`. */
   readonly path: string;
@@ -14,7 +14,7 @@ export function sourceOf(path: string, text: string): Source {
   return { path, text, code: blankOut(text) };
 }
 
-/** All TypeScript files under `folder`, in the order of their paths. */
+/** All TypeScript files under `folder`, sorted by path. */
 export function readSources(folder: string): Source[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((entry) => /\.tsx?$/.test(entry))
@@ -23,7 +23,7 @@ export function readSources(folder: string): Source[] {
     .map((path) => sourceOf(path, readFileSync(join(folder, path), 'utf8')));
 }
 
-/** The line of an offset, from 1. */
+/** The line number of an offset, starting at 1. */
 export function lineOf(source: Source, offset: number): number {
   return source.text.slice(0, offset).split('\n').length;
 }
@@ -35,7 +35,7 @@ const templatePart = /(?:[^`\\$]|\\[\s\S]|\$(?!\{))*/y;
 /** After one of these a slash begins a regular expression; after anything else it divides or closes a JSX tag. */
 const beforeExpression = /(?:^|[([{,;:=!&|?+\-*%>~^]|\b(?:return|typeof|case|in|of|await|yield))\s*$/;
 
-/** Spaces for everything but line breaks, so that offsets and lines stay those of the text. */
+/** Replaces everything but line breaks with spaces, so that offsets and line numbers do not change. */
 function blank(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
@@ -62,7 +62,7 @@ function blankOut(text: string): string {
     }
   };
 
-  /** Runs to `end` on its own level of braces, or to the end of the text. */
+  /** Scans to `end` at the current depth of braces, or to the end of the text. */
   const scan = (end: '}' | null): void => {
     let depth = 0;
     while (code.length < text.length) {

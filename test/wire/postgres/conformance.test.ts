@@ -179,7 +179,7 @@ const cases: Record<string, Buffer[]> = {
     ...["SET application_name = 'a'", "BEGIN; SET application_name = 'b'", 'ROLLBACK', 'DISCARD ALL'],
     ...["BEGIN; SET LOCAL TIME ZONE 'Etc/GMT-3'", 'COMMIT'],
   ),
-  'settings that a statement changes in passing': [
+  'settings that a statement changes as a side effect': [
     ...queries(`SELECT ${setZone(1)}`, `SELECT ${setZone(2, true)}`, `BEGIN; SELECT ${setZone(3, true)}`, 'COMMIT'),
     ...queries(`BEGIN; SAVEPOINT s; SELECT ${setZone(4)}`, 'ROLLBACK TO s', 'END', `SELECT ${setZone(5)}; SELECT 1/0`),
     ...queries("DO $$ BEGIN SET application_name = 'in a block'; END $$", 'SELECT move_east()'),

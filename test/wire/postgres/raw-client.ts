@@ -98,7 +98,7 @@ export class RawClient {
 function fieldsOf(type: string, bytes: Buffer): unknown[] {
   const body = new MessageBody(bytes);
   const strings = bytes.toString().split('\0');
-  // All but the message and the place in PostgreSQL's source.
+  // Everything but the message and the position in PostgreSQL's source.
   if (type === 'E') return [...'SCDHPtcn'].flatMap((key) => strings.find((field) => field[0] === key)?.slice(1) ?? []);
   if (type === 'D') return body.list(() => body.value()?.toString('latin1') ?? 'NULL');
   if (type === 'v') return [body.int32().toString(16), ...Array.from({ length: body.int32() }, () => body.string())];

@@ -151,7 +151,7 @@ describe('a connection', () => {
     expect(await (await login()).send(query(one), query(two)).replies()).toEqual(['E FATAL 57P01 why']);
   });
 
-  it('does not run a statement that was sent behind a failed BEGIN', async () => {
+  it('does not run a statement that was sent after a failed BEGIN', async () => {
     const failure = { code: '53300', message: 'injected', constraint: null, position: null };
     replaced.BEGIN = async () => ({ kind: 'error', failure });
     const client = await login();
@@ -185,7 +185,7 @@ describe('closing the server', () => {
     expect(calls).toEqual([one]);
   });
 
-  it('throws what the host has thrown', async () => {
+  it('rethrows the error of the host', async () => {
     replaced[one] = () => Promise.reject(new Error('broken'));
     expect(await (await login()).send(query(one)).replies()).toEqual(['E FATAL XX000']);
     await expect(wire.close()).rejects.toThrow('broken');

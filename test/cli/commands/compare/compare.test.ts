@@ -15,7 +15,7 @@ describe('compare', () => {
     });
   });
 
-  test('speaks Russian, and writes into a file', async () => {
+  test('prints in Russian, and writes to a file', async () => {
     await inFolder(async (folder) => {
       const out = join(folder, 'comparison.txt');
       const flags = ['--lang', 'ru', '--out', out];
@@ -29,7 +29,7 @@ describe('compare', () => {
     });
   });
 
-  test('colours a pipe where FORCE_COLOR wants it', async () => {
+  test('colours a pipe if FORCE_COLOR is set', async () => {
     const env = { PATH: process.env.PATH, FORCE_COLOR: '1' };
     const { out } = await cli(['compare', 'duplicate-900', 'inbox', 'no-inbox'], { env });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
@@ -92,7 +92,7 @@ describe('compare', () => {
     expect(await cli(['compare', ...args])).toEqual({ code: 2, signal: null, out: '', err: `inbox-sim: ${message}\n` });
   });
 
-  test('refuses to do without a second variant, and an invalid file', async () => {
+  test('refuses a missing second variant, and an invalid file', async () => {
     const missing = await cli(['compare', 'duplicate-900', 'inbox']);
     expect([missing.code, missing.out, missing.err.split('\n')[0]]).toEqual([
       2,
@@ -106,7 +106,7 @@ describe('compare', () => {
     });
   });
 
-  test('tells how it is used', async () => {
+  test('prints its help', async () => {
     const { code, out } = await cli(['compare', '--help']);
     expect([code, out.split('\n')[0], out.split('\n').slice(-7).join('\n')]).toEqual([
       0,

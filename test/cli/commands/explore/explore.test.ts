@@ -20,7 +20,7 @@ steps:
 `;
 
 describe('explore', () => {
-  test('breaks a variant that is wrong on purpose, and gives what replays it', async () => {
+  test('breaks a wrong variant, and prints a command that replays it', async () => {
     const { code, out, err } = await cli(['explore', 'duplicate-900', '--variant', 'split-inbox-first']);
     expect([code, err]).toEqual([0, '']);
     const [, token = ''] = /--replay (\S+)/.exec(out) ?? [];
@@ -44,7 +44,7 @@ describe('explore', () => {
     });
   });
 
-  test('saves what breaks, whichever of two variants it is', async () => {
+  test('saves the counterexample, whichever of two variants breaks', async () => {
     await inFolder(async (cwd) => {
       const both = ['--variant', 'inbox', '--against', 'split-inbox-first', '--save', 'broken.yaml'];
       expect((await cli(['explore', 'split-transaction-bug', ...both], { cwd })).code).toBe(0);
@@ -52,7 +52,7 @@ describe('explore', () => {
     });
   });
 
-  test('a correct variant may break what nobody can keep', async () => {
+  test('a correct variant may violate an invariant that no program can keep', async () => {
     await inFolder(async (cwd) => {
       writeFileSync(join(cwd, 'charge.yaml'), charge);
       const { code, out } = await cli(['explore', 'charge.yaml', '--faults', 'lost-reply'], { cwd });
@@ -60,7 +60,7 @@ describe('explore', () => {
     });
   });
 
-  test('has nothing to save where nothing breaks', async () => {
+  test('saves nothing if nothing breaks', async () => {
     await inFolder(async (cwd) => {
       const { code, err } = await cli(['explore', 'duplicate-900', '--save', 'none.yaml'], { cwd });
       expect([code, err]).toEqual([0, 'inbox-sim: nothing was saved: no failing schedule was found\n']);
@@ -68,7 +68,7 @@ describe('explore', () => {
     });
   });
 
-  test('code 1 where a wrong variant holds, 3 where nothing was explored', async () => {
+  test('exits with 1 if a wrong variant holds, and with 3 if nothing was explored', async () => {
     const noFaults = ['explore', 'split-transaction-bug', '--faults', 'none'];
     const held = await cli(noFaults);
     expect([held.code, held.out]).toEqual([1, expect.stringContaining('Nothing is violated within the limits')]);
@@ -105,13 +105,13 @@ describe('explore', () => {
     expect(err).toContain(message);
   });
 
-  test('a token that belongs elsewhere is refused with the reason', async () => {
+  test('a token of another scenario is refused with the reason', async () => {
     const { code, out, err } = await cli(['run', 'duplicate-900', '--replay', '1.b4a732d23a4f.abc']);
     expect([code, out]).toEqual([2, '']);
     expect(err).toContain('this token does not match duplicate-900');
   });
 
-  test('shows how far it is, and Ctrl-C what is known so far', async () => {
+  test('shows its progress, and the results so far on Ctrl-C', async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal(['explore', 'processed-events', '--processes', '3'], { cwd });
       await terminal.shown(/\d schedules played, [\d,]+ states, [\d,]+ a second/);

@@ -13,7 +13,7 @@ const schemaText = readFileSync(new URL('../../../../dist/scenario.schema.json',
 const schemaOf = (text: string) => /^# yaml-language-server: \$schema=(\S+)\n/.exec(text)?.[1] ?? '';
 
 describe.each(LANGUAGES)('new --lang %s', (lang) => {
-  test.each(['operations', 'program'])('%s: loads without warnings and runs as announced', async (template) => {
+  test.each(['operations', 'program'])('%s: loads without warnings and runs as expected', async (template) => {
     await inFolder(async (folder) => {
       const made = await make(folder, 'my-own', '--template', template, '--lang', lang);
       expect(made).toEqual({ code: 0, signal: null, out: 'my-own.yaml\n', err: '' });
@@ -28,8 +28,8 @@ describe.each(LANGUAGES)('new --lang %s', (lang) => {
   });
 });
 
-describe('the schema that an editor is pointed to', () => {
-  test('is a copy beside the scenario where no package is installed', async () => {
+describe('the schema for the editor', () => {
+  test('is a copy next to the scenario if no package is installed', async () => {
     await inFolder(async (folder) => {
       for (const id of ['one', 'two']) await make(folder, id, '--template', 'program');
       expect(readdirSync(folder).sort()).toEqual(['inbox-sim.schema.json', 'one.yaml', 'two.yaml']);
@@ -38,7 +38,7 @@ describe('the schema that an editor is pointed to', () => {
     });
   });
 
-  test('is that of the package installed in the project around it', async () => {
+  test('is the one in the package that the project has installed', async () => {
     await inFolder(async (folder) => {
       mkdirSync(join(folder, 'node_modules/inbox-sim/dist'), { recursive: true });
       writeFileSync(join(folder, 'node_modules/inbox-sim/dist/scenario.schema.json'), schemaText);
@@ -52,7 +52,7 @@ describe('the schema that an editor is pointed to', () => {
     });
   });
 
-  test('replaces an older copy, and nothing else of that name', async () => {
+  test('replaces an older copy, but no other file of that name', async () => {
     await inFolder(async (folder) => {
       const copy = join(folder, 'inbox-sim.schema.json');
       writeFileSync(copy, '{"title": "A scenario of inbox-sim"}');
@@ -69,7 +69,7 @@ describe('the schema that an editor is pointed to', () => {
   });
 });
 
-describe('wrong use of new', () => {
+describe('usage errors of new', () => {
   test.each([
     [[], 'a new scenario needs an id: inbox-sim new <id>'],
     [['one'], 'a new scenario needs a template: use --template operations or --template program'],
@@ -91,7 +91,7 @@ describe('wrong use of new', () => {
     });
   });
 
-  test('what is there is not overwritten', async () => {
+  test('an existing file is not overwritten', async () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'one.yaml'), 'mine');
       const { code, err } = await make(folder, 'one', '--template', 'program');
@@ -104,9 +104,9 @@ describe('wrong use of new', () => {
     });
   });
 
-  test('a folder that may not be written is refused', async () => {
+  test('a read-only folder is refused', async () => {
     await inFolder(async (folder) => {
-      // Root may write everywhere, so that nothing is refused to it; /proc refuses everybody.
+      // Root ignores permissions, but no user can write to /proc.
       const target = process.getuid?.() === 0 ? '/proc' : join(folder, 'locked');
       mkdirSync(join(folder, 'locked'));
       chmodSync(join(folder, 'locked'), 0o500);
@@ -115,7 +115,7 @@ describe('wrong use of new', () => {
     });
   });
 
-  test.each(['123', 'null', 'true'])('the id %s stays a text', async (id) => {
+  test.each(['123', 'null', 'true'])('the id %s stays a string', async (id) => {
     await inFolder(async (folder) => {
       await make(folder, id, '--template', 'program');
       expect((parse(readFileSync(join(folder, `${id}.yaml`), 'utf8')) as { id: unknown }).id).toBe(id);
@@ -123,7 +123,7 @@ describe('wrong use of new', () => {
   });
 });
 
-/** Runs the command line on a terminal that `script` gives it, and types `keys` once `prompt` has been asked. */
+/** Runs the command line on a terminal, and types `keys` when `prompt` appears. */
 async function onTerminal(folder: string, args: string, typed: readonly [prompt: string, keys: string][]) {
   const env = { PATH: process.env.PATH, HOME: process.env.HOME, TERM: 'xterm' };
   const command = `${process.execPath} ${bin} ${args}`;
@@ -149,7 +149,7 @@ test.each([
   [['run', 'duplicate-900', '--variant', 'none-such'], 'варианта "none-such" нет'],
   [['validate', 'empty'], 'в папке empty нет сценариев'],
   [['run', 'duplicate-900', '--out', 'empty'], 'empty — папка; для --out нужно имя файла'],
-])('%j is answered in the language that is asked for', async (args, message) => {
+])('%j is answered in the requested language', async (args, message) => {
   await inFolder(async (folder) => {
     mkdirSync(join(folder, 'empty'));
     writeFileSync(join(folder, 'utf16.yaml'), Buffer.from('id: one', 'utf16le'));
@@ -159,7 +159,7 @@ test.each([
 });
 
 describe('on a terminal', () => {
-  test('it asks for what is missing', async () => {
+  test('it asks for the missing arguments', async () => {
     await inFolder(async (folder) => {
       const { code } = await onTerminal(folder, 'new', [
         ['Scenario id', 'my-own\r'],
@@ -172,7 +172,7 @@ describe('on a terminal', () => {
   test.each([
     ['C', '\u0003'],
     ['D', '\u0004'],
-  ])('Ctrl-%s at a prompt ends it with 130 and a word, and nothing is written', async (_, key) => {
+  ])('Ctrl-%s at a prompt exits with 130 and a message, and writes nothing', async (_, key) => {
     await inFolder(async (folder) => {
       const { code, out } = await onTerminal(folder, 'new --template program', [['Scenario id', key]]);
       expect([code, out, readdirSync(folder)]).toEqual([

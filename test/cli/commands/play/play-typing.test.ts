@@ -11,7 +11,7 @@ const actors = 'actors: {C1: {group: g, database: history}, reboot: {database: h
 const scenario = scenarioOf(smallWorld('  - run: p', actors));
 const stepOf = (line: string): unknown => parse(readStep(line, scenario, () => 0).yaml);
 
-/** A step, then the lines that mean it. */
+/** A step, then the ways to type it. */
 const spellings = [
   ['run: p', 'run p', 'Run p;', 'run', 'run:p', '- run: p', 'p run', 'p: run'],
   [

@@ -10,7 +10,7 @@ function typed(cwd: string, lines: readonly string[], ...args: string[]): Promis
 }
 
 describe('play', () => {
-  test('plays each line behind those before it, takes one back, and saves the rest', async () => {
+  test('plays each line after the earlier ones, undoes one, and saves the rest', async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(cwd, [
         ...['help', 'save', 'undo', 'produce event-ticket-1', '{ run: history, fault: { commit: lost-reply } }'],
@@ -31,7 +31,7 @@ describe('play', () => {
     });
   });
 
-  test('a text that begins like an alias is refused, and the session goes on', async () => {
+  test('a text that begins like an alias is refused, and the session continues', async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(cwd, [
         'say: *hello*',
@@ -62,7 +62,7 @@ describe('play', () => {
     });
   });
 
-  test('goes on after errors, comments and what takes too long, and saves what is left', async () => {
+  test('continues after errors, comments and a timeout, and saves the remaining steps', async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(
         cwd,
@@ -80,7 +80,7 @@ describe('play', () => {
     });
   });
 
-  test('says what the embedded PostgreSQL cannot give, and goes on without it', async () => {
+  test('reports SQL that the embedded PostgreSQL cannot run, and continues without it', async () => {
     await inFolder(async (cwd) => {
       const lines = [
         'produce event-ticket-1',
@@ -94,7 +94,7 @@ describe('play', () => {
     });
   });
 
-  test('does not wait for a pipe that nobody writes to', async () => {
+  test('does not wait for a silent pipe', async () => {
     const { code, out } = await cli(['play'], { input: null });
     expect([code, out]).toEqual([0, expect.stringContaining('Nothing has happened yet.')]);
   });

@@ -22,7 +22,7 @@ steps:
 end: { violates: [no-lost-event] }
 `;
 
-test('long values and much evidence are cut, and what is left out is counted', async () => {
+test('long values and long evidence are cut, and the omitted parts are counted', async () => {
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'long.yaml'), scenario);
     const { code, out } = await cli(['run', 'long.yaml', '--tables', 'all'], { cwd });
@@ -40,7 +40,7 @@ test('long values and much evidence are cut, and what is left out is counted', a
   });
 });
 
-test('of a huge table the first columns are shown, and the others counted', async () => {
+test('a huge table shows its first columns, and counts the others', async () => {
   await inFolder(async (cwd) => {
     const columns = Array.from({ length: 200 }, (_, index) => `repeat('日', 250) AS c${index}`).join(', ');
     writeFileSync(

@@ -10,7 +10,7 @@ function answered(lines: string, ...args: string[]): Promise<Ended> {
 }
 
 describe('run --predict', () => {
-  test('asks, shows the step, and says why; the answers come from a pipe and go into a file', async () => {
+  test('asks, shows the step and explains it, with answers from a pipe and output to a file', async () => {
     await inFolder(async (folder) => {
       const file = join(folder, 'answers.json');
       const { code, out, err } = await answered('3\n2\n', '--answers', file, '--tables', 'none');
@@ -26,24 +26,24 @@ describe('run --predict', () => {
     });
   });
 
-  test('in Russian, where nobody answers', async () => {
+  test('in Russian, without answers', async () => {
     const { code, out } = await answered('', '--lang', 'ru', '--tables', 'none');
     expect(code).toBe(0);
     await expect(out).toMatchFileSnapshot('predict.ru.txt');
   });
 
-  test('a line that is no answer is refused with those that are', async () => {
+  test('an invalid answer is refused with a list of the valid ones', async () => {
     const { code, out, err } = await answered('everything\n1\n');
     expect([code, err]).toEqual([0, 'inbox-sim: "everything" is none of the answers; they are 1, 2, 3\n']);
     expect(out).toContain('Right answers: 1 of 2.');
   });
 
-  test('a pipe that nobody writes to is not waited for', async () => {
+  test('does not wait for a silent pipe', async () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--predict'], { input: null });
     expect([code, out]).toEqual([0, expect.stringContaining('Right answers: 0 of 1.')]);
   });
 
-  test('on a terminal an answer is chosen, and Ctrl-C and Ctrl-D end it with the score so far', async () => {
+  test('on a terminal the user chooses an answer, and Ctrl-C and Ctrl-D end it with the score so far', async () => {
     await inFolder(async (cwd) => {
       const args = ['run', 'commit-lost-in-network', '--predict', '--tables', 'none'];
       const terminal = new SimulatedTerminal(args, { cwd });

@@ -41,7 +41,7 @@ test('run shows the branch that was asked for, and which branches were not playe
 });
 
 test.each(['run wrong.yaml', 'run wrong.yaml --predict --plain', 'test wrong.yaml --no-snapshots'])(
-  '%s tells of a failure in a later branch',
+  '%s reports a failure in a later branch',
   async (command) => {
     expect(await outputOf(command)).toMatch(/branch three.*count: expected 2, found 1/);
   },
@@ -55,7 +55,7 @@ test.each(['run right.yaml --format json', 'compare right.yaml inbox no-inbox --
   },
 );
 
-test('a picture is that of the branch that was asked for, or none', async () => {
+test('a picture shows the requested branch, or is not drawn', async () => {
   expect((await outputOf('run right.yaml --format markdown --branch 3')).match(/^SELECT \d/gm)).toEqual(['SELECT 3']);
   expect(await outputOf('run right.yaml --format markdown --branch 2')).toBe('');
 });

@@ -5,42 +5,42 @@ import { cli, inFolder } from '../../../support/cli.js';
 import { OnTerminal } from '../../../support/pty.js';
 import { SimulatedTerminal, type Terminal } from '../../../support/terminal.js';
 
-/** Where the entries of the menus stand. */
-const deeds = { on: 0, step: 1, end: 2, fault: 3, other: 4, look: 5 } as const;
+/** The positions of the menu entries. */
+const actions = { on: 0, step: 1, end: 2, fault: 3, other: 4, look: 5 } as const;
 const afterAll = { look: 0, back: 1, save: 2 } as const;
 
-/** Goes on from stop to stop of duplicate-900 until History is about to commit its first transaction. */
+/** Steps through duplicate-900 until History is about to commit its first transaction. */
 async function beforeTheCommit(terminal: Terminal): Promise<void> {
   const steps = ['publisher: produce', 'crash publisher', 'restart publisher', 'publisher: produce', 'run history'];
   const operations = ['history · begin', 'history · tryInbox', 'history · saveHistory'];
   for (const next of [...steps, ...operations]) {
     await terminal.shown(new RegExp(`Next: ${next}[\\s\\S]*↑ ↓`));
-    terminal.choose(deeds.on);
+    terminal.choose(actions.on);
   }
   await terminal.shown(/Next: history · commit[\s\S]*↑ ↓/);
 }
 
-/** The same, and lets the fault happen that stands `down` lines below the first. */
-async function spoilTheCommit(terminal: Terminal, down: number): Promise<void> {
+/** The same, and then injects the fault that is `down` lines below the first. */
+async function failTheCommit(terminal: Terminal, down: number): Promise<void> {
   await beforeTheCommit(terminal);
-  terminal.choose(deeds.fault);
+  terminal.choose(actions.fault);
   await terminal.shown(/What happens to commit\?[\s\S]*↑ ↓/);
   terminal.choose(down);
   await terminal.shown(/Next: history · commit\n +Fault armed: [a-z-]+ at commit[\s\S]*↑ ↓/);
 }
 
 describe('run --step', () => {
-  test('lets a reply get lost, ends as commit-lost-in-network does, and saves what was done', async () => {
+  test('loses a reply, ends as commit-lost-in-network does, and saves the steps', async () => {
     const twin = (await cli(['run', 'commit-lost-in-network'])).out;
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
-      await spoilTheCommit(terminal, 3);
-      terminal.choose(deeds.step);
+      await failTheCommit(terminal, 3);
+      terminal.choose(actions.step);
       const step = await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
       const lost = /✗ commit: [\s\S]*?can come again\n/;
       expect(step).toMatch(lost);
       expect(lost.exec(step)?.[0]).toBe(lost.exec(twin)?.[0]);
-      terminal.choose(deeds.end);
+      terminal.choose(actions.end);
       await terminal.shown(/✓ All 7 invariants hold[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       terminal.choose(afterAll.save);
       await terminal.shown(/File name/);
@@ -55,17 +55,17 @@ describe('run --step', () => {
     });
   });
 
-  test('goes back to before a crash, and what was changed since is undone', async () => {
+  test('goes back to before a crash, and undoes the later changes', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
-      await spoilTheCommit(terminal, 0);
-      terminal.choose(deeds.end);
+      await failTheCommit(terminal, 0);
+      terminal.choose(actions.end);
       await terminal.shown(/✗ commit: the process crashes[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       terminal.choose(afterAll.back);
       await terminal.shown(/Go back to which point\?[\s\S]*6 · history\n[\s\S]*5 · history · commit[\s\S]*↑ ↓/);
       terminal.choose(1);
       await terminal.shown(/The state at that point:[\s\S]*Next: history · commit[\s\S]*↑ ↓/);
-      terminal.choose(deeds.end);
+      terminal.choose(actions.end);
       const end = await terminal.shown(/ended as the scenario says[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       expect(end).toMatch(/saveHistory · commit · /);
       terminal.press('\u0003');
@@ -73,12 +73,12 @@ describe('run --step', () => {
     });
   });
 
-  test('shows the memory, the SQL, and what a query finds in the middle of a transaction', async () => {
+  test('shows the memory, the SQL, and the result of a query in the middle of a transaction', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await beforeTheCommit(terminal);
       const look = async (view: number) => {
-        terminal.choose(deeds.look);
+        terminal.choose(actions.look);
         await terminal.shown(/What do you want to see\?[\s\S]*↑ ↓/);
         terminal.choose(view);
       };
@@ -99,50 +99,50 @@ describe('run --step', () => {
     });
   });
 
-  test('lets somebody else go first, in the middle of a turn', async () => {
+  test('lets another participant go first, in the middle of a turn', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'relay-crash-after-ack', '--step'], { cwd });
       for (let step = 0; step < 4; step++) {
         await terminal.shown(/Next: ticket-service[\s\S]*↑ ↓/);
-        terminal.choose(deeds.on);
+        terminal.choose(actions.on);
       }
       await terminal.shown(/Next: run relay[\s\S]*↑ ↓/);
-      terminal.choose(deeds.on);
+      terminal.choose(actions.on);
       await terminal.shown(/Next: relay · produce[\s\S]*↑ ↓/);
-      terminal.choose(deeds.other);
+      terminal.choose(actions.other);
       await terminal.shown(/What happens first\?[\s\S]*run history[\s\S]*↑ ↓/);
       terminal.choose(0);
       await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
-      terminal.choose(deeds.step);
+      terminal.choose(actions.step);
       await terminal.shown(/nothing to read[\s\S]*Next: run relay[\s\S]*↑ ↓/);
       terminal.press('\u0004');
-      // What was left before its end says nothing about the scenario.
+      // A run that the user leaves early is inconclusive.
       expect(await terminal.ended).toBe(3);
     });
   });
 
-  test('starts again who has died', async () => {
+  test('restarts a crashed process', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
-      await spoilTheCommit(terminal, 1);
-      terminal.choose(deeds.step);
+      await failTheCommit(terminal, 1);
+      terminal.choose(actions.step);
       await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
-      terminal.choose(deeds.other);
+      terminal.choose(actions.other);
       await terminal.shown(/❯ restart history[\s\S]*- run history \(it has crashed\)[\s\S]*↑ ↓/);
       terminal.choose(0);
       await terminal.shown(/Next: restart history[\s\S]*↑ ↓/);
-      terminal.choose(deeds.end);
+      terminal.choose(actions.end);
       await terminal.shown(/tryInbox false[\s\S]*✓ All 7[\s\S]*↑ ↓/);
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);
     });
   });
 
-  test('saves without the steps that a crash has kept from being taken', async () => {
+  test('saves without the steps that a crash prevented', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
-      await spoilTheCommit(terminal, 0);
-      terminal.choose(deeds.end);
+      await failTheCommit(terminal, 0);
+      terminal.choose(actions.end);
       await terminal.shown(/End of the scenario[\s\S]*↑ ↓/);
       for (const [name, answer] of [
         ['no-such-folder/a.yaml', /no-such-folder/],
@@ -162,10 +162,10 @@ describe('run --step', () => {
   });
 
   test.each([
-    ['a fault', deeds.fault, /What happens to produce\?[\s\S]*↑ ↓/],
-    ['somebody else', deeds.other, /What happens first\?[\s\S]*↑ ↓/],
-    ['a view', deeds.look, /What do you want to see\?[\s\S]*↑ ↓/],
-  ])('Ctrl-C ends it at the question for %s', async (_, deed, question) => {
+    ['a fault', actions.fault, /What happens to produce\?[\s\S]*↑ ↓/],
+    ['another participant', actions.other, /What happens first\?[\s\S]*↑ ↓/],
+    ['a view', actions.look, /What do you want to see\?[\s\S]*↑ ↓/],
+  ])('Ctrl-C ends it at the prompt for %s', async (_, deed, question) => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await terminal.shown(/Next: publisher: produce[\s\S]*↑ ↓/);
@@ -176,17 +176,17 @@ describe('run --step', () => {
     });
   });
 
-  test('Ctrl-C ends it at every other question, too, and gives the cursor back, on narrow and wide terminals', async () => {
+  test('Ctrl-C ends it at every other prompt too, and restores the cursor, on narrow and wide terminals', async () => {
     await inFolder(async (cwd) => {
       const at = async (columns: number, ask: (terminal: Terminal) => Promise<unknown>) => {
         const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd, columns });
         await terminal.shown(/Next: publisher: produce[\s\S]*↑ ↓/);
-        terminal.choose(deeds.end);
+        terminal.choose(actions.end);
         await terminal.shown(/End of the scenario[\s\S]*↑ ↓/);
         await ask(terminal);
         terminal.press('\u0003');
         expect(await terminal.ended).toBe(130);
-        // It is hidden as long as a menu is open.
+        // The cursor is hidden while a menu is open.
         expect(terminal.raw.lastIndexOf('\u001b[?25h')).toBeGreaterThan(terminal.raw.lastIndexOf('\u001b[?25l'));
       };
       await at(40, async (terminal) => {
@@ -202,15 +202,15 @@ describe('run --step', () => {
     });
   });
 
-  test('goes on when the terminal changes its size', async () => {
+  test('continues when the terminal is resized', async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await terminal.shown(/Next: publisher: produce[\s\S]*↑ ↓/);
       terminal.resize(50, 12);
-      terminal.choose(deeds.on);
+      terminal.choose(actions.on);
       await terminal.shown(/Next: crash publisher[\s\S]*↑ ↓/);
       terminal.resize(150, 50);
-      terminal.choose(deeds.end);
+      terminal.choose(actions.end);
       await terminal.shown(/End of the scenario[\s\S]*↑ ↓/);
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);

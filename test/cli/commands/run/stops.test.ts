@@ -13,7 +13,7 @@ const endless = 'SELECT count(*) FROM generate_series(1, 1000000000000)';
 const server = openServer();
 afterAll(() => server.close());
 
-/** A scenario with one actor on a database of its own. */
+/** A scenario with one actor and its database. */
 function scenario(steps: string, { schema = 'CREATE TABLE t(id int PRIMARY KEY)', rest = '' } = {}): string {
   return `id: own
 title: own
@@ -38,8 +38,8 @@ function run(text: string, ...flags: string[]): Promise<Ended> {
 
 const stopping = scenario(`  - A: INSERT INTO t VALUES (1)\n  - A: ${endless}\n  - A: SELECT 1`);
 
-describe('a run that PostgreSQL cannot go on with', () => {
-  test('says at which step, which limit, and how to raise it; what ran before is reported', async () => {
+describe('a run that reaches a limit', () => {
+  test('names the step, the limit and the flag that raises it, and reports the earlier steps', async () => {
     const { code, out, err } = await run(stopping, '--statement-timeout', '1s');
     expect({ code, err }).toEqual({ code: 3, err: '' });
     expect(out).toMatch(/1 {2}A inserts into t +1 row\n {3}INSERT INTO t VALUES \(1\)\n/);
@@ -88,20 +88,20 @@ describe('a run that PostgreSQL cannot go on with', () => {
     expect(out.replace(/\s+/g, ' ')).toContain(words);
   });
 
-  test('more is allowed by the flag', async () => {
+  test('the flag raises the limit', async () => {
     const steps = '  - A: INSERT INTO t VALUES (1)\n  - A: SELECT * FROM generate_series(1, 10001)';
     expect((await run(scenario(steps))).code).toBe(3);
     expect((await run(scenario(steps), '--max-rows', '20000')).code).toBe(0);
   });
 
-  test('an unmet expectation before the stop weighs more', async () => {
+  test('an unmet expectation before the stop decides the exit code', async () => {
     const steps =
       '  - A: INSERT INTO t VALUES (1)\n    expect: {count: 2}\n  - A: SELECT * FROM generate_series(1, 11)';
     const { code, out } = await run(scenario(steps), '--max-rows', '10');
     expect([code, out]).toEqual([1, expect.stringContaining('step 2 was stopped')]);
   });
 
-  test('a definition that never ends is told, and nothing is played', async () => {
+  test('a definition that never ends is reported, and nothing is played', async () => {
     const schema = 'CREATE TABLE t(id int); DO $$ BEGIN LOOP END LOOP; END $$';
     const { code, err } = await run(scenario('  - A: SELECT 1', { schema }), '--statement-timeout', '1s');
     expect(code).toBe(3);
@@ -123,7 +123,7 @@ describe('a run that PostgreSQL cannot go on with', () => {
 });
 
 describe('in one process', () => {
-  test('the next scenario finds a server as good as new', async () => {
+  test('the next scenario gets a clean server', async () => {
     server.setLimits({ statementMilliseconds: 1000 });
     const stopped = await play(server, stopping);
     expect(stopped.verdict).toBe('inconclusive');
@@ -135,7 +135,7 @@ describe('in one process', () => {
   });
 });
 
-/** `server`, whose PostgreSQL breaks with the first statement that matches. */
+/** Wraps `server`, so that its PostgreSQL breaks at the first matching statement. */
 function breaking(server: DatabaseServer, statement: RegExp): DatabaseServer {
   const broken = (session: Session): Session =>
     new Proxy(session, {
@@ -171,7 +171,7 @@ function breaking(server: DatabaseServer, statement: RegExp): DatabaseServer {
 }
 
 describe('PostgreSQL that has stopped answering', () => {
-  test('by a statement of the author leaves the run inconclusive', async () => {
+  test('after a statement of the author makes the run inconclusive', async () => {
     const own = scenario('  - A: INSERT INTO t VALUES (1)\n  - A: SELECT 1');
     const { verdict, trace } = await play(breaking(server, /SELECT 1/), own);
     expect(verdict).toBe('inconclusive');
@@ -181,18 +181,18 @@ describe('PostgreSQL that has stopped answering', () => {
     ]);
   });
 
-  test('by statements of ours is a bug', async () => {
+  test('after a statement of the simulator is a bug', async () => {
     const ours = smallWorld('  - publisher: {produce: e1}\n  - run: p');
     await expect(play(breaking(server, /history_events/), ours)).rejects.toThrow(EngineBroken);
   });
 });
 
-/** A session with a snapshot of its own, and another one that wants to speak. */
+/** A session holds a snapshot while another session sends a statement. */
 const isolated = scenario(
   '  - A: BEGIN ISOLATION LEVEL REPEATABLE READ\n  - A: SELECT id FROM t\n  - B: SELECT 1',
 ).replace('actors: {A: {database: shop}}', 'actors: {A: {database: shop}, B: {database: shop}}');
 
-test('what the embedded PostgreSQL cannot give is refused in Russian too', async () => {
+test('SQL that the embedded PostgreSQL cannot run is refused in Russian too', async () => {
   const { code, out, err } = await run(isolated, '--lang', 'ru');
   expect(code).toBe(2);
   expect(out).toContain('\n3  B выполняет запрос\n   SELECT 1\n   B обращается к PostgreSQL');
@@ -202,7 +202,7 @@ test('what the embedded PostgreSQL cannot give is refused in Russian too', async
   );
 });
 
-test('a report in a file that breaks off is written as far as it goes', async () => {
+test('the report of a stopped run is written to its file up to the stop', async () => {
   await inFolder(async (folder) => {
     writeFileSync(join(folder, 'own.yaml'), isolated);
     const { code } = await cli(['run', 'own.yaml', '--out', 'report.txt'], { cwd: folder });
@@ -213,7 +213,7 @@ test('a report in a file that breaks off is written as far as it goes', async ()
   });
 });
 
-describe('what PostgreSQL does not take', () => {
+describe('SQL that PostgreSQL rejects', () => {
   test.each([
     [
       'a definition',
@@ -226,7 +226,7 @@ describe('what PostgreSQL does not take', () => {
       'own.yaml:8: databases: shop: rows: t: PostgreSQL says: invalid input syntax for type integer: "x"\n',
     ],
     [
-      'a role of a column that is not there',
+      'a role of a missing column',
       { rest: '    roles: {effect: {table: t, event: event_id}}' },
       'own.yaml:5: databases: shop: roles: t has no column "event_id"; it has id\n',
     ],
@@ -235,10 +235,10 @@ describe('what PostgreSQL does not take', () => {
       { rest: 'invariants: [{name: none, sql: SELECT nope FROM t, message: none}]' },
       'own.yaml:7: invariants: none: PostgreSQL says: column "nope" does not exist\n  SELECT nope FROM t\n         ^\n',
     ],
-  ])('%s: file, line and subject, its words and the place', async (_, parts, message) => {
+  ])("%s: file, line, subject, PostgreSQL's message and the position", async (_, parts, message) => {
     const { code, out, err } = await run(scenario('  - A: SELECT 1', parts));
     expect([code, err]).toEqual([2, `inbox-sim: ${message}`]);
-    // An invariant is asked when the steps have been played; without databases there is no report to begin.
+    // An invariant is queried after the steps. Without databases, the report does not even begin.
     if (message.includes(': databases: ')) expect(out).toBe('');
     else {
       expect(out.replace(/\s+/g, ' ')).toContain('own.yaml:7: invariants: none: PostgreSQL rejects this SQL');
@@ -246,7 +246,7 @@ describe('what PostgreSQL does not take', () => {
     }
   });
 
-  test('a file beside the scenario: its name, and the line in it', async () => {
+  test('a file next to the scenario: its name and the line', async () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'own.yaml'), scenario('  - A: SELECT 1', { schema: './own.sql' }));
       writeFileSync(join(folder, 'own.sql'), 'CREATE TABLE t(id int);\nCREATE TABLE u(\n  id itn\n)');
@@ -268,7 +268,7 @@ describe('an error that the scenario does not expect', () => {
   const steps =
     '  - A: SELECT nope FROM t\n  - A: INSERT INTO t VALUES (1)\n  - A: SELECT none\n    expect: {error: 42703}';
 
-  test('is noted on the standard error in the words of PostgreSQL', async () => {
+  test("is noted on stderr with PostgreSQL's message", async () => {
     const { code, err } = await run(scenario(steps));
     expect(code).toBe(1);
     expect(err).toBe(
@@ -276,13 +276,13 @@ describe('an error that the scenario does not expect', () => {
     );
   });
 
-  test('in Russian, and beside JSON', async () => {
+  test('in Russian, and with JSON output', async () => {
     const { out, err } = await run(scenario(steps), '--lang', 'ru', '--format', 'json');
     expect(err).toContain('own.yaml:10: шаг 1: PostgreSQL сообщает: column "nope" does not exist\n');
     expect(out).not.toContain('does not exist');
   });
 
-  test('is noted of a program too, where its statements do not fit the tables', async () => {
+  test('is noted for a program too, if its statements do not fit the tables', async () => {
     const { err } = await run(`id: misfit
 title: misfit
 teaches: misfit

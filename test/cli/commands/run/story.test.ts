@@ -64,12 +64,12 @@ describe('the report for people', () => {
     expect(bare).toEqual({ ...whole, out: whole.out.replace('What you saw\n   small\n', 'What you saw\n') });
   });
 
-  test('names the branches where the wanted one is missing', async () => {
+  test('lists the branches if the requested one is missing', async () => {
     const err = 'inbox-sim: there is no branch "3"; choose 1 (twice), 2 (timeout) or all\n';
     expect(await run(['--branch', '3'])).toMatchObject({ code: 2, out: '', err });
   });
 
-  test('asks generated questions of another variant, for which the written answers may be wrong', async () => {
+  test('asks generated questions for another variant, because the written answers may be wrong for it', async () => {
     const { out } = await run(['--predict', '--variant', 'no-inbox', '--branch', '1']);
     expect(out.match(/(?:Question|The answer is): .*?[.?](?=\s)/g)).toEqual([
       'Question: How many rows does history.history_events have after that?',
@@ -78,7 +78,7 @@ describe('the report for people', () => {
   });
 });
 
-test('a record that its producer gives up is told with its error', async () => {
+test('a record that its producer gives up on is reported with its error', async () => {
   const { out } = await run([], smallWorld('  - P: {enqueue: e1}\n    as: it\n  - P: {nack: it}'));
   expect(out.match(/(?<= )[✗▶].*/g)).toEqual([
     '✗ produce e1: the delivery timeout runs out',

@@ -8,7 +8,7 @@ import { worstStatus } from '../../../../src/report/reporters/reporter.js';
 
 const quiet = { begin: () => '', caseEnded: () => '', end: () => '', finish: async () => {}, abandon: () => {} };
 
-test('a bug ends one case, is told with what a report of it needs, and comes to code 70', async () => {
+test('a bug ends one case, prints what a bug report needs, and exits with 70', async () => {
   const reset = async () => {
     throw new Bug('the world is upside down');
   };

@@ -11,7 +11,7 @@ const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const env = { PATH: process.env.PATH, HOME: process.env.HOME };
 const inCi = { ...env, CI: 'true' };
 
-/** A scenario of one insert into a table of its own; `expect` is what it expects of it, on line 7. */
+/** A scenario with one insert into its table. `expect` is the expectation of that step, on line 7. */
 function tiny(id: string, expected = '{count: 1}', insert = 'INSERT INTO t VALUES (1)'): string {
   return `id: ${id}
 title: ${id}
@@ -40,21 +40,21 @@ function suite(
   });
 }
 
-/** The lines of cases, without what comes below them. */
+/** The line of each case, without the details below it. */
 function lines(out: string): string[] {
   return out.split('\n\n')[0]?.split('\n') ?? [];
 }
 
 const snapshots = (folder: string) => readdirSync(join(folder, '__snapshots__')).sort();
 
-describe('what belongs to the repository', () => {
-  test('where nothing is named it is every bundled scenario, with every variant that it announces', async () => {
+describe('the bundled scenarios', () => {
+  test('without arguments, it runs every bundled scenario with every variant that has expectations', async () => {
     const { code, out } = await cli(['test', '--list', '--reporter', 'json']);
     const all = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
     expect([code, (JSON.parse(out) as { name: string }[]).map(({ name }) => name)]).toEqual([0, all]);
   });
 
-  test('a snapshot holds no path, and is the same for whoever runs it from wherever', async () => {
+  test('a snapshot has no path, and does not depend on the folder or the language', async () => {
     await suite({ 'deep/er/d.yaml': bundledText('duplicate-900') }, async (run, folder) => {
       expect((await run('deep', '--lang', 'ru', '--filter', '900$')).code).toBe(0);
       const stored = readFileSync(join(root, 'scenarios/__snapshots__/duplicate-900.txt'), 'utf8');
@@ -77,7 +77,7 @@ describe('snapshots', () => {
     });
   });
 
-  test('another one is shown with the line of the step, and -u stores it', async () => {
+  test('a different one is shown with the line of the step, and -u stores it', async () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
       await run('a.yaml');
       writeFileSync(join(folder, 'a.yaml'), tiny('a', '{count: 1}', 'INSERT INTO t VALUES (2)'));
@@ -116,7 +116,7 @@ not passed
     });
   });
 
-  test('line ends that Git has changed are no difference', async () => {
+  test('line endings that Git has changed make no difference', async () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
       await run('a.yaml');
       const file = join(folder, '__snapshots__/a.txt');
@@ -125,7 +125,7 @@ not passed
     });
   });
 
-  test('one with the marks of a merge conflict is said to have them', async () => {
+  test('one with merge conflict markers is reported as such', async () => {
     const conflict = 'a · a\n<<<<<<< HEAD\n1\n=======\n2\n>>>>>>> main\n';
     await suite({ 'a.yaml': tiny('a'), '__snapshots__/a.txt': conflict }, async (run) => {
       const { code, out } = await run('a.yaml');
@@ -135,14 +135,14 @@ not passed
     });
   });
 
-  test('of what is not as announced none is written, not even with -u', async () => {
+  test('none is written for a run that is not as expected, even with -u', async () => {
     await suite({ 'a.yaml': tiny('a', '{count: 2}') }, async (run, folder) => {
       expect((await run('a.yaml', '-u')).code).toBe(1);
       expect(readdirSync(folder)).toEqual(['a.yaml']);
     });
   });
 
-  test('those that no scenario has are reported, and --prune removes them and nothing else', async () => {
+  test('unused ones are reported, and --prune removes only them', async () => {
     const files = {
       'a.yaml': tiny('a'),
       'b.yaml': tiny('b'),
@@ -181,7 +181,7 @@ not passed
     },
   );
 
-  test('where one cannot be read that is said', async () => {
+  test('one that cannot be read is reported', async () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
       mkdirSync(join(folder, '__snapshots__/a.txt'), { recursive: true });
       const { code, out } = await run('a.yaml');
@@ -191,7 +191,7 @@ not passed
   });
 });
 
-describe('which cases', () => {
+describe('the choice of cases', () => {
   const files = { 'a.yaml': tiny('a'), 'sub/b.yml': tiny('b'), 'sub/deep/c.yaml': tiny('c'), 'sub/readme.md': 'no' };
   test.each([
     ['a folder', ['sub'], ['✓ b', '✓ c']],
@@ -208,7 +208,7 @@ describe('which cases', () => {
     });
   });
 
-  test('--variant runs one variant of all that have it', async () => {
+  test('--variant runs that variant of every scenario that has it', async () => {
     await suite({ ...files, 'd.yaml': bundledText('duplicate-900') }, async (run) => {
       const { code, out } = await run('.', '--variant', 'no-inbox');
       expect([code, lines(out)]).toEqual([0, ['✓ duplicate-900.no-inbox · snapshot written']]);
@@ -247,8 +247,8 @@ describe('which cases', () => {
   });
 });
 
-describe('what goes wrong', () => {
-  test('a file that is no scenario, one that is missing, and an id that two share keep nobody else from running', async () => {
+describe('failures', () => {
+  test('an invalid file, a missing file and a duplicate id do not stop the other cases', async () => {
     const files = { 'a.yaml': tiny('a'), 'b.yaml': 'id: b\nstep: []\n', 'c.yaml': tiny('c'), 'd.yaml': tiny('a') };
     await suite(files, async (run) => {
       const { code, out } = await run('a.yaml', 'b.yaml', 'missing.yaml', 'c.yaml', 'd.yaml');
@@ -279,7 +279,7 @@ describe('what goes wrong', () => {
     });
   });
 
-  test('what PostgreSQL does not take, and what it says of an error', async () => {
+  test('a schema that PostgreSQL rejects, and the message of a failed statement', async () => {
     const files = {
       'a.yaml': tiny('a').replace('float', 'flaot'),
       'b.yaml': tiny('b', '{count: 1}', 'SELECT nope FROM t'),
@@ -293,7 +293,7 @@ describe('what goes wrong', () => {
     });
   });
 
-  test('--bail ends at the first that does not pass', async () => {
+  test('--bail stops at the first case that does not pass', async () => {
     const files = { 'a.yaml': tiny('a'), 'b.yaml': tiny('b', '{count: 3}'), 'c.yaml': tiny('c'), 'd.yaml': tiny('d') };
     await suite(files, async (run, folder) => {
       const { code, out } = await run('.', '--bail', '--workers', '2');
@@ -317,7 +317,7 @@ describe('what goes wrong', () => {
     });
   });
 
-  test('--repeat finds what does not come out the same, and names the first difference', async () => {
+  test('--repeat finds a run that is not deterministic, and names the first difference', async () => {
     const files = { 'a.yaml': tiny('a'), 'b.yaml': tiny('b', '{count: 1}', 'INSERT INTO t VALUES (random())') };
     await suite(files, async (run, folder) => {
       const { code, out } = await run('.', '--repeat', '3');
@@ -329,7 +329,7 @@ describe('what goes wrong', () => {
     });
   });
 
-  test('Ctrl-C: what ran is reported, also in files, and the code is 130', async () => {
+  test('Ctrl-C reports the finished cases, also in files, and exits with 130', async () => {
     await suite({ 'a.yaml': tiny('a'), 'b.yaml': tiny('b', '{tag: DO}', endless) }, async (_, folder) => {
       const args = ['test', '.', '--reporter', 'default', '--reporter', 'tap:out.tap'];
       const child = spawn(process.execPath, [bin, ...args], { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });

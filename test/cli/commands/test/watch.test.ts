@@ -15,8 +15,8 @@ steps:
 `;
 const watching = /Watching\. Keys: .*q quits\.\s*$/;
 
-/** What was run, without how to go on. */
-function told(text: string): string {
+/** The results of a run, without the hint about keys. */
+function resultsIn(text: string): string {
   return text.replace(watching, '').trim();
 }
 
@@ -29,31 +29,33 @@ async function inWatch(use: (at: SimulatedTerminal, folder: string) => Promise<v
   });
 }
 
-test('--watch runs what has changed, and what keys ask for', async () => {
+test('--watch reruns changed scenarios, and obeys its keys', async () => {
   await inWatch(async (at, folder) => {
-    expect(told(await at.shown(watching))).toBe(
+    expect(resultsIn(await at.shown(watching))).toBe(
       '✓ a · snapshot written\n✓ b · snapshot written\n\n2 cases: 2 passed\nsnapshots: 2 written',
     );
-    // Of a scenario its file, and the SQL that it names.
+    // It watches a scenario's file and the SQL file that it names.
     writeFileSync(join(folder, 'a.yaml'), scenario('a', '"CREATE TABLE t(id bigint)"'));
-    expect(told(await at.shown(watching))).toBe('✓ a\n\n1 case: 1 passed');
+    expect(resultsIn(await at.shown(watching))).toBe('✓ a\n\n1 case: 1 passed');
     writeFileSync(join(folder, 'b.sql'), 'CREATE TABLE t(id int, more int DEFAULT 7)');
-    expect(told(await at.shown(watching))).toMatch(/^✗ b · failed\n[\s\S]*\n1 case: 1 failed$/);
+    expect(resultsIn(await at.shown(watching))).toMatch(/^✗ b · failed\n[\s\S]*\n1 case: 1 failed$/);
     at.press('f');
-    expect(told(await at.shown(watching))).toMatch(/^✗ b · failed\n[\s\S]*\n1 case: 1 failed$/);
+    expect(resultsIn(await at.shown(watching))).toMatch(/^✗ b · failed\n[\s\S]*\n1 case: 1 failed$/);
     at.press('u');
-    expect(told(await at.shown(watching))).toBe(
+    expect(resultsIn(await at.shown(watching))).toBe(
       '✓ a\n✓ b · snapshot updated\n\n2 cases: 2 passed\nsnapshots: 1 updated',
     );
-    // What has become wrong is said, and what has been mended runs again; a new file comes in.
+    // A broken file is reported, a repaired one runs again, and a new one is added.
     writeFileSync(join(folder, 'a.yaml'), 'title: a\n');
-    expect(told(await at.shown(watching))).toMatch(/^✗ a\.yaml · invalid\n/);
+    expect(resultsIn(await at.shown(watching))).toMatch(/^✗ a\.yaml · invalid\n/);
     writeFileSync(join(folder, 'a.yaml'), scenario('a', '"CREATE TABLE t(id int)"'));
-    expect(told(await at.shown(watching))).toBe('✓ a\n\n1 case: 1 passed');
+    expect(resultsIn(await at.shown(watching))).toBe('✓ a\n\n1 case: 1 passed');
     writeFileSync(join(folder, 'c.yaml'), scenario('c', '"CREATE TABLE t(id int)"'));
-    expect(told(await at.shown(watching))).toBe('✓ c · snapshot written\n\n1 case: 1 passed\nsnapshots: 1 written');
+    expect(resultsIn(await at.shown(watching))).toBe(
+      '✓ c · snapshot written\n\n1 case: 1 passed\nsnapshots: 1 written',
+    );
     at.press('a');
-    expect(told(await at.shown(watching))).toBe('✓ a\n✓ b\n✓ c\n\n3 cases: 3 passed');
+    expect(resultsIn(await at.shown(watching))).toBe('✓ a\n✓ b\n✓ c\n\n3 cases: 3 passed');
     at.press('q');
     expect(await at.ended).toBe(0);
   });

@@ -9,7 +9,7 @@ test.each([
   ['a\n   ::add-mask a=b::x', 'a\n   \\u{3a}:add-mask a=b::x'],
   ['a ##[error]x', 'a ##\\u{5b}error]x'],
   ['::1 is an address, a::text a cast, ##[ nothing', '::1 is an address, a::text a cast, ##[ nothing'],
-])('%j is no command to the runner of a CI job', (text, shown) => {
+])('%j is escaped for the runner of a CI job', (text, shown) => {
   expect(escapeCiCommands(text)).toBe(shown);
 });
 
