@@ -12,6 +12,7 @@ export interface GrammarKey {
   readonly name: string;
   /** The paths of the mapping that has this key, shortest first. */
   readonly parents: readonly Path[];
+  readonly isRequired: boolean;
   /** The English text from `described`. */
   readonly description: string | undefined;
   readonly values: readonly string[];
@@ -33,7 +34,7 @@ export function grammarKeys(): GrammarKey[] {
       const parents = [path];
       if (form.properties) pathsByMapping.set(form.properties, parents);
       for (const [name, value] of Object.entries<JsonSchema>({ ...(form.properties as object) })) {
-        keys.push({ name, parents, ...describeValue(value) });
+        keys.push({ name, parents, isRequired: [form.required].flat().includes(name), ...describeValue(value) });
         queue.push([value, [...path, path.at(-1) === 'fault' && allOperations.includes(name) ? '<operation>' : name]]);
       }
       const chosen = form.properties === step.schema.properties ? '<actor>' : '<name>';
@@ -43,7 +44,7 @@ export function grammarKeys(): GrammarKey[] {
   return keys;
 }
 
-function describeValue(schema: JsonSchema): Omit<GrammarKey, 'name' | 'parents'> {
+function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'values' | 'innerKeys'> {
   const forms = formsOf(schema);
   const named = forms.flatMap((form) =>
     form.properties ? [form] : schemasIn(form.additionalProperties).flatMap(formsOf),

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { smallWorld } from '../../support/play.js';
-import { codeBlocks, commandsOf, readText, translations } from './pages.js';
+import { codeBlocks, commandsOf, readText, root, translations } from './pages.js';
 
 async function expectToRun(command: string, cwd: string): Promise<void> {
   const args = command.replace(/^(?:CI=true |npx )?inbox-sim /, '').split(' ');
@@ -66,6 +66,15 @@ test('the pages have excerpts', () => {
 
 test.each(excerpts)('$path shows the output of $command', async ({ command, output }) => {
   expect((await cli(command.split(' '))).out).toContain(output);
+});
+
+test.each([
+  ['docs', 'en'],
+  ['docs/ru', 'ru'],
+])('the picture in %s is what the lesson draws; `npm test -- -u` draws it again', async (folder, lang) => {
+  const { code, out } = await cli(['run', 'commit-lost-in-network', '--format', 'svg', '--lang', lang]);
+  expect(code).toBe(0);
+  await expect(out).toMatchFileSnapshot(join(root, folder, 'commit-lost-in-network.svg'));
 });
 
 test('the sandbox accepts the example lines', async () => {

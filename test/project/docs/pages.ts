@@ -14,6 +14,9 @@ export function listPages(folder: string): string[] {
   return names.map((name) => posix.join(folder, name));
 }
 
+/** The pages of the manual, in both languages. */
+export const manual = ['docs', 'docs/reference', 'docs/ru'].flatMap(listPages);
+
 /** The pages that exist in both languages. */
 export const translations = ['README.ru.md', ...listPages('docs/ru')].map((ru) => ({ en: englishPathOf(ru), ru }));
 
@@ -39,6 +42,15 @@ export function commandsOf(page: string): string[] {
 
 export function headingsOf(page: string): string[] {
   return proseOf(page).match(/^#+ .*/gm) ?? [];
+}
+
+/** The anchor that GitHub gives a heading. */
+export function anchorOf(heading: string): string {
+  return heading
+    .replace(/^#+ /, '')
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
 }
 
 export function readRelativeLinks(path: string): { file: string; anchor: string | undefined }[] {

@@ -1,16 +1,23 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { type Document, isSeq, parseDocument } from 'yaml';
+import { type Document, isSeq, parse, parseDocument } from 'yaml';
 import { runBranch } from '../../../src/engine/run.js';
-import { FAULT_KINDS } from '../../../src/model/fault.js';
 import { loadScenario } from '../../../src/scenario/load.js';
-import { scenarioSchema } from '../../../src/scenario/schema.js';
+import { cli, inFolder } from '../../support/cli.js';
 import { openServer } from '../../support/server.js';
-import { codeBlocks, readText } from './pages.js';
+import { codeBlocks, listPages, readText } from './pages.js';
 
-const page = readText('docs/scenario-language.md');
-const snippets = codeBlocks(page, 'yaml');
-const introductory = codeBlocks(readText('docs/writing-scenarios.md'), 'yaml');
-const [whole = '', ...parts] = [...snippets, ...introductory];
+const examplesIn = (page: string) => codeBlocks(readText(page), 'yaml');
+const index = 'docs/reference/README.md';
+const [setup = ''] = examplesIn(index);
+const [withActors = '', stepsOfTemplate = ''] = examplesIn('docs/scenario-language.md');
+const examples = [
+  ...listPages('docs/reference')
+    .filter((page) => page !== index)
+    .flatMap((page) => examplesIn(page).map((part, at) => [`example ${at + 1} of ${page}`, part] as const)),
+  ['the custom invariant', examplesIn('docs/invariants.md').at(-1) ?? ''] as const,
+];
 
 const server = openServer();
 afterAll(() => server.close());
@@ -18,10 +25,9 @@ afterAll(() => server.close());
 /** Keeps every scalar as a string. */
 const asWritten = { schema: 'failsafe' } as const;
 
-/** Completes a partial example with the setup of the page's first example. */
-function withPart(part: string): string {
+/** Adds the top-level keys of an example to a scenario, as the reference tells its reader to. */
+function withPart(whole: string, part: string): string {
   const scenario = parseDocument(whole, asWritten);
-  for (const key of ['steps', 'end', 'invariants']) scenario.delete(key);
   const changes: Document = parseDocument(part, asWritten);
   if (isSeq(changes.contents)) throw new Error('a part is a mapping');
   for (const { key, value } of (changes.contents as unknown as { items: { key: { value: string }; value: unknown }[] })
@@ -31,11 +37,8 @@ function withPart(part: string): string {
   return String(scenario);
 }
 
-test.each([
-  ['the complete example', whole] as const,
-  ...parts.map((part, index) => [`example ${index + 1}`, withPart(part)] as const),
-])('%s runs as expected', async (_, text) => {
-  const loaded = loadScenario(text);
+test.each(examples)('%s runs as expected', async (_, part) => {
+  const loaded = loadScenario(withPart(setup, part));
   expect(loaded.kind === 'scenario' ? [] : loaded.diagnostics).toEqual([]);
   if (loaded.kind !== 'scenario') return;
   for (const branch of loaded.scenario.branches) {
@@ -50,21 +53,21 @@ test.each([
   }
 });
 
-/** The names of all properties anywhere in a JSON Schema. */
-function propertiesOf(schema: unknown): string[] {
-  if (typeof schema !== 'object' || schema === null) return [];
-  const { properties } = schema as { properties?: object };
-  return [...Object.keys(properties ?? {}), ...Object.values(schema).flatMap(propertiesOf)];
-}
-
-test('the page mentions every key and every fault', () => {
-  const code = (page.match(/^```yaml\n[\s\S]*?^```$|`[^`\n]+`/gm) ?? []).join('\n');
-  const words = new Set(code.match(/[\p{L}\p{N}_-]+/gu));
-  const names = new Set([...propertiesOf(scenarioSchema()), ...FAULT_KINDS]);
-  expect(names.size).toBeGreaterThan(100);
-  expect([...names].filter((name) => !words.has(name))).toEqual([]);
+test('the reference has examples', () => {
+  expect(examples).toHaveLength(26);
 });
 
-test('the page has snippets', () => {
-  expect(snippets.length).toBe(26);
+test('the first example of the guide runs as written, without a warning', async () => {
+  await inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'paid-twice.yaml'), withActors);
+    expect(await cli(['run', 'paid-twice.yaml'], { cwd })).toMatchObject({ code: 0, err: '' });
+  });
+});
+
+test('the second example of the guide has the steps of the template, without their texts', async () => {
+  await inFolder(async (cwd) => {
+    await cli(['new', 'mine', '--template', 'program'], { cwd });
+    const { steps } = parse(readFileSync(join(cwd, 'mine.yaml'), 'utf8')) as { steps: Record<string, unknown>[] };
+    expect(parse(stepsOfTemplate)).toEqual({ steps: steps.map(({ say, ask, ...step }) => step) });
+  });
 });

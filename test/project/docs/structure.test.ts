@@ -3,11 +3,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { INVARIANTS } from '../../../src/model/names.js';
 import {
+  anchorOf,
   codeBlocks,
   commandsOf,
   englishPathOf,
   headingsOf,
   listPages,
+  manual,
   proseOf,
   readRelativeLinks,
   readText,
@@ -30,24 +32,13 @@ test('the README begins with the two commands for a fresh clone', () => {
   ).toEqual(['npm install && npx inbox-sim run duplicate-900', 'npm install && npm test']);
 });
 
-test.each([
-  ['README.md', 'docs'],
-  ['README.ru.md', 'docs/ru'],
-])('%s links to every page in %s', (readme, folder) => {
-  const linked = readRelativeLinks(readme).map(({ file }) => file);
+test.each(['docs', 'docs/reference', 'docs/ru'])('the index of %s links to every page there', (folder) => {
+  const index = `${folder}/README.md`;
+  const linked = [index, ...readRelativeLinks(index).map(({ file }) => file)];
   expect(listPages(folder).filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-/** The anchor that GitHub gives a heading. */
-function anchorOf(heading: string): string {
-  return heading
-    .replace(/^#+ /, '')
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-    .replaceAll(' ', '-');
-}
-
-test.each(['.', 'docs', 'docs/ru', 'scenarios'].flatMap(listPages))('the links in %s resolve', (path) => {
+test.each([...manual, ...['.', 'scenarios'].flatMap(listPages)])('the links in %s resolve', (path) => {
   const broken = readRelativeLinks(path).filter(({ file, anchor }) => {
     if (!existsSync(join(root, file))) return true;
     return anchor !== undefined && !headingsOf(readText(file)).map(anchorOf).includes(anchor);
@@ -73,5 +64,6 @@ test.each(translations)('$ru has the same sections, examples and links as $en', 
 });
 
 test('the table of invariants is complete', () => {
-  expect(readText('docs/invariants.md').match(/(?<=^\| `)[a-z-]+/gm)).toEqual([...INVARIANTS]);
+  const [table] = readText('docs/invariants.md').match(/^\| Invariant .*?\n\n/ms) ?? [''];
+  expect(table.match(/(?<=^\| `)[a-z-]+/gm)).toEqual([...INVARIANTS]);
 });

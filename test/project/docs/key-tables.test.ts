@@ -1,0 +1,21 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { FAULT_KINDS } from '../../../src/model/fault.js';
+import { missingFromTables, pagesWithTables, withCurrentTables } from './key-tables.js';
+import { readText, root } from './pages.js';
+
+test.each(pagesWithTables)(
+  'the tables in %s are those of the grammar; `npm test -- -u` rewrites them',
+  async (page) => {
+    await expect(withCurrentTables(page)).toMatchFileSnapshot(join(root, page));
+  },
+);
+
+test('every key, knob and Kafka setting is in a table', () => {
+  expect(missingFromTables(), 'name the key in the comment above a table in docs/reference').toEqual([]);
+});
+
+test('the table of faults is complete', () => {
+  const [table] = readText('docs/reference/faults.md').match(/^\| Fault .*?\n\n/ms) ?? [''];
+  expect(table.match(/(?<=^\| `\{?)[a-z-]+/gm)).toEqual([...FAULT_KINDS]);
+});

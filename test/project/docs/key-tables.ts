@@ -1,0 +1,223 @@
+// Writes the manual's tables of keys from the grammar, with the texts of `explain`. A comment stands above each table:
+//
+//   <!-- keys of groups.<name> -->        all keys of that mapping
+//   <!-- keys of steps: crash restart --> some of them
+//   <!-- knobs of relay -->               the knobs of these programs
+//   <!-- settings of consumer -->         the simulated Kafka settings of a topic, broker, consumer or producer
+
+import { posix } from 'node:path';
+import { present } from '../../../src/base/assert.js';
+import { formatDuration } from '../../../src/base/time.js';
+import { type GrammarKey, grammarKeys } from '../../../src/explain/grammar-keys.js';
+import { allMeanings } from '../../../src/explain/meanings.js';
+import { explainWordings } from '../../../src/explain/terms.js';
+import { brokerSettings, topicSettings } from '../../../src/kafka/config/broker-config.js';
+import { consumerSettings, producerSettings } from '../../../src/kafka/config/client-config.js';
+import type { Settings } from '../../../src/kafka/config/settings.js';
+import { LANGUAGES, type Language } from '../../../src/model/text.js';
+import { knobText } from '../../../src/programs/knob.js';
+import { programs } from '../../../src/programs/registry.js';
+import { anchorOf, headingsOf, manual, readText } from './pages.js';
+
+interface Table {
+  readonly page: string;
+  /** The heading above the table. */
+  readonly heading: string;
+  readonly kind: string;
+  readonly subject: string;
+  /** Null for all keys. */
+  readonly names: readonly string[] | null;
+}
+
+type Row = readonly string[];
+
+const commentAndTable = /^(<!-- (keys|knobs|settings) of (.+?)(?:: (.+))? -->)\n\n(?:\|.*\n)*/gm;
+const topLevel = 'the file';
+const words = {
+  en: { head: ['Key', 'Meaning'], required: 'Required.', see: 'See' },
+  ru: { head: ['Ключ', 'Что задаёт'], required: 'Обязательный.', see: 'См.' },
+};
+const keys = grammarKeys();
+const keysByParent = new Map<string, GrammarKey[]>();
+for (const key of keys) {
+  for (const parent of new Set(key.parents.map((path) => path.join('.') || topLevel)))
+    keysByParent.set(parent, [...keysUnder(parent), key]);
+}
+const meanings = { en: allMeanings('en'), ru: allMeanings('ru') };
+const allSettings: readonly Settings[] = [topicSettings, brokerSettings, consumerSettings, producerSettings];
+
+const tables = manual.flatMap((page) => {
+  const text = readText(page);
+  return [...text.matchAll(commentAndTable)].map(({ 2: kind = '', 3: subject = '', 4: names, index }): Table => {
+    const heading = headingsOf(text.slice(0, index)).at(-1) ?? '';
+    return { page, heading, kind, subject, names: names?.split(' ') ?? null };
+  });
+});
+
+export const pagesWithTables = [...new Set(tables.map(({ page }) => page))];
+
+/** The text of the page with all its tables written anew. */
+export function withCurrentTables(page: string): string {
+  const own = tables.filter((table) => table.page === page);
+  return readText(page).replaceAll(
+    commentAndTable,
+    (_, comment) => `${comment}\n\n${markdownOf(rowsOf(present(own.shift(), 'table')))}`,
+  );
+}
+
+/** The keys, knobs and settings that no table shows. A key may stand under another parent, if it means the same there. */
+export function missingFromTables(): string[] {
+  const idOf = (key: GrammarKey) => `${key.name} ${textOf(key, 'en')}`;
+  const shown = new Set(ofKind('keys').flatMap((table) => entriesOf(table).map(({ key }) => idOf(key))));
+  const knobs = new Set(ofKind('knobs').flatMap((table) => knobsOf(table).map(({ name }) => name)));
+  const isKnob = (key: GrammarKey) => pathOf(key).startsWith('processes.') && knobs.has(key.name);
+  const hasOwnTable = (key: GrammarKey) => ofKind('keys').some(({ subject }) => subject === pathOf(key));
+  return [
+    ...keys.filter((key) => !shown.has(idOf(key)) && !isKnob(key) && !hasOwnTable(key)).map(pathOf),
+    ...allSettings.map(({ of }) => of).filter((of) => !ofKind('settings').some(({ subject }) => subject === of)),
+  ];
+}
+
+function ofKind(kind: string, language: Language = 'en'): Table[] {
+  return tables.filter((table) => table.kind === kind && languageOf(table) === language);
+}
+
+function languageOf({ page }: Table): Language {
+  return page.startsWith('docs/ru/') ? 'ru' : 'en';
+}
+
+function pathOf({ parents: [parent = []], name }: GrammarKey): string {
+  return [...parent, name].join('.');
+}
+
+function keysUnder(path: string): GrammarKey[] {
+  return keysByParent.get(path) ?? [];
+}
+
+function textOf(key: GrammarKey, language: Language): string {
+  const path = pathOf(key);
+  const term = meanings[language].find(({ name, places }) => name === key.name && places?.includes(path));
+  return present(term?.paragraphs[0], `the text of ${path}`);
+}
+
+interface Entry {
+  readonly label: string;
+  readonly key: GrammarKey;
+  /** The table that lists the keys of its value. */
+  readonly inner: Table | undefined;
+}
+
+/** A mapping without a table of its own follows its key, as `replay.commits` follows `replay`. */
+function entriesOf(table: Table): Entry[] {
+  const withInner = (key: GrammarKey, label: string): Entry[] => {
+    const childrenAt = (path: string) => keysUnder(path).filter(({ name }) => !LANGUAGES.some((each) => each === name));
+    const children = [pathOf(key), `${pathOf(key)}.<name>`].flatMap(childrenAt);
+    const inner = ofKind('keys', languageOf(table)).find(({ subject }) =>
+      keysUnder(subject).some((each) => children.includes(each)),
+    );
+    const following = inner ? [] : childrenAt(pathOf(key));
+    return [{ label, key, inner }, ...following.flatMap((child) => withInner(child, `${label}.${child.name}`))];
+  };
+  const all = keysUnder(table.subject);
+  const find = (name: string) =>
+    present(
+      all.find((key) => key.name === name),
+      `the key ${name} of ${table.subject} in ${table.page}`,
+    );
+  return (table.names?.map(find) ?? all).flatMap((key) => withInner(key, key.name));
+}
+
+function rowsOf(table: Table): Row[] {
+  if (table.kind === 'knobs') return knobRows(table);
+  return table.kind === 'settings' ? settingRows(table) : keyRows(table);
+}
+
+function keyRows(table: Table): Row[] {
+  const language = languageOf(table);
+  const { head, required, see } = words[language];
+  const rows = entriesOf(table).map(({ label, key, inner }) => {
+    const text = textOf(key, language);
+    const sentences = [
+      key.isRequired && !text.includes('required') && required,
+      withCode(text, key.values),
+      inner && inner.heading !== table.heading && `${see} ${linkTo(inner, table.page)}.`,
+    ];
+    return [code(label), sentences.filter(Boolean).join(' ')];
+  });
+  return [head, ...rows];
+}
+
+function knobsOf({ subject }: Table) {
+  return [...new Set(programs.filter(({ name }) => subject.split(' ').includes(name)).flatMap(({ knobs }) => knobs))];
+}
+
+function knobRows(table: Table): Row[] {
+  const rows = knobsOf(table).flatMap((knob): Row[] => {
+    const { name, summary, initial, range } = knob;
+    const users = programs.filter(({ knobs }) => knobs.includes(knob)).map((program) => code(program.name));
+    const owner = table.subject.includes(' ') ? ` For ${users.join(', ')}.` : '';
+    const values = Object.entries(range.kind === 'words' ? range.words : {});
+    return [
+      [code(name), initial === null ? '' : code(knobText(knob, initial)), `${sentence(summary.en)}${owner}`],
+      ...values.map(([value, meaning]) => [code(`${name}: ${value}`), '', sentence(meaning.en)]),
+    ];
+  });
+  return [['Knob', 'Default', 'Meaning'], ...rows];
+}
+
+function settingRows({ subject }: Table): Row[] {
+  const { known } = present(
+    allSettings.find(({ of }) => of === subject),
+    `the settings of ${subject}`,
+  );
+  const rows = Object.entries(known).map(([name, setting]) => {
+    const initial = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
+    const values = setting.type === 'enum' ? setting.values : [];
+    const text = withCode(present(explainWordings.en.settings[name], `the text of ${name}`), []);
+    const list = values.length > 0 ? ` Simulated values: ${values.map(code).join(', ')}.` : '';
+    return [code(name), initial === null ? '' : code(String(initial)), text + list];
+  });
+  return [['Setting', 'Default in Kafka', 'Meaning'], ...rows];
+}
+
+/** A table with only some of the keys stands for its whole page. */
+function linkTo({ page, names, ...table }: Table, from: string): string {
+  const heading = names === null ? table.heading : (headingsOf(readText(page))[0] ?? '');
+  const file = page === from ? '' : posix.relative(posix.dirname(from), page);
+  return `[${heading.replace(/^#+ /, '')}](${file}${heading.startsWith('# ') ? '' : `#${anchorOf(heading)}`})`;
+}
+
+function code(text: string): string {
+  return `\`${text}\``;
+}
+
+function sentence(text: string): string {
+  return withCode(`${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`, []);
+}
+
+/** The parts of a text for the terminal that Markdown sets as code. */
+const codeInText = [
+  /[{[]\S.*?[}\]](?=[.,](?: |$))/u, // YAML
+  /"[^"]+"(?:: "[^"]+")?/u,
+  /\.\/[\w.]*\w/u, // a path
+  /[\p{L}\d]+(?:[._][\p{L}\d]+)+/u, // a name with a dot or an underscore
+  /--[a-z-]+|~|\$\d/u,
+].map(({ source }) => source);
+const hyphenatedValues = [...new Set(keys.flatMap(({ values }) => values))].filter((value) => value.includes('-'));
+
+function withCode(text: string, values: readonly string[]): string {
+  // In a list of values, but not as an ordinary word of the sentence.
+  const listed = values.map((value) => `(?<=[:,)] |\\bor )${value}(?=[.,]| or | \\()`);
+  const pattern = new RegExp([...codeInText, ...listed, ...hyphenatedValues].join('|'), 'gu');
+  // A word loses its quotes; a number or "-" needs them in YAML.
+  return text.replaceAll(pattern, (found) => code(found.replace(/^"([a-z][^"]*)"$/, '$1')));
+}
+
+/** Aligns the columns as the formatter does. */
+function markdownOf([head = [], ...body]: readonly Row[]): string {
+  const rows = [head, ...body];
+  const widths = head.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
+  return [head, widths.map((width) => '-'.repeat(width)), ...body]
+    .map((row) => `| ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |\n`)
+    .join('');
+}
