@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { assertScenario, runScenario, ScenarioError, type ScenarioOptions, type ScenarioResult } from 'inbox-sim';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { PgliteServer } from '../src/postgres/pglite/pglite-server.js';
-import { renderSnapshot } from '../src/report/stored/snapshot.js';
+import { renderSnapshot } from '../src/stored/snapshot/snapshot.js';
 import { caseOf, caseOfVariant } from '../src/suite/cases.js';
 import { playScenario } from '../src/suite/play.js';
 import { bundledText } from './support/bundled.js';

@@ -1,5 +1,5 @@
 import { type CourseOptions, courseSite, type Site } from '../report/html/site.js';
-import { traceDocument } from '../report/stored/json-trace.js';
+import { traceDocument } from '../report/json-trace.js';
 import { variantsOf } from '../suite/cases.js';
 import { catalogue } from './catalogue.js';
 import type { PostgresEngine } from './engine.js';

@@ -131,23 +131,6 @@ export const limits = {
     /** Length of a longer text: a statement, a record, a sentence. */
     passageChars: 1000,
   },
-  /** Like `report`, for snapshots, results and traces. Never change these: users compare output across releases. */
-  stored: {
-    rows: 1000,
-    records: 1000,
-    units: 1000,
-    partitions: 1024,
-    positions: 1024,
-    evidence: 10,
-    differences: 40,
-    alike: 3,
-    comparedPairs: 1_000_000,
-    unmet: 10,
-    unmetChars: 60,
-    statementColumns: 80,
-    valueChars: Infinity,
-    passageChars: Infinity,
-  },
   /** Per table in the text report: cli-table3 lays it out synchronously, which blocks Ctrl-C. */
   tableChars: 10_000,
   /** Per file; the rest are only counted. */

@@ -191,3 +191,10 @@ export function runVerdict(trace: readonly TraceEvent[], invariants: readonly Ch
   const unexercised = invariants.some(({ verdict, needed }) => verdict === 'not-exercised' && needed);
   return incomplete || unexercised ? 'inconclusive' : 'as-announced';
 }
+
+/** The worst verdict of any branch. */
+export function overallVerdict(runs: readonly Run[]): RunVerdict {
+  const verdicts = runs.map(({ verdict }) => verdict);
+  if (verdicts.includes('not-as-announced')) return 'not-as-announced';
+  return verdicts.includes('inconclusive') ? 'inconclusive' : 'as-announced';
+}

@@ -67,7 +67,7 @@ export interface BuiltInInvariant<State, Code extends string> extends Invariant<
   readonly texts: InvariantTexts<Code>;
 }
 
-/** The texts of reports and `explain`. Snapshots and JSON traces use the frozen ones in `src/report/stored-words`. */
+/** The texts of reports and `explain`. */
 export interface InvariantTexts<Code extends string = string> {
   /** For `inbox-sim explain`. */
   readonly explanation: LocalText;

@@ -2,7 +2,7 @@ import type { Expected, Found, NameKind } from './expected.js';
 import type { FaultKind } from './fault.js';
 import type { NotSimulated, SettingConflict } from './kafka-setting.js';
 import type { Operation, StepModifier } from './names.js';
-import type { RefusalCode } from './refusal.js';
+import type { RefusalCode, ServerOnlyCode } from './refusal.js';
 import type { LocalText } from './text.js';
 
 /** A range of a scenario's text: offsets in UTF-16 units, end exclusive. */
@@ -191,7 +191,7 @@ export interface WarningArgs {
   };
   readonly 'wall-clock': { readonly word: string };
   readonly 'plain-transaction-id': { readonly column: string };
-  readonly 'server-only': { readonly why: RefusalCode; readonly words: string };
+  readonly 'server-only': { readonly why: ServerOnlyCode; readonly words: string };
   /** `read` is the date as PostgreSQL parses it; `other` has day and month swapped. */
   readonly 'ambiguous-date': { readonly found: string; readonly read: string; readonly other: string };
   readonly 'dead-actor': { readonly name: string; readonly line: number };

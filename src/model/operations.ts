@@ -5,7 +5,7 @@ import type { LocalText } from './text.js';
 export interface OperationDescription {
   /** Completes "PostgreSQL ..." or "the broker ...". */
   readonly done: LocalText;
-  /** Completes "the server has: ...". Snapshots store the English text, so it never changes. */
+  /** Completes "the server has: ...". */
   readonly serverHas: LocalText;
   /** Never the first operation of a unit of work. A step that starts with this operation resumes a paused unit. */
   readonly isFollowUp?: true;

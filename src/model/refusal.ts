@@ -39,12 +39,13 @@ export type RefusalCode = (typeof REFUSAL_CODES)[number];
  * Features that need session state. A step may use them, but only on a real server: in the embedded PostgreSQL, all
  * sessions share one backend.
  */
-export const SERVER_ONLY: readonly RefusalCode[] = [
-  'prepared-statement',
-  'cursor-with-hold',
-  'session-lock',
-  'sequence-memory',
-];
+export const SERVER_ONLY = ['prepared-statement', 'cursor-with-hold', 'session-lock', 'sequence-memory'] as const;
+
+export type ServerOnlyCode = (typeof SERVER_ONLY)[number];
+
+export function isServerOnly(code: RefusalCode): code is ServerOnlyCode {
+  return SERVER_ONLY.some((each) => each === code);
+}
 
 /** Why a statement cannot wait for a lock in the embedded PostgreSQL. */
 export interface WaitObstacle {

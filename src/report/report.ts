@@ -1,4 +1,3 @@
-import type { limits } from '../base/limits.js';
 import type { Run } from '../engine/run.js';
 import type { Language } from '../model/text.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -9,9 +8,6 @@ export interface Report {
   readonly runs: readonly Run[];
   readonly options: ReportOptions;
 }
-
-/** How many items of each kind to print: `limits.report` or `limits.stored`. */
-export type ShownCounts = Readonly<Record<keyof typeof limits.report, number>>;
 
 /** The run options that affect the report. */
 export interface ReportOptions {

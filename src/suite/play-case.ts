@@ -1,7 +1,8 @@
 import type { Run } from '../engine/run.js';
+import { overallVerdict } from '../engine/run.js';
 import type { DatabaseServer } from '../postgres/database.js';
 import type { SuiteCase } from './cases.js';
-import { overallVerdict, playScenario } from './play.js';
+import { playScenario } from './play.js';
 import { compareSnapshot, type SnapshotFile, type SnapshotPolicy, type SnapshotResult } from './snapshot.js';
 
 export interface PlayedCase {

@@ -1,4 +1,4 @@
-import type { Run, RunOptions, RunVerdict } from '../engine/run.js';
+import type { Run, RunOptions } from '../engine/run.js';
 import { StepRefused } from '../engine/step-player.js';
 import type { DatabaseServer } from '../postgres/database.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
@@ -48,11 +48,4 @@ export async function playScenario(
   const [first, ...others] = refusals.values();
   if (first) throw new BranchesRefused([first, ...others], runs);
   return runs;
-}
-
-/** The worst verdict of any branch. */
-export function overallVerdict(runs: readonly Run[]): RunVerdict {
-  const verdicts = runs.map(({ verdict }) => verdict);
-  if (verdicts.includes('not-as-announced')) return 'not-as-announced';
-  return verdicts.includes('inconclusive') ? 'inconclusive' : 'as-announced';
 }

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DatabaseServer } from '../../src/postgres/database.js';
-import { traceDocument } from '../../src/report/stored/json-trace.js';
-import { renderSnapshot } from '../../src/report/stored/snapshot.js';
+import { traceDocument } from '../../src/report/json-trace.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
+import { renderSnapshot } from '../../src/stored/snapshot/snapshot.js';
 import { playScenario } from '../../src/suite/play.js';
 import { compactJson } from '../support/compact-json.js';
 import { openSharedServer } from '../support/embedded-server.js';

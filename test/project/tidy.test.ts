@@ -2,13 +2,14 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { importsOf } from './tidy/imports.js';
-import { barrelRule, determinismRule, nameRule, packageRule, type Rule, rankRule } from './tidy/rules.js';
+import { barrelRule, determinismRule, nameRule, packageRule, type Rule, rankRule, storedRule } from './tidy/rules.js';
 import { readSources, sourceOf } from './tidy/source.js';
 
 const sources = readSources(fileURLToPath(new URL('../../src', import.meta.url)));
 
 const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['imports go to lower ranks only', rankRule],
+  ['stored output has its own words', storedRule],
   ['the core is deterministic', determinismRule],
   ['packages stay in their folders', packageRule],
   ['nothing only passes on', barrelRule],
@@ -80,6 +81,23 @@ describe('the rank rule', () => {
       `src/app/a.ts:1: app (rank 10) imports src/cli/a.ts; ${instead}`,
       `src/engine/a.ts:1: engine (rank 5) imports src/helpers/b.ts; ${instead}`,
       'src/helpers/b.ts: src/helpers has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts',
+    ]);
+  });
+});
+
+describe('the rule about stored output', () => {
+  it('finds the reports, their words and the texts of lower ranks, and allows the other direction', () => {
+    const files = {
+      'stored/a.ts': "import type { W } from '../wording/w.js';\nimport { r } from '../report/r.js';",
+      'stored/b.ts': 'use(limits.report, variant.summary, storedLimits);',
+      'report/r.ts': "import { a } from '../stored/a.js'; use(limits.report);",
+    };
+    const instead = 'may change in any release; write what you need in src/stored';
+    expect(found(storedRule, files)).toEqual([
+      `src/stored/a.ts:1: src/wording/w.ts ${instead}`,
+      `src/stored/a.ts:2: src/report/r.ts ${instead}`,
+      `src/stored/b.ts:1: limits ${instead}`,
+      `src/stored/b.ts:1: .summary ${instead}`,
     ]);
   });
 });

@@ -6,7 +6,7 @@ import { filesBeside } from '../../src/app/scenario-files.js';
 import { toScenarioResult } from '../../src/app/scenario-result.js';
 import { openProgressFile } from '../../src/cli/progress.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import { renderJson } from '../../src/report/stored/json-trace.js';
+import { renderJson } from '../../src/report/json-trace.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { caseOf, caseOfVariant } from '../../src/suite/cases.js';

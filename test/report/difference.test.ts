@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import { statementFrame } from '../../src/report/errors/statement-frame.js';
-import { differenceLines } from '../../src/report/findings/difference.js';
-import { renderJson, traceDocument } from '../../src/report/stored/json-trace.js';
+import { renderJson, traceDocument } from '../../src/report/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
+import { differenceLines } from '../../src/stored/problems/difference.js';
+import { statementFrame } from '../../src/text/statement-frame.js';
 import { wordings } from '../../src/wording/wordings.js';
 import { play, scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
@@ -14,6 +14,7 @@ function lines(expected: readonly string[], found: readonly string[]): string[] 
   return differenceLines(
     { kind: 'expectation', line: 7, subject: 'db.notes', expected, found, met: false },
     wordings.en,
+    limits.report,
   );
 }
 
@@ -68,7 +69,9 @@ describe('a difference', () => {
     ['members of g', 'участники группы g'],
   ])('names %s in Russian', (subject, russian) => {
     const event = { kind: 'expectation', line: 7, subject, expected: ['1'], found: ['2'], met: false } as const;
-    expect(differenceLines(event, wordings.ru)).toEqual([`строка 7: ${russian}: ожидалось 1, получено 2`]);
+    expect(differenceLines(event, wordings.ru, limits.report)).toEqual([
+      `строка 7: ${russian}: ожидалось 1, получено 2`,
+    ]);
   });
 
   const many = (count: number, prefix = 'row') => Array.from({ length: count }, (_, index) => `${prefix} ${index}`);

@@ -1,8 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
 import { limits } from '../../src/base/limits.js';
 import { evidenceNotes } from '../../src/report/findings/evidence-notes.js';
-import { runFindings } from '../../src/report/findings/run-findings.js';
-import { storedWords } from '../../src/report/stored-words/en.js';
+import { storedLimits } from '../../src/stored/limits.js';
+import { runFindings } from '../../src/stored/problems/run-findings.js';
+import { storedWords } from '../../src/stored/words/en.js';
 import { wordings } from '../../src/wording/wordings.js';
 import { play } from '../support/play.js';
 import { openServer } from '../support/server.js';
@@ -16,8 +17,8 @@ test('drained names the record that fails a batch, and stored output stays as re
   const runs = [await play(server, shop('drained', [send('e1'), send('e2'), 'C: { fetch: 2 }', insert]))];
   const sentence = 'group main cannot get past orders-0@1 (e2): each delivery fails (23514).';
   expect(evidenceNotes(runs, 'shop.yaml')).toBe(`shop.yaml: drained: ${sentence}\n`);
-  expect(runFindings(runs, wordings.en)[0]?.text).toContain(sentence);
-  expect(runFindings(runs, storedWords, limits.stored)[0]?.text).toContain('orders-0@0 (e1): it stays unresolved.');
+  expect(runFindings(runs, wordings.en, limits.report)[0]?.text).toContain(sentence);
+  expect(runFindings(runs, storedWords, storedLimits)[0]?.text).toContain('orders-0@0 (e1): it stays unresolved.');
 });
 
 test('notes count the evidence that was cut', async () => {

@@ -4,7 +4,7 @@ import { readTraceDocument } from '../../src/document/read-document.js';
 import { activeCast } from '../../src/picture/cast.js';
 import type { Picture } from '../../src/picture/picture.js';
 import { sceneAt } from '../../src/picture/scene.js';
-import { traceDocument } from '../../src/report/stored/json-trace.js';
+import { traceDocument } from '../../src/report/json-trace.js';
 import { playScenario } from '../../src/suite/play.js';
 import { bundledText } from '../support/bundled.js';
 import { expectPicturesToFit } from '../support/picture.js';

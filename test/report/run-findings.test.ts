@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { runFindings } from '../../src/report/findings/run-findings.js';
+import { limits } from '../../src/base/limits.js';
+import { runFindings } from '../../src/stored/problems/run-findings.js';
 import { playScenario } from '../../src/suite/play.js';
 import { wordings } from '../../src/wording/wordings.js';
 import { scenarioOf, smallWorld } from '../support/play.js';
@@ -11,7 +12,7 @@ afterAll(() => server.close());
 async function textsOf(text: string, variant?: string, lang: 'en' | 'ru' = 'en'): Promise<string[]> {
   server.setLimits({ rowsPerAnswer: 3 });
   const runs = await playScenario(scenarioOf(text), server, { variant });
-  return runFindings(runs, wordings[lang]).map((finding) => finding.text);
+  return runFindings(runs, wordings[lang], limits.report).map((finding) => finding.text);
 }
 
 test('an invariant that is violated although nothing is announced: the line of the step, and all that shows it', async () => {

@@ -5,7 +5,7 @@ import { traceSchema } from '../../src/document/document-schema.js';
 import type { OwnProgram } from '../../src/model/own-program.js';
 import { LANGUAGES } from '../../src/model/text.js';
 import type { PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import { traceDocument } from '../../src/report/stored/json-trace.js';
+import { traceDocument } from '../../src/report/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
 import { withOwnPrograms } from '../../src/scenario/own-programs.js';
 import { playScenario } from '../../src/suite/play.js';

@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { TraceDocument } from '../../document/document.js';
 import type { LocalText } from '../../model/text.js';
-import { traceDocument } from '../../report/stored/json-trace.js';
+import { traceDocument } from '../../report/json-trace.js';
 import type { VariantInfo } from '../../scenario/variants.js';
 import { uneditedRun } from '../../stepping/edited-run.js';
 import { variantsOf } from '../../suite/cases.js';

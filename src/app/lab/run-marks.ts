@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
 import type { Language } from '../../model/text.js';
-import { runFindings } from '../../report/findings/run-findings.js';
 import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { runFindings } from '../../stored/problems/run-findings.js';
 import { visible } from '../../text/visible.js';
 import { eventsOf } from '../../trace/steps.js';
 import { wordings } from '../../wording/wordings.js';
@@ -61,7 +61,7 @@ function sqlErrors({ notes }: Run): Finding[] {
 
 function surprises(run: Run): Finding[] {
   const unnamed = { ...run, branch: { ...run.branch, name: null } };
-  const findings = inBothLanguages((wording) => runFindings([unnamed], wording));
+  const findings = inBothLanguages((wording) => runFindings([unnamed], wording, limits.report));
   return findings.en.flatMap(({ code, line }, index) => {
     // PostgreSQL's message says more than "no error expected".
     if (code === 'expectation' && run.notes.some((note) => note.line === line)) return [];

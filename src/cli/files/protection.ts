@@ -3,8 +3,8 @@
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { limits } from '../../base/limits.js';
-import { storedWords } from '../../report/stored-words/en.js';
 import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { storedWords } from '../../stored/words/en.js';
 import { isUneditedSave } from './saved-mark.js';
 import { scenarioIdIn } from './scenario-id.js';
 

@@ -1,4 +1,4 @@
-import { SERVER_ONLY } from '../../model/refusal.js';
+import { isServerOnly } from '../../model/refusal.js';
 import { EngineRefusal } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { codeTokens, someCode } from '../sql/code.js';
@@ -11,7 +11,7 @@ import type { SessionState } from './session-state.js';
 const sessionViews =
   /^pg_(?:locks|lock_status|blocking_pids|prepared_xacts?|stat_activity|stat_get_\w+|isolation_test\w*)$/;
 
-/** A quick filter for {@link SERVER_ONLY}, so that most statements need no parsing. */
+/** A quick filter for {@link isServerOnly}, so that most statements need no parsing. */
 const mayNeedSession = /advisory|currval|lastval|prepare|execute|deallocate|\bhold\b/i;
 
 /** Pools send this when they take a connection back. It is harmless, because no session can hold such a lock. */
@@ -40,7 +40,7 @@ export function findServerOnlyWords(text: string, isDriver = false): string | nu
   )
     return null;
   const { refusal } = describeStatement(text);
-  return refusal && SERVER_ONLY.includes(refusal.code) ? refusal.words : null;
+  return refusal && isServerOnly(refusal.code) ? refusal.words : null;
 }
 
 /** The reason to refuse a statement while another session has an open transaction; null if it may run. */

@@ -1,13 +1,13 @@
+import { faultText } from '../../model/fault-text.js';
 import { recordName } from '../../model/record.js';
 import type { Row, RowChange } from '../../model/sql.js';
+import { stopText } from '../../stored/problems/stop.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Wording } from '../../wording/wordings.js';
-import { stopText } from '../errors/failures.js';
-import { faultText } from '../listing/fault-text.js';
-import { backgroundEventText } from '../run-facts/background-events.js';
-import { replyOf } from '../run-facts/reply.js';
+import { backgroundEventText } from '../narration/background.js';
+import { replyOf } from './reply.js';
 
 /** An event of a step or an item of the final state, short enough for one column of the comparison. */
 export interface Fact {

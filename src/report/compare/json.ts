@@ -1,8 +1,8 @@
 import type { StepDocument } from '../../document/document.js';
 import type { InvariantVerdict } from '../../model/names.js';
+import { stepDocument } from '../../stored/trace-document.js';
 import { escapedJson } from '../../text/escaped-json.js';
 import { wordings } from '../../wording/wordings.js';
-import { stepDocument } from '../stored/json-trace.js';
 import type { Pair } from './alignment.js';
 import type { Both, ComparedBranch, Comparison } from './comparison.js';
 import type { Fact } from './facts.js';

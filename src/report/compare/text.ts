@@ -5,8 +5,10 @@ import { differenceLine, padEnd, paragraph, widthOf, wrap } from '../../text/lay
 import { type ColourLevel, type Paint, paintFor } from '../../text/paint.js';
 import { grid } from '../../text/table.js';
 import { visible } from '../../text/visible.js';
+import { isOptionalOperation } from '../../trace/own-program.js';
+import { programFailureText } from '../../wording/program-failure.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
-import { isOptionalOperation, programDetails, programFailureText } from '../findings/own-program.js';
+import { programDetails } from '../findings/own-program.js';
 import { scenarioHeading } from '../story/heading.js';
 import type { Pair } from './alignment.js';
 import { type ComparedBranch, type ComparedStep, type Comparison, isDifferent } from './comparison.js';

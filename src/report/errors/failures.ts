@@ -1,4 +1,3 @@
-import { formatDuration } from '../../base/time.js';
 import { StartUpRefusal } from '../../engine/own-program/driver-sessions.js';
 import type { ErrorNote } from '../../engine/recorder.js';
 import type { FailedStatement, ScenarioFailed, ScenarioProblem, SetupStopped } from '../../engine/scenario-failed.js';
@@ -7,12 +6,11 @@ import type { FileLine } from '../../model/file-line.js';
 import { REFUSAL_CODES } from '../../model/refusal.js';
 import { textOffset } from '../../model/sql.js';
 import { LimitExceeded } from '../../postgres/database.js';
+import { stopText } from '../../stored/problems/stop.js';
+import { statementFrame } from '../../text/statement-frame.js';
 import { visible } from '../../text/visible.js';
-import type { RunStopped, StopReason } from '../../trace/end-event.js';
 import type { Wording } from '../../wording/wordings.js';
-import type { TraceWords } from '../stored-words/words.js';
 import { placePrefix } from './included-place.js';
-import { statementFrame } from './statement-frame.js';
 
 const frameIndent = '  ';
 const frameColumns = 80;
@@ -59,28 +57,6 @@ export function setupStoppedText({ subject, line, reason }: SetupStopped, file: 
 /** Names the exceeded limit and how to raise it. Pass null if PostgreSQL stopped responding. */
 export function limitText(reached: LimitExceeded | null, wording: Wording): string {
   return stopText({ why: reached?.limit ?? 'broken', limit: reached?.value ?? null }, wording);
-}
-
-/** Says why a run was stopped and which flag raises the limit. */
-export function stopText(
-  { why, limit }: Pick<RunStopped, 'why' | 'limit'>,
-  { failure }: Pick<TraceWords, 'failure'>,
-): string {
-  const flag = flags[why];
-  return failure.stopped[why](limit === null ? '' : formatLimit(why, limit)) + (flag ? failure.raise(flag) : '');
-}
-
-/** The flag that raises each limit. */
-const flags: Readonly<Partial<Record<StopReason, string>>> = {
-  'statement-time': '--statement-timeout',
-  'scenario-time': '--scenario-timeout',
-  memory: '--memory-limit',
-  'answer-rows': '--max-rows',
-};
-
-function formatLimit(why: StopReason, limit: number): string {
-  if (why === 'statement-time' || why === 'scenario-time') return formatDuration(limit);
-  return why === 'answer-rows' ? String(limit) : `${Math.round(limit / 1024 / 1024)} MiB`;
 }
 
 /** {@link refusalSentence}, prefixed with the step's position. */

@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import { type Mistake, type MistakeKind, mistakesOf } from '../../grade/mistakes.js';
+import { runsOwnProgram } from '../../trace/own-program.js';
 import type { Wording } from '../../wording/wordings.js';
-import { runsOwnProgram } from '../findings/own-program.js';
 
 export function ownMistakesOf(run: Pick<Run, 'trace' | 'world'>): Mistake[] {
   return mistakesOf(run).filter(({ process }) => runsOwnProgram(process, run.world));

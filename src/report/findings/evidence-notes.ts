@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import { wordings } from '../../wording/wordings.js';
 
-/** What the frozen `problems` of `runScenario()` cannot say about an unexpected violation, one line for each note. */
+/** What the `problems` of `runScenario()` cannot say about an unexpected violation, one line for each note. */
 export function evidenceNotes(runs: readonly Run[], file: string): string {
   const { evidence: sentences, atEnd } = wordings.en;
   return runs

@@ -1,13 +1,9 @@
-import { formatDuration } from '../../base/time.js';
 import type { BranchDocument } from '../../document/document.js';
 import type { Run } from '../../engine/run.js';
 import { mistakesOf } from '../../grade/mistakes.js';
 import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
-import { intendedAnswer } from '../../model/intended-answer.js';
-import { ownVariantName } from '../../model/own-program.js';
-import { toOneLine } from '../../model/text.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
-import type { ProgramFailed, ProgramProblem } from '../../trace/program-event.js';
+import { runsOwnProgram } from '../../trace/own-program.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Wording } from '../../wording/wordings.js';
@@ -17,59 +13,8 @@ type Words = Pick<Wording, 'programReport'>;
 
 const maxLines = 40;
 
-export function runsOwnProgram(process: string, world: WorldState): boolean {
-  return world.processes.get(process)?.variant === ownVariantName;
-}
-
 export function ownProcesses(world: WorldState): string[] {
   return [...world.processes.keys()].filter((process) => runsOwnProgram(process, world));
-}
-
-/** Whether the event only says that an own program did not send an operation that the scenario mentions. */
-export function isOptionalOperation(event: TraceEvent): boolean {
-  return 'ofOwnProgram' in event;
-}
-
-/** Says why an own program cannot continue, and what to do about it. The caller escapes the text. */
-export function programFailureText(
-  failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'answers'>,
-  { programReport: texts }: Words,
-): string {
-  const { problem, log, missingTable, answers = 0 } = failed;
-  // A program that has answered before knows how to flush.
-  if (problem.kind === 'silent' && answers > 0) return texts.fellSilent(formatDuration(problem.milliseconds));
-  const givesUp = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
-  const isKafka = log.some((line) => wantsBroker.test(line));
-  const cause = isKafka ? texts.wantsBroker : missingTable && texts.missingTable(missingTable);
-  return [problemText(problem, texts), ...(givesUp && cause ? [cause] : [])].join(' ');
-}
-
-/** What Kafka clients log if they reach no broker or have no address of one. */
-const wantsBroker =
-  /NoBrokersAvailable|KafkaJS|rdkafka|kafka[\w.]*(?:error|exception)|kafka: |kafka_\w+|bootstrap.servers?|\bbrokers?\b|:9092\b/i;
-
-function problemText(problem: ProgramProblem, texts: Words['programReport']): string {
-  switch (problem.kind) {
-    case 'exited': {
-      const { code, signal } = problem;
-      if (code === null) return signal === null ? texts.notStarted : texts.killed(signal);
-      return { 0: texts.finished, 126: texts.notExecutable, 127: texts.notFound }[code] ?? texts.exited(code);
-    }
-    case 'silent':
-      return texts.silent(formatDuration(problem.milliseconds));
-    case 'garbage': {
-      const { line } = problem;
-      const outcome = intendedAnswer(line);
-      if (outcome === null) return texts.garbage(line);
-      if (outcome === 'rejected') return texts.cannotReject(line);
-      if (outcome === 'unknown' ? line.startsWith('unknown:') : line === outcome) return texts.misplaced(line);
-      return texts.nearMiss(line, outcome === 'unknown' ? 'unknown: TEXT' : outcome);
-    }
-    case 'blocks-itself':
-      return texts.blocksItself(toOneLine(problem.statement));
-    case 'endless':
-      return texts.endless(problem.statements, toOneLine(problem.statement));
-  }
 }
 
 /** Says which rows were not compared with those of the built-in variant, and why. */

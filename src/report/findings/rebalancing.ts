@@ -1,19 +1,9 @@
 import type { Run } from '../../engine/run.js';
-import type { Expectation } from '../../trace/event.js';
+import { rebalancingText } from '../../stored/problems/difference.js';
+import type { TraceWords } from '../../stored/words/trace-en.js';
 import { eventsOf } from '../../trace/steps.js';
-import type { TraceWords } from '../stored-words/words.js';
 
-/** Explains an `assignment` that is unmet during a rebalance. Null for other expectations, and in stored output. */
-export function rebalancingText(
-  { rebalancing, expected, found, met }: Expectation,
-  wording: TraceWords,
-): string | null {
-  if (met || rebalancing === undefined || !wording.unmetInRebalance) return null;
-  const owners = found.filter((member) => !member.endsWith(': -'));
-  return wording.unmetInRebalance(rebalancing, expected.join('; ') || '-', owners.join('; '));
-}
-
-/** One line for each such expectation. Branches that share a step share its line. */
+/** One line for each `assignment` that is unmet during a rebalance. Branches that share a step share its line. */
 export function rebalancingNotes(runs: readonly Run[], file: string, wording: TraceWords): string {
   const notes = runs
     .flatMap(({ trace }) => eventsOf(trace, 'expectation'))

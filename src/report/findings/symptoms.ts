@@ -2,12 +2,12 @@ import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
 import type { FileLine } from '../../model/file-line.js';
 import { toOneLine } from '../../model/text.js';
+import { type Problem, problemsOf } from '../../stored/problems/problems.js';
+import { invariantFindings, type RunFinding } from '../../stored/problems/run-findings.js';
 import type { StepBegan } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
 import type { Wording } from '../../wording/wordings.js';
 import { includedStatement, placePrefix } from '../errors/included-place.js';
-import { type Problem, problemsOf } from './problems.js';
-import { invariantFindings, type RunFinding } from './run-findings.js';
 
 /** A finding of one run, with the facts that link it to a cause. */
 export interface Symptom extends Omit<RunFinding, 'code'> {

@@ -9,12 +9,13 @@ import { invariantTexts } from '../../invariants/registry.js';
 import { faultTexts } from '../../model/fault.js';
 import { INVARIANTS } from '../../model/names.js';
 import type { Language } from '../../model/text.js';
+import { runFindings } from '../../stored/problems/run-findings.js';
 import { excerpt } from '../../text/excerpt.js';
 import { visible } from '../../text/visible.js';
 import { eventsOf } from '../../trace/steps.js';
+import { programFailureText } from '../../wording/program-failure.js';
 import { wordings } from '../../wording/wordings.js';
-import { comparisonNotes, listed, programFailureText } from '../findings/own-program.js';
-import { runFindings } from '../findings/run-findings.js';
+import { comparisonNotes, listed } from '../findings/own-program.js';
 import type { CaseResult, Finding } from '../reporters/result.js';
 import { gradeWords } from './grade-words.js';
 import { mistakeText } from './mistake-text.js';
@@ -110,7 +111,7 @@ function reasonLines(failure: Failure, lang: Language): string[] {
   if (kind === 'not-judged') return [words.notJudged];
   const invariant = mainViolation(failure);
   if (!invariant) {
-    const stop = runFindings([run], wording).find(({ code }) => code === 'stopped');
+    const stop = runFindings([run], wording, limits.report).find(({ code }) => code === 'stopped');
     return [present(stop, 'stop').text];
   }
   const { code, args, shownArgs } = present(invariant.evidence[0], 'evidence');

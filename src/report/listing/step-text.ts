@@ -1,9 +1,9 @@
+import { faultText } from '../../model/fault-text.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
 import type { Conclusion, ReadsItem, Step, WritesItem } from '../../scenario/scenario.js';
 import type { EventSpec } from '../../scenario/setup.js';
 import { stepWord } from '../../scenario/steps/registry.js';
 import { templateText } from '../../scenario/template.js';
-import { faultText } from './fault-text.js';
 
 /** Formats a step in the scenario language. */
 export function stepText(step: Step, events: readonly EventSpec[]): string {

@@ -1,14 +1,14 @@
 import { limits } from '../../base/limits.js';
+import { overriddenProcesses } from '../../engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { INVARIANTS } from '../../model/names.js';
 import type { PictureEnd } from '../../picture/picture.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
+import { problemsOf } from '../../stored/problems/problems.js';
+import { notExercisedReason } from '../../stored/problems/run-findings.js';
 import { eventsOf } from '../../trace/steps.js';
 import { mistakeTexts } from '../findings/own-program.js';
-import { problemsOf } from '../findings/problems.js';
-import { notExercisedReason } from '../findings/run-findings.js';
 import type { Report } from '../report.js';
-import { overriddenProcesses } from '../run-facts/running-variants.js';
 import { missingIdTexts } from '../story/missing-ids.js';
 import { parkedTexts } from '../story/parked.js';
 import { suggestionsFor } from '../story/suggestions.js';

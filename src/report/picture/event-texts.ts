@@ -1,16 +1,17 @@
 // The sentences about trace events other than operations.
 
+import { limits } from '../../base/limits.js';
 import { recordName } from '../../model/record.js';
 import type { LocalText } from '../../model/text.js';
 import type { Moment } from '../../picture/picture.js';
+import { differenceLines } from '../../stored/problems/difference.js';
+import { stopText } from '../../stored/problems/stop.js';
 import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
 import { type GroupChanged, isRebalancing } from '../../trace/group-event.js';
+import { checkpointStatus } from '../../trace/step-facts.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { stopText } from '../errors/failures.js';
-import { differenceLines } from '../findings/difference.js';
-import { backgroundEventText } from '../run-facts/background-events.js';
-import { checkpointStatus, positionText } from '../run-facts/step-facts.js';
+import { backgroundEventText, positionText } from '../narration/background.js';
 import { errorText, operationName } from '../story/operation.js';
 import { brokerId, databaseId } from './cast.js';
 import { localText, type PictureWords, sentence, sentences } from './local-text.js';
@@ -89,20 +90,6 @@ export function headingTexts(
   };
 }
 
-/** The group states that another one replaces before the clock advances. */
-export function transientGroupStates(events: readonly TraceEvent[]): ReadonlySet<TraceEvent> {
-  const transient = new Set<TraceEvent>();
-  const latest = new Map<string, TraceEvent>();
-  for (const event of events) {
-    if (event.kind === 'clock-advanced') latest.clear();
-    if (event.kind !== 'group-changed') continue;
-    const previous = latest.get(event.group);
-    if (previous) transient.add(previous);
-    latest.set(event.group, event);
-  }
-  return transient;
-}
-
 function actorOf(event: TraceEvent): string {
   if (event.kind === 'rows-committed') return databaseId(event.database);
   if (event.kind === 'member-removed' || event.kind === 'assignment-changed') return brokerId;
@@ -132,7 +119,9 @@ function labelOf(event: TraceEvent, { labels, positionLabel }: PictureWords): st
 /** Describes a skipped step, a stop or an unmet expectation. Empty for other events. */
 export function failureNotes(event: TraceEvent): LocalText[] {
   if (event.kind === 'expectation' && !event.met)
-    return [localText((_, format) => format.truncate(differenceLines(event, format.wording).join('\n')))];
+    return [
+      localText((_, format) => format.truncate(differenceLines(event, format.wording, limits.report).join('\n'))),
+    ];
   if (event.kind === 'run-stopped') return [sentence((_, { wording }) => stopText(event, wording))];
   if (event.kind !== 'step-skipped') return [];
   return sentences((_, { wording: { step } }) => {

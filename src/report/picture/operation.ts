@@ -1,9 +1,9 @@
 import { limits } from '../../base/limits.js';
 import { faultTexts } from '../../model/fault.js';
+import { faultText } from '../../model/fault-text.js';
 import type { LocalText } from '../../model/text.js';
 import type { Message } from '../../picture/picture.js';
 import type { OperationDone } from '../../trace/event.js';
-import { faultText } from '../listing/fault-text.js';
 import type { Formatter } from '../story/formatter.js';
 import { causeOf, errorText, isImmediateSuccess, operationName } from '../story/operation.js';
 import { sqlText } from '../story/sql.js';

@@ -1,3 +1,4 @@
+import { overriddenProcesses, runningVariants } from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
 import type { LocalText } from '../../model/text.js';
 import type { Moment, Picture } from '../../picture/picture.js';
@@ -7,7 +8,6 @@ import type { SessionHistory } from '../../trace/session-history.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
 import type { Report } from '../report.js';
-import { overriddenProcesses, runningVariants } from '../run-facts/running-variants.js';
 import { branchTitle } from '../story/branches.js';
 import { stepHeading } from '../story/heading.js';
 import { isIdleDrain } from '../story/story.js';

@@ -2,10 +2,10 @@ import type { LocalText } from '../../model/text.js';
 import type { Change, Moment } from '../../picture/picture.js';
 import type { OperationDone, ProcessChanged, TraceEvent } from '../../trace/event.js';
 import type { SessionHistory, TransactionChange } from '../../trace/session-history.js';
+import { fetchObstacleOf, isEmptyPoll, transientGroupStates } from '../../trace/step-facts.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { awaitedGap } from '../run-facts/awaited-gap.js';
-import { fetchObstacleOf, isEmptyPoll } from '../run-facts/step-facts.js';
+import { awaitedGap } from '../narration/awaited-gap.js';
 import { lagTexts } from '../story/stores.js';
 import { brokerId, databaseId } from './cast.js';
 import { applyEvent, transactionChange } from './changes.js';
@@ -17,7 +17,6 @@ import {
   isAboutGroup,
   type MomentTexts,
   outcomeMoment,
-  transientGroupStates,
 } from './event-texts.js';
 import type { Evictions } from './evictions.js';
 import { localText, sentence, sentences } from './local-text.js';

@@ -1,7 +1,7 @@
+import { overriddenProcesses } from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
 import { stepsOf } from '../../trace/steps.js';
 import { stepText } from '../listing/step-text.js';
-import { overriddenProcesses } from '../run-facts/running-variants.js';
 import type { Formatter } from '../story/formatter.js';
 import { statementLines } from '../story/step.js';
 import type { Story } from '../story/story.js';

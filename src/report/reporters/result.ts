@@ -1,16 +1,16 @@
 import { limits } from '../../base/limits.js';
+import { overallVerdict } from '../../engine/run.js';
+import { lineDifference } from '../../stored/problems/line-difference.js';
+import type { RunFinding } from '../../stored/problems/run-findings.js';
+import { scenarioLine } from '../../stored/snapshot/snapshot.js';
 import type { CaseStatus } from '../../suite/case-status.js';
 import type { SuiteCase } from '../../suite/cases.js';
-import { overallVerdict } from '../../suite/play.js';
 import type { PlayedCase } from '../../suite/play-case.js';
 import type { SnapshotResult } from '../../suite/snapshot.js';
 import { visible } from '../../text/visible.js';
 import type { Wording } from '../../wording/wordings.js';
 import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
-import { lineDifference } from '../findings/line-difference.js';
 import { comparisonNotes } from '../findings/own-program.js';
-import type { RunFinding } from '../findings/run-findings.js';
-import { scenarioLine } from '../stored/snapshot.js';
 
 /** The result of one case, or of a file that could not be loaded. */
 export interface CaseResult {

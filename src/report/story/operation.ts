@@ -5,13 +5,13 @@ import { type Row, rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import { wrap } from '../../text/layout.js';
+import { statementFrame } from '../../text/statement-frame.js';
 import { visible } from '../../text/visible.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
+import { fetchObstacleOf } from '../../trace/step-facts.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { statementFrame } from '../errors/statement-frame.js';
 import { sessionLabel } from '../findings/own-program.js';
-import { fetchObstacleOf } from '../run-facts/step-facts.js';
 import { type Formatter, indent } from './formatter.js';
 import { conditionNames } from './sql.js';
 

@@ -2,8 +2,9 @@ import type { Run } from '../../engine/run.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { differenceLine } from '../../text/layout.js';
+import { isOptionalOperation } from '../../trace/own-program.js';
 import { eventsOf } from '../../trace/steps.js';
-import { comparisonNotes, isOptionalOperation, logLines, mistakeTexts, ownProcesses } from '../findings/own-program.js';
+import { comparisonNotes, logLines, mistakeTexts, ownProcesses } from '../findings/own-program.js';
 import { type Formatter, indent } from './formatter.js';
 
 /** One sentence for each command, with the processes that run it. */

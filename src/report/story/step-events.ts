@@ -1,24 +1,23 @@
 import { limits } from '../../base/limits.js';
+import { differenceLines } from '../../stored/problems/difference.js';
+import { stopText } from '../../stored/problems/stop.js';
 import { differenceLine, packItems } from '../../text/layout.js';
 import type { OperationDone, RecordConcluded, TraceEvent } from '../../trace/event.js';
+import { isOptionalOperation, runsOwnProgram } from '../../trace/own-program.js';
+import {
+  checkpointStatus,
+  countOutcomes,
+  createUnitLookup,
+  fetchObstacleOf,
+  isEmptyPoll,
+  transientGroupStates,
+  unitsToShow,
+} from '../../trace/step-facts.js';
 import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { stopText } from '../errors/failures.js';
-import { differenceLines } from '../findings/difference.js';
-import { isOptionalOperation, runsOwnProgram } from '../findings/own-program.js';
-import { awaitedGap } from '../run-facts/awaited-gap.js';
-import { backgroundEventText } from '../run-facts/background-events.js';
-import {
-  checkpointStatus,
-  createUnitLookup,
-  fetchObstacleOf,
-  hiddenUnitsText,
-  isEmptyPoll,
-  isTransientState,
-  positionText,
-  unitsToShow,
-} from '../run-facts/step-facts.js';
+import { awaitedGap } from '../narration/awaited-gap.js';
+import { backgroundEventText, positionText } from '../narration/background.js';
 import { type Formatter, indent } from './formatter.js';
 import {
   abnormalOperationLines,
@@ -52,15 +51,19 @@ export function stepEventLines(
   const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
   const writer = new EventWriter(step, inHeading, world, format);
   const hidden: TraceEvent[] = [];
+  const transient = transientGroupStates(events);
   let isHiding = false;
-  for (const [index, event] of events.entries()) {
-    if (event.kind === 'group-changed' && isTransientState(event, events.slice(index + 1))) continue;
+  for (const event of events) {
+    if (transient.has(event)) continue;
     const unit = unitOf(event);
     if (unit !== null) isHiding = !shownUnits.has(unit);
     if (unit !== null && isHiding) hidden.push(event);
     else if (!(isHiding && event.kind === 'position-moved')) writer.add(event, unit);
   }
-  const rest = hidden.length > 0 ? format.item(hiddenUnitsText(hidden, format.wording)).map(format.paint.quiet) : [];
+  const { total, list } = countOutcomes(hidden);
+  const summary =
+    total > 0 ? format.wording.furtherUnits(total, list) : format.wording.furtherOperations(hidden.length);
+  const rest = hidden.length > 0 ? format.item(summary).map(format.paint.quiet) : [];
   return [...writer.finish(), ...rest];
 }
 
@@ -178,7 +181,7 @@ class EventWriter {
     }
     if (event.kind === 'run-stopped') return format.item(stopText(event, wording)).map(paint.bad);
     if (event.kind === 'expectation') {
-      const lines = event.met ? [] : differenceLines(event, wording);
+      const lines = event.met ? [] : differenceLines(event, wording, limits.report);
       return lines.flatMap((line) => differenceLine(format.truncate(line), indent, columns)).map(paint.bad);
     }
     // Effects appear in the ledger table.

@@ -1,16 +1,6 @@
 import { limits } from '../../base/limits.js';
 import { isoInstant } from '../../base/time.js';
 import type { TableInfo } from '../../model/sql.js';
-import { packItems } from '../../text/layout.js';
-import { fits, type GridRow, grid } from '../../text/table.js';
-import { visible } from '../../text/visible.js';
-import type { StepEnded, TraceEvent } from '../../trace/event.js';
-import { isRebalancing } from '../../trace/group-event.js';
-import type { PartitionState } from '../../trace/partition-state.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
-import type { WorldState } from '../../trace/world-state.js';
-import { membershipTexts } from '../run-facts/background-events.js';
-import { changedPartitions, changesTable, removedRows } from '../run-facts/step-facts.js';
 import {
   changedRow,
   groupRows,
@@ -21,7 +11,17 @@ import {
   replicaRows,
   type StoreRow,
   tableRows,
-} from '../run-facts/store-rows.js';
+} from '../../stored/state-rows.js';
+import { packItems } from '../../text/layout.js';
+import { fits, type GridRow, grid } from '../../text/table.js';
+import { visible } from '../../text/visible.js';
+import type { StepEnded, TraceEvent } from '../../trace/event.js';
+import { isRebalancing } from '../../trace/group-event.js';
+import type { PartitionState } from '../../trace/partition-state.js';
+import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.js';
+import { eventsOf, type StepEvents } from '../../trace/steps.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { backgroundEventText } from '../narration/background.js';
 import { type Formatter, indent } from './formatter.js';
 import { type NamedTable, namedTables } from './tables.js';
 
@@ -243,7 +243,9 @@ function groupLines(events: readonly TraceEvent[], world: WorldState, format: Fo
     ...format.item(format.words.groups),
     ...grid(fits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
     ...omittedNote(all.length - (rows.length - 1), wording.furtherPartitions, format),
-    ...membershipTexts(world, events, wording).flatMap((text) => format.item(text, indent + 2).map(paint.quiet)),
+    ...unchangedGroups(world, events).flatMap((group) =>
+      format.item(backgroundEventText(group, wording) ?? '', indent + 2).map(paint.quiet),
+    ),
   ];
 }
 

@@ -1,15 +1,19 @@
+import {
+  hasExpectationsFor,
+  overriddenProcesses,
+  runningVariants,
+} from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
+import { overallVerdict } from '../../engine/run.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { ownVariants } from '../../scenario/variants.js';
-import { overallVerdict } from '../../suite/play.js';
 import type { TraceEvent } from '../../trace/event.js';
+import { StepCollector } from '../../trace/step-collector.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { answerText } from '../predict/answer.js';
 import type { ReportOptions } from '../report.js';
-import { hasExpectationsFor, overriddenProcesses, runningVariants } from '../run-facts/running-variants.js';
-import { StepCollector } from '../run-facts/step-collector.js';
 import { branchNumber, branchTable, branchTitle } from './branches.js';
 import { dataFlowLines } from './data-flow.js';
 import { block, Formatter, indent, type TextOptions } from './formatter.js';

@@ -1,10 +1,10 @@
 import { course, twins } from '../../course/lesson-order.js';
+import { runningVariants } from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
 import { programOf } from '../../programs/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { shellWord } from '../../text/visible.js';
 import type { Report } from '../report.js';
-import { runningVariants } from '../run-facts/running-variants.js';
 import { branchNumber, branchTitle } from './branches.js';
 import type { Formatter } from './formatter.js';
 

@@ -1,6 +1,6 @@
 import type { Span } from '../../model/diagnostic.js';
 import type { SqlOperation } from '../../model/names.js';
-import { SERVER_ONLY } from '../../model/refusal.js';
+import { isServerOnly } from '../../model/refusal.js';
 import { tablesOf } from '../../postgres/sql/defined-tables.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
 import type { Refusal } from '../../postgres/sql/refusal.js';
@@ -50,11 +50,10 @@ export function linkStatement(
   const bound = bindExpressions(source, params, reader);
   const { kind, second, refusal, unrepeatable } = describeStatement(source.value);
   if (kind === 'empty') return reader.wrongValue(source.span, 'sql-statement');
-  if (refusal && !(place === 'step' && SERVER_ONLY.includes(refusal.code))) {
-    return reportRefusal(source, refusal, 'step', reader);
-  }
-  if (refusal)
+  if (refusal) {
+    if (place !== 'step' || !isServerOnly(refusal.code)) return reportRefusal(source, refusal, 'step', reader);
     reader.report('server-only', reader.spanWithin(source, refusal), { why: refusal.code, words: refusal.words });
+  }
   if (second) return reader.report('several-statements', reader.spanWithin(source, second), {});
   for (const span of unrepeatable) {
     if (!repeatable.includes(source.value.slice(span.start, span.end).toLowerCase())) {

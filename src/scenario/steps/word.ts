@@ -64,8 +64,6 @@ export interface StepWord<Written, Action, Subject extends StepSubject, Context>
   subject?(action: Action): Subject;
   /** The heading in the report. If the action has an `actor`, the report puts that name first. */
   heading(subject: Subject, step: StepEvents): LocalText;
-  /** The heading in snapshots. Users store these, so it never changes after a release. */
-  storedHeading(subject: Subject, step: StepEvents): string;
 }
 
 export interface LinkContext {

@@ -1,7 +1,8 @@
 import { limits } from '../../base/limits.js';
 import type { FileProblem, ImpossibleFault, OddCharacter, YamlProblem } from '../../model/diagnostic.js';
-import type { Expected, Found, NameKind, PlainExpectation } from '../../model/expected.js';
+import type { Expected, NameKind, PlainExpectation } from '../../model/expected.js';
 import type { NotSimulated, SettingConflict } from '../../model/kafka-setting.js';
+import { describeFound } from '../../stored/words/warnings.js';
 import { codePoint } from '../../text/code-point.js';
 
 /** Each text follows the word "expected". */
@@ -151,18 +152,7 @@ const impossible: Readonly<Record<ImpossibleFault, (detail: string) => string>> 
 export const parts = {
   plain,
   expected: describeExpected,
-  /** Do not reword: the `no-event-id` warning puts these texts into the `notes` of `runScenario()`. */
-  found: (found: Exclude<Found, null>) => {
-    if (typeof found !== 'string') return `"${found.text}"`;
-    const kinds = {
-      mapping: 'a mapping',
-      list: 'a list',
-      alias: 'an alias (scenarios have no anchors and aliases; write the value out)',
-      nothing: 'nothing',
-      other: 'something else',
-    };
-    return kinds[found];
-  },
+  found: describeFound,
   /** Nouns that follow "there is no" or "duplicate". */
   named: {
     topic: 'topic',

@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { DiagnosticArgs, DiagnosticCode } from '../../model/diagnostic.js';
+import { aroundWarnings, warnings } from '../../stored/words/warnings.js';
 import { codePoint } from '../../text/code-point.js';
 import { parts } from './diagnostic-parts.js';
 import { pluralize } from './pluralize.js';
@@ -80,78 +81,18 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
   'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
   'knobs-conflict': ({ program, knob, other, why }) => `${program} cannot combine "${knob}" with "${other}": ${why.en}`,
-
-  // The rest are warnings. Do not reword them: they reach the `notes` of `runScenario()`, which users may store.
-  'fault-never-fires': describeUnreachableFault,
-  'never-produced': ({ event }) => `no step sends "${event}"; produce it, or leave it out`,
-  'postgres-spelling': ({ found, right }) =>
-    `PostgreSQL prints ${found} as ${right}; write it so, or quote ${found} where a text is meant`,
-  'unused-actor': ({ name, process }) =>
-    process
-      ? `no step lets "${name}" run; add "run: ${name}", or leave it out`
-      : `no step is taken by "${name}"; leave it out`,
-  'keyless-outbox': ({ process, database }) =>
-    `${process} sends records without a key, because ${database}.outbox has no column aggregate_id or ticket_id; add one`,
-  'skipped-migration': ({ file, why }) =>
-    `${file} is skipped: ${
-      {
-        'not-flyway':
-          'the folder has Flyway migrations, whose names look like V2__name.sql; rename it, or list it in "schema"',
-        callback: 'callbacks of Flyway do not run; if the schema needs it, list it in "schema"',
-        'looks-down': 'it looks like a down migration; if it must run, rename it or list it in "schema"',
-        'not-sql': 'only .sql files run; use the output of "pg_dump --schema-only", or list its SQL in "schema"',
-      }[why]
-    }`,
-  'unused-label': ({ label }) =>
-    `no fault waits for the label "${label}"; leave it out, or name it in a "delay", "late-reply" or "noticed"`,
-  'lost-words': ({ sign, lost }) =>
-    sign === '#'
-      ? `YAML takes "${lost}" for a comment, because a blank stands before it; if it belongs to the text, quote the whole text; if not, put a blank behind the "#"`
-      : `YAML takes "${lost}" for the name of a value, and nothing refers to it; if it belongs to the text, quote the whole text`,
-  'missing-translation': ({ what }) =>
-    `"${what}" has one text, while others are written {en: ..., ru: ...}; translate it too`,
-  'numeric-event-id': () =>
-    'event_id is a number in this JSON, and the checks know events by texts; quote it if a text is meant',
-  'no-event-id': ({ found }) =>
-    `event_id is no text here but ${parts.found(found)}, so that this record carries no event; write a text, in quotes if need be, or leave event_id out`,
-  'topic-without-ids': ({ topic, place, invariant, guess }) =>
-    `no record of ${topic} has an event id in ${place}, and ${invariant} needs one; ${guess ? `if the id is in ${guess}, write "event-id: ${guess}" in the topic` : 'say in the topic where it is, as in "event-id: value.eventId", "event-id: header.ce_id" or "event-id: key"'}`,
-  'never-pending': ({ column, why, value }) =>
-    `a row counts as waiting only while ${column} is NULL, but this column ${why === 'not-null' ? 'is NOT NULL' : 'has a default'}; name the value of a waiting row: "pending: {${column}: ${value}}"`,
-  'repeated-event-id': ({ id, why, line }) =>
-    ({
-      each: `every record of this "each" gets the event id "${id}"; take the id from the row, as in "\${each.event_id}"`,
-      count: `"count" starts at 1 in every step, so "${id}" repeats an event id of line ${line}; for new events, use another event_id`,
-      events: `this event and the one sent in line ${line} differ, but both have the event id "${id}"; give each its own event_id`,
-    })[why],
-  'wall-clock': ({ word }) =>
-    `${word} differs from run to run; use now(), which follows the clock of the scenario, or write the value`,
-  'plain-transaction-id': ({ column }) =>
-    `${column} holds a transaction id, and as another type it is printed as the server counts it, which differs from server to server; leave out the cast`,
-  'server-only': ({ why, words }) =>
-    `${words} runs only on a real server (--postgres URL): ${refusals[why].why}; or ${refusals[why].instead}`,
-  'ambiguous-date': ({ found, read, other }) =>
-    `PostgreSQL takes the first number of ${found} for the month and stores ${read}; write that, or ${other}`,
-  'dead-actor': ({ name, line }) =>
-    `${name} is dead since line ${line}, so that this step is not taken; put "restart: ${name}" before it`,
-  'no-steps': () => 'nothing happens in this scenario; give it "steps"',
-  'nothing-judged': () =>
-    'nothing is judged here, so that every run is inconclusive; add "invariants", "end" or an "expect"',
+  ...warnings,
 };
 
-/** Scenario diagnostics. Do not reword `warning`, `further` and `explain`: they reach `notes` with the warnings. */
+/** Scenario diagnostics. */
 export const en = {
   error: 'error',
-  warning: 'warning',
+  ...aroundWarnings,
   errors: (count: number) => `${count} ${count === 1 ? 'error' : 'errors'}`,
   invalidScenario: (file: string, errors: string) => `${file} is not a valid scenario (${errors}):`,
-  /** Replaces the diagnostics over the display limit. */
-  further: (count: number) => `... and ${count} more; mend these first`,
   /** The last line of `validate` for several files. */
   totals: (files: number, wrong: number, warnings: number) =>
     `${pluralize(files, 'scenario')}, ${wrong} with errors, ${pluralize(warnings, 'warning')}`,
-  /** The line below all diagnostics. */
-  explain: (code: DiagnosticCode) => `More about it, with examples: inbox-sim explain ${code}`,
   refusals,
   sentences,
 };
@@ -177,33 +118,6 @@ function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): s
     case 'subscribe':
       return `${actor} cannot ${action}: it assigns its partitions manually and is not a group member; add "subscribe: true" next to its "group"`;
   }
-}
-
-function describeUnreachableFault({
-  operation,
-  fault,
-  why,
-  occurrence,
-  who,
-  most,
-}: DiagnosticArgs['fault-never-fires']): string {
-  const prefix = `the fault ${fault} can never fire`;
-  switch (why) {
-    case 'once':
-      return `${prefix}: this step sends ${operation} ${formatTimes(most)}, and the fault waits for number ${occurrence}; correct "occurrence"`;
-    case 'unit':
-      return `${prefix}: one unit of work sends ${operation} ${formatTimes(most)} at most, and the fault waits for number ${occurrence}; correct "occurrence", or run until idle`;
-    case 'variant':
-      return `${prefix}: the program of ${who} sends no ${operation} in this variant; choose one of its operations`;
-    case 'pause':
-      return `${prefix}: this run pauses before ${operation} is sent; put the fault on the run that goes on`;
-    case 'dead':
-      return `${prefix}: ${who} is dead at this step; put "restart: ${who}" before it`;
-  }
-}
-
-function formatTimes(count: number): string {
-  return count === 1 ? 'once' : `${count} times`;
 }
 
 function suggest(nearest: readonly string[], known: readonly string[]): string {

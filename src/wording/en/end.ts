@@ -14,8 +14,8 @@ export const end = {
   /** A failed step expectation; `branch` is null in a scenario without branches. */
   unmetInStep: (branch: string | null, step: number, line: number, problem: string) =>
     `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${problem}`,
-  /** Counts the omitted evidence of a violation. Stored output returns null to print no count. */
-  furtherEvidence: (count: number): string | null => `... ${count} more`,
+  /** Counts the omitted evidence of a violation. */
+  furtherEvidence: (count: number) => `... ${count} more`,
   evidenceCut: (shown: number, omitted: number) => `${shown} violations are listed, and the run has ${omitted} more`,
   /** For each invariant, why the run did not exercise it. */
   notExercised: notExercisedSentences('en'),

@@ -1,3 +1,4 @@
+import { errorNote } from '../../stored/words/warnings.js';
 import type { StopReason } from '../../trace/end-event.js';
 import { engineRefusals, waitObstacles } from './engine-refusals.js';
 import { refusals } from './refusals.js';
@@ -13,9 +14,9 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   'server-gone': () => 'the connection to the server was lost',
 };
 
-/** Errors that stop a run. Do not reword `postgresSays` and `stepLabel`: they reach the `notes` of `runScenario()`. */
+/** Errors that stop a run. */
 export const failure = {
-  postgresSays: (message: string) => `PostgreSQL says: ${message}`,
+  ...errorNote,
   refused: (words: string) => `${words} is not allowed`,
   invariantWrites: (message: string) =>
     `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
@@ -28,7 +29,6 @@ export const failure = {
   noTable: (table: string, known: string) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,
   noColumn: (table: string, column: string, known: string) => `${table} has no column "${column}"; it has ${known}`,
   afterTheSteps: 'after the steps',
-  stepLabel: (step: number) => `step ${step}`,
   engine: engineRefusals,
   obstacles: waitObstacles,
   refusals,

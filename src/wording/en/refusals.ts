@@ -1,12 +1,10 @@
 import type { RefusalCode } from '../../model/refusal.js';
+import { serverOnly } from '../../stored/words/warnings.js';
 
 const defineInSchema = 'define it in the database\'s "schema"';
 const removeIt = 'remove it';
 
-/**
- * Why a SQL statement is not allowed, and what to use instead. Do not reword the codes listed in `SERVER_ONLY`: the
- * `server-only` warning puts their texts into the `notes` of `runScenario()`, which users may store.
- */
+/** Why a SQL statement is not allowed, and what to use instead. */
 export const refusals: Readonly<Record<RefusalCode, { readonly why: string; readonly instead: string }>> = {
   copy: {
     why: 'it needs a data stream from the client or a file on the server',
@@ -30,22 +28,7 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
     instead: 'set the actor\'s database in "actors"',
   },
   notification: { why: 'notifications are not simulated', instead: 'poll with SELECT, or send a Kafka record' },
-  'prepared-statement': {
-    why: 'it belongs to one backend, which all sessions share here',
-    instead: 'write the statement out, with "params" for $1, $2',
-  },
-  'cursor-with-hold': {
-    why: 'it outlives its transaction, and one backend serves all sessions',
-    instead: 'declare the cursor without WITH HOLD, or remember the rows with "as"',
-  },
-  'session-lock': {
-    why: 'it belongs to one backend, which all sessions share here',
-    instead: 'use pg_advisory_xact_lock, which ends with the transaction',
-  },
-  'sequence-memory': {
-    why: 'it is what one backend remembers, and all sessions share it here',
-    instead: 'use RETURNING with "as"',
-  },
+  ...serverOnly,
   'transaction-id': {
     why: 'a transaction id read as a number or text depends on what ran before',
     instead: 'use pg_current_xact_id() and pg_current_snapshot() without a cast',

@@ -4,8 +4,10 @@ import type { FaultKind } from '../../model/fault.js';
 import type { InvariantVerdict, Operation } from '../../model/names.js';
 import { describeOperation } from '../../programs/operations.js';
 import type { MemberRemoved } from '../../trace/group-event.js';
+import type { ProgramFailed } from '../../trace/program-event.js';
 import type { StepSkipped } from '../../trace/skip-event.js';
 import type { LogStartMoved } from '../../trace/store-event.js';
+import { programFailureText } from '../program-failure.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
@@ -36,6 +38,7 @@ export const en = {
   step,
   story,
   programReport,
+  programFailure: (failed: ProgramFailed) => programFailureText(failed, { programReport }),
 
   /** Background activity of servers and client libraries. */
   background: {

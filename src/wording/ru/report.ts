@@ -1,6 +1,7 @@
 import { evidenceSentences } from '../../invariants/registry.js';
 import { describeOperation } from '../../programs/operations.js';
 import type { en } from '../en/report.js';
+import { programFailureText } from '../program-failure.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
@@ -28,6 +29,7 @@ export const ru = {
   step,
   story,
   programReport,
+  programFailure: (failed) => programFailureText(failed, { programReport }),
 
   background: {
     queued: (place) => `в очереди для ${place}; брокер о записи ещё не знает`,

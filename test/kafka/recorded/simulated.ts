@@ -2,7 +2,7 @@ import type { FinalDocument } from '../../../src/document/document.js';
 import type { Run } from '../../../src/engine/run.js';
 import { exceptionOf } from '../../../src/kafka/errors.js';
 import type { DatabaseServer } from '../../../src/postgres/database.js';
-import { traceDocument } from '../../../src/report/stored/json-trace.js';
+import { traceDocument } from '../../../src/report/json-trace.js';
 import { loadScenario } from '../../../src/scenario/load.js';
 import { playScenario } from '../../../src/suite/play.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../src/trace/event.js';

@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { limits } from '../../../src/base/limits.js';
 import { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.js';
 import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { programs } from '../../../src/programs/registry.js';
-import { runFindings } from '../../../src/report/findings/run-findings.js';
+import { runFindings } from '../../../src/stored/problems/run-findings.js';
 import { wordings } from '../../../src/wording/wordings.js';
 import { bundledScenarios } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
@@ -17,7 +18,7 @@ beforeAll(async () => {
   server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
   matrix = await playVariants(bundledScenarios(), new CachingServerPool(server), (run, { name }, place) => {
     verdicts.add(run.verdict);
-    const hasFindings = runFindings([run], wordings.en).length > 0;
+    const hasFindings = runFindings([run], wordings.en, limits.report).length > 0;
     if (hasFindings !== (run.verdict !== 'as-announced')) mismatches.push(`${name} ${run.variant} in ${place}`);
   });
 }, 600_000);

@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { limits } from '../../../src/base/limits.js';
+import { overallVerdict } from '../../../src/engine/run.js';
 import type { DatabaseServer } from '../../../src/postgres/database.js';
-import { runFindings } from '../../../src/report/findings/run-findings.js';
-import { overallVerdict, playScenario } from '../../../src/suite/play.js';
+import { runFindings } from '../../../src/stored/problems/run-findings.js';
+import { playScenario } from '../../../src/suite/play.js';
 import { wordings } from '../../../src/wording/wordings.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { casesIn } from '../../support/suite.js';
@@ -18,5 +20,5 @@ afterAll(() => server.close());
  */
 test.each(casesIn(new URL('./', import.meta.url)))('$name', async ({ scenario }) => {
   const runs = await playScenario(scenario, server);
-  expect([overallVerdict(runs), runFindings(runs, wordings.en)]).toEqual(['as-announced', []]);
+  expect([overallVerdict(runs), runFindings(runs, wordings.en, limits.report)]).toEqual(['as-announced', []]);
 });

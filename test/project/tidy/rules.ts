@@ -23,6 +23,7 @@ export const ranks: Readonly<Record<string, number>> = {
   explore: 6,
   grade: 6,
   suite: 6,
+  stored: 6,
   stepping: 7,
   wording: 7,
   course: 7,
@@ -83,6 +84,29 @@ export const determinismRule: Rule = (sources) =>
         [...source.code.matchAll(pattern)].map(
           (match) => `${place(source, lineOf(source, match.index))}: ${match[0].replaceAll(/\s+/g, ' ')}; ${instead}`,
         ),
+      ),
+    );
+
+/** Lower ranks also have texts and limits that a release may change. */
+const changingTexts =
+  /\b(?:limits|faultTexts|describeOperation|builtInOperations|statementKinds|stepWord|invariantTexts|[a-z]+Sentences)\b|\.summary\b/g;
+
+/** Stored output keeps its bytes, so it takes no words from the output for people, whatever the ranks become. */
+export const storedRule: Rule = (sources) =>
+  sources
+    .filter(({ path }) => folderOf(path) === 'stored')
+    .flatMap((source) =>
+      [
+        ...importsOf(source).flatMap(({ file, line }) =>
+          file !== null && ['report', 'wording'].includes(folderOf(file)) ? [{ line, what: `src/${file}` }] : [],
+        ),
+        ...[...source.code.matchAll(changingTexts)].map((match) => ({
+          line: lineOf(source, match.index),
+          what: match[0],
+        })),
+      ].map(
+        ({ line, what }) =>
+          `${place(source, line)}: ${what} may change in any release; write what you need in src/stored`,
       ),
     );
 

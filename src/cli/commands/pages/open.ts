@@ -10,7 +10,7 @@ import { checkVariant } from '../../../app/variants.js';
 import { currentLanguage, words } from '../../../app/words.js';
 import { lessonAddress } from '../../../report/html/course-index.js';
 import { playerSite, type Site, scenarioSite } from '../../../report/html/site.js';
-import { traceDocument } from '../../../report/stored/json-trace.js';
+import { traceDocument } from '../../../report/json-trace.js';
 import { variantsOf } from '../../../suite/cases.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';

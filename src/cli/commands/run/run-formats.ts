@@ -6,8 +6,8 @@ import { renderMarkdown } from '../../../report/formats/markdown.js';
 import { renderMermaid } from '../../../report/formats/mermaid.js';
 import { renderSvg } from '../../../report/formats/svg.js';
 import { renderHtml } from '../../../report/html/page.js';
+import { renderJson, traceDocument } from '../../../report/json-trace.js';
 import type { Report } from '../../../report/report.js';
-import { renderJson, traceDocument } from '../../../report/stored/json-trace.js';
 import { writeStderr } from '../../stderr.js';
 import type { RunFlags } from './run-flags.js';
 

@@ -1,7 +1,7 @@
 import { words } from '../../../app/words.js';
+import { faultText } from '../../../model/fault-text.js';
 import { isSqlOperation } from '../../../model/names.js';
 import type { Language } from '../../../model/text.js';
-import { faultText } from '../../../report/listing/fault-text.js';
 import type { OperationOccurrence } from '../../../scenario/generate/schedule.js';
 import type { Step } from '../../../scenario/scenario.js';
 import type { ManualRun } from '../../../stepping/by-hand.js';

@@ -14,5 +14,4 @@ export const ack = defineActorWord({
     const event = sentEventsText(step) || text;
     return { en: `sends the queued ${event}`, ru: `отправляет ${event} из очереди` };
   },
-  storedHeading: ({ text }) => `ack of ${text}`,
 });

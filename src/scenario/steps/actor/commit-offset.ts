@@ -65,7 +65,6 @@ export const commitOffset = defineActorWord({
     const offsets = committed.join(', ') || text.replace(/ \(partition [^)]*\)/g, '');
     return { en: `commits offset ${offsets}`, ru: `коммитит offset ${offsets}` };
   },
-  storedHeading: ({ text }) => `commit offset ${text}`,
 });
 
 /** Turns both forms into one list: `offsets` by partition, or one `offset` with an optional `partition`. */

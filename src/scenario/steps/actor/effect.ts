@@ -23,5 +23,4 @@ export const effect = defineActorWord({
     `${actor}: effect ${effect}${event === lastFetched ? '' : ` for ${templateText(event)}`}`,
   subject: ({ effect }) => ({ text: effect }),
   heading: ({ text }) => ({ en: `makes an outside call: ${text}`, ru: `делает внешний вызов: ${text}` }),
-  storedHeading: ({ text }) => `effect ${text}`,
 });

@@ -15,6 +15,4 @@ export const enqueue = defineActorWord({
     if (count === undefined) return { en: `queues ${event}`, ru: `ставит ${event} в очередь` };
     return { en: `queues ${count} events like ${event}`, ru: `ставит в очередь события вида ${event}: ${count}` };
   },
-  storedHeading: ({ event, count }) =>
-    count === undefined ? `enqueue ${event}` : `enqueue ${count} events like ${event}`,
 });

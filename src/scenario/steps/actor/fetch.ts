@@ -29,5 +29,4 @@ export const fetch = defineActorWord({
     partition === undefined
       ? { en: 'reads from Kafka', ru: 'читает из Kafka' }
       : { en: `reads from partition ${partition}`, ru: `читает из партиции ${partition}` },
-  storedHeading: ({ partition }) => (partition === undefined ? 'fetch' : `fetch from partition ${partition}`),
 });

@@ -11,5 +11,4 @@ export const join = defineActorWord({
   operations: () => ['join'],
   script: ({ actor }) => `${actor}: join`,
   heading: () => ({ en: 'joins the group', ru: 'входит в группу' }),
-  storedHeading: () => 'join the group',
 });

@@ -11,5 +11,4 @@ export const leave = defineActorWord({
   operations: () => ['leave'],
   script: ({ actor }) => `${actor}: leave`,
   heading: () => ({ en: 'leaves the group', ru: 'выходит из группы' }),
-  storedHeading: () => 'leave the group',
 });

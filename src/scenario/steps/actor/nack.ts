@@ -25,5 +25,4 @@ export const nack = defineActorWord({
     const event = sentEventsText(step) || text;
     return { en: `gives up sending ${event}`, ru: `так и не смог отправить ${event}` };
   },
-  storedHeading: ({ text }) => `gives ${text} up`,
 });

@@ -16,6 +16,4 @@ export const produce = defineActorWord({
     if (count === undefined) return { en: `sends ${event}`, ru: `отправляет ${event}` };
     return { en: `sends ${count} events like ${event}`, ru: `отправляет события вида ${event}: ${count}` };
   },
-  storedHeading: ({ event, count }) =>
-    count === undefined ? `produce ${event}` : `produce ${count} events like ${event}`,
 });

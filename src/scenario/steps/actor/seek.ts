@@ -36,5 +36,4 @@ export const seek = defineActorWord({
       ru: `делает seek на offset ${offset} в партиции ${partition}`,
     };
   },
-  storedHeading: ({ partition, text }) => `seek partition ${partition} to offset ${text}`,
 });

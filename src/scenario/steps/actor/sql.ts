@@ -63,7 +63,6 @@ export const sql = defineActorWord({
       other: { en: 'runs a statement', ru: 'выполняет запрос' },
     }[verb];
   },
-  storedHeading: ({ text }) => oneLine(text),
 });
 
 /** Reports an operation written without its braces, or a statement that a YAML comment cut short. */

@@ -24,5 +24,4 @@ export const addPartitions = defineWorldWord({
     en: `${topic} gets more partitions: ${count} now`,
     ru: `у ${topic} становится больше партиций: теперь ${count}`,
   }),
-  storedHeading: ({ topic, count }) => `${topic} gets more partitions: ${count} now`,
 });

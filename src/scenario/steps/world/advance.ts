@@ -14,5 +14,4 @@ export const advance = defineWorldWord({
     en: `${text} later`,
     ru: `через ${text.replace(/[a-z]+/g, (unit) => ` ${russianUnits[unit] ?? unit} `).trim()}`,
   }),
-  storedHeading: ({ text }) => `${text} later`,
 });

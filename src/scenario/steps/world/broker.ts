@@ -62,7 +62,6 @@ export const broker = defineWorldWord({
     };
     return present(headings[word], `heading of ${word}`);
   },
-  storedHeading: ({ text }) => `broker ${text}`,
 });
 
 /** Prints a change with its YAML word first. `heading` splits this text at spaces. */

@@ -9,5 +9,4 @@ export const check = defineWorldWord({
   expects: ['resumed'],
   script: () => 'check',
   heading: () => ({ en: 'the state now', ru: 'что имеем сейчас' }),
-  storedHeading: () => 'check',
 });

@@ -7,5 +7,4 @@ export const crash = defineWorldWord({
   expects: REQUEST_KEYS,
   script: ({ actor }) => `crash ${actor}`,
   heading: () => ({ en: 'crashes', ru: 'падает' }),
-  storedHeading: () => 'crash: memory is wiped, connections are gone',
 });

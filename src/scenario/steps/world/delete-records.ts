@@ -22,6 +22,4 @@ export const deleteRecords = defineWorldWord({
     en: `the broker deletes the records of ${topic}-${partition} ${offset < 0 ? 'up to the high watermark' : `before offset ${offset}`}`,
     ru: `брокер удаляет записи ${topic}-${partition} ${offset < 0 ? 'до high watermark' : `до offset ${offset}`}`,
   }),
-  storedHeading: ({ topic, partition, offset }) =>
-    `delete records of ${topic}-${partition} ${offset < 0 ? 'up to the high watermark' : `before offset ${offset}`}`,
 });

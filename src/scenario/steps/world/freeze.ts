@@ -7,5 +7,4 @@ export const freeze = defineWorldWord({
   expects: REQUEST_KEYS,
   script: ({ actor }) => `freeze ${actor}`,
   heading: () => ({ en: 'freezes: no poll, no heartbeat', ru: 'зависает: ни poll, ни heartbeat' }),
-  storedHeading: () => 'stands still: no poll, no heartbeat',
 });

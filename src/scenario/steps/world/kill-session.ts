@@ -12,5 +12,4 @@ export const killSession = defineWorldWord({
   script: ({ actor, session }) => `kill-session ${sessionName(actor, session)}`,
   subject: ({ session }) => (session === '' ? {} : { session }),
   heading: () => ({ en: 'loses its database session', ru: 'теряет сессию в базе' }),
-  storedHeading: () => 'the server ends the session',
 });

@@ -22,6 +22,4 @@ export const rebalance = defineWorldWord({
     en: `group ${group} rebalances${without ? `, which ${without} does not notice` : ''}`,
     ru: `ребалансировка группы ${group}${without ? `, которую ${without} не замечает` : ''}`,
   }),
-  storedHeading: ({ group, text: without }) =>
-    `rebalance of group ${group}${without ? `, which ${without} does not notice` : ''}`,
 });

@@ -15,5 +15,4 @@ export const recreateSlot = defineWorldWord({
     en: 'loses its replication slot and gets a new one',
     ru: 'теряет слот репликации и получает новый',
   }),
-  storedHeading: () => 'its slot is lost and made anew: it begins now',
 });

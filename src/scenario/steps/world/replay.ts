@@ -23,8 +23,4 @@ export const replay = defineWorldWord({
           en: `${replica} replays ${count} ${count === 1 ? 'commit' : 'commits'}`,
           ru: `${replica} применяет коммиты: ${count}`,
         },
-  storedHeading: ({ replica, count }) =>
-    count === undefined
-      ? `${replica} replays all that it has received`
-      : `${replica} replays ${count} ${count === 1 ? 'commit' : 'commits'}`,
 });

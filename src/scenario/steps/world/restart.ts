@@ -7,5 +7,4 @@ export const restart = defineWorldWord({
   expects: REQUEST_KEYS,
   script: ({ actor }) => `restart ${actor}`,
   heading: () => ({ en: 'restarts', ru: 'перезапускается' }),
-  storedHeading: () => 'restart with empty memory',
 });

@@ -1,7 +1,6 @@
 import { present } from '../../../base/assert.js';
 import { limits } from '../../../base/limits.js';
 import type { Operation } from '../../../model/names.js';
-import { recordName } from '../../../model/record.js';
 import { describeOperation, operationsOf } from '../../../programs/operations.js';
 import type { Request } from '../../../programs/ports.js';
 import type { Program } from '../../../programs/program.js';
@@ -70,16 +69,6 @@ export const run = defineWorldWord({
     return event === null
       ? withPause(`reads offset ${offset}`, `читает offset ${offset}`)
       : withPause(`reads ${event} at offset ${offset}`, `читает ${event}, offset ${offset}`);
-  },
-  storedHeading({ until, text }, { events }) {
-    const request = text === undefined ? '' : ` · ${text}`;
-    if (until === 'idle') return `run until idle${request}`;
-    const pause = until === undefined ? '' : `, pauses before ${until}`;
-    const fetch = eventsOf(events, 'operation').find(({ name, client }) => name === 'fetch' && client === 'ok');
-    if (!fetch) return `run${pause}${request}`;
-    const [record] = fetchedRecords(fetch);
-    if (!record) return `nothing to read${request}`;
-    return `${recordName(record)}${record.event === null ? '' : ` · ${record.event}`}${pause}${request}`;
   },
 });
 

@@ -9,5 +9,4 @@ export const say = defineWorldWord({
   expects: ['resumed'],
   script: () => 'say',
   heading: (_, { began }) => began.say ?? { en: '', ru: '' },
-  storedHeading: (_, { began }) => began.say?.en ?? '',
 });

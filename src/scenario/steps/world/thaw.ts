@@ -8,5 +8,4 @@ export const thaw = defineWorldWord({
   expects: RESULT_KEYS,
   script: ({ actor }) => `thaw ${actor}`,
   heading: () => ({ en: 'wakes up, unaware that time has passed', ru: 'отвисает и не знает, что прошло время' }),
-  storedHeading: () => 'goes on, not knowing that time has passed',
 });
