@@ -5,6 +5,7 @@ import { fetchedRecords } from '../trace/fetched-records.js';
 import type { StoredRecord } from '../trace/partition-state.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type EvidenceArgs, newDictionary } from './invariant.js';
+import { recordKey } from './record-key.js';
 
 // The record at the committed offset is not always the one that blocks a group: a later record can fail the whole
 // batch. Actors need not conclude anything, so their errors and rows must show which record it is.
@@ -26,12 +27,12 @@ export function trackRecordErrors({ fetched, codes }: RecordErrors, event: Trace
   if (actor?.group == null || actor.program !== null) return;
   if (event.name === 'fetch') {
     fetched[actor.name] = fetchedRecords(event);
-    for (const record of fetchedRecords(event)) delete codes[`${actor.group} ${recordName(record)}`];
+    for (const record of fetchedRecords(event)) delete codes[recordKey(actor.group, record)];
   } else if (event.error && (isSqlOperation(event.name) || event.name === 'effect')) {
     const batch = fetched[actor.name] ?? [];
     const values = event.sql?.values ?? [];
     const [record, other] = batch.filter(({ event: id }) => batch.length === 1 || (id !== null && values.includes(id)));
-    if (record && !other) codes[`${actor.group} ${recordName(record)}`] = event.error.code;
+    if (record && !other) codes[recordKey(actor.group, record)] = event.error.code;
     delete fetched[actor.name];
   }
 }
@@ -40,15 +41,15 @@ export function trackRecordErrors({ fetched, codes }: RecordErrors, event: Trace
 export function findBlockingRecord(
   records: readonly StoredRecord[],
   group: string,
-  errorOf: (record: string) => string | undefined,
+  errorOf: (key: string) => string | undefined,
   world: WorldState,
 ): EvidenceArgs | undefined {
   const effects = world.effectTablesOf(group);
   const open = records.filter(
     ({ event }) => event === null || effects.every(({ table }) => table.ofEvent(event).length === 0),
   );
-  const blocking = open.find(({ record }) => errorOf(recordName(record)) !== undefined) ?? open[0];
+  const blocking = open.find(({ record }) => errorOf(recordKey(group, record)) !== undefined) ?? open[0];
   if (!blocking) return undefined;
-  const record = recordName(blocking.record);
-  return { group, record, event: blocking.event ?? '-', error: errorOf(record) ?? '-' };
+  const { record, event } = blocking;
+  return { group, record: recordName(record), event: event ?? '-', error: errorOf(recordKey(group, record)) ?? '-' };
 }

@@ -23,7 +23,7 @@ type Code = keyof typeof texts.evidence;
 
 /** One consumer's progress in one partition. */
 interface Prefix {
-  /** The next offset to check. All records from the consumer's starting offset up to `next - 1` are resolved. */
+  /** All records from the consumer's starting offset to below `next` are resolved. */
   next: number;
   /** Offsets with an `unknown` or `rejected` outcome since the consumer started. A seek past them does not resolve them. */
   readonly unknown: Record<number, true>;
@@ -38,7 +38,7 @@ export interface State {
 }
 
 /**
- * Tracks the resolved records (applied or already-applied) of each group. At each offset commit, looks for an
+ * Tracks the resolved records (applied or already-applied) of each group. At each offset commit, looks for a
  * record between the consumer's starting offset and the committed offset that is neither resolved nor parked.
  */
 export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
@@ -74,10 +74,8 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
           if (group == null) continue;
           const prefix = prefixOf(state, name, event.topic, event.partition);
           prefix.next = Math.min(prefix.next, event.offset);
-          const resolved = resolvedOf(state, group, event.topic, event.partition);
-          for (let offset = event.offset; offset < event.from; offset++) {
-            delete prefix.unknown[offset];
-            delete resolved[offset];
+          for (const outcomes of [prefix.unknown, resolvedOf(state, group, event.topic, event.partition)]) {
+            for (const offset of Object.keys(outcomes).map(Number)) if (offset >= event.offset) delete outcomes[offset];
           }
         }
         break;
@@ -90,15 +88,15 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
         const isResolved = (offset: number) =>
           Boolean(resolved[offset] || (group && world.deadLetters.copyOf(group, log.at(offset))));
-        const gap = findFirstUnresolved(prefix, isResolved, log, event.offset);
-        if (gap === null) return;
+        const unresolved = findFirstUnresolved(prefix, isResolved, log, event.offset);
+        if (unresolved === null) return;
         addEvidence(state.findings, {
           code: 'offset-over-unresolved',
           step: world.step,
           args: {
             group: event.group,
             offset: String(event.offset),
-            record: recordName({ topic, partition, offset: gap }),
+            record: recordName({ topic, partition, offset: unresolved }),
             process: event.process,
           },
         });
@@ -115,8 +113,8 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
 
 /** The initial records below a group's initial offset were handled before the run. */
 function resolveInitial(state: State, committed: { group: string; offset: number }, log: PartitionState): void {
-  for (let offset = 0; offset < Math.min(committed.offset, log.end); offset++) {
-    resolvedOf(state, committed.group, log.topic, log.partition)[offset] = true;
+  for (const { record } of log.between(0, committed.offset)) {
+    resolvedOf(state, committed.group, log.topic, log.partition)[record.offset] = true;
   }
 }
 
@@ -134,7 +132,7 @@ function resolvedOf(state: State, group: string, topic: string, partition: numbe
   return resolved;
 }
 
-/** Returns the first unresolved offset below `limit`, or null. Also advances `prefix.next`. */
+/** Returns the offset of the first unresolved record below `limit`, or null. Also advances `prefix.next`. */
 function findFirstUnresolved(
   prefix: Prefix,
   isResolved: (offset: number) => boolean,
@@ -146,6 +144,10 @@ function findFirstUnresolved(
     .find((offset) => offset >= log.start && offset < limit && !isResolved(offset));
   if (unknown !== undefined) return unknown;
   prefix.next = Math.max(prefix.next, log.start);
-  while (isResolved(prefix.next)) prefix.next++;
-  return prefix.next < Math.min(limit, log.end) ? prefix.next : null;
+  for (let stored = log.firstFrom(prefix.next); stored; stored = log.firstFrom(prefix.next)) {
+    const { offset } = stored.record;
+    if (!isResolved(offset)) return offset < limit ? offset : null;
+    prefix.next = offset + 1;
+  }
+  return null;
 }

@@ -6,6 +6,7 @@ import type { WorldState } from '../trace/world-state.js';
 import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
 import { addEvidence, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
+import { forgetTruncated, recordKey } from './record-key.js';
 
 const texts = {
   explanation: {
@@ -92,15 +93,7 @@ export const drained: BuiltInInvariant<State, Code> = {
         if (event.error) trackError(state, event, event.error.code);
         break;
       case 'log-truncated':
-        // New records will reuse these offsets, so forget their outcomes.
-        for (const group of world.groups.keys()) {
-          for (let offset = event.offset; offset < event.from; offset++) {
-            const key = `${group} ${recordName({ ...event, offset })}`;
-            delete state.resolved[key];
-            delete state.recordErrors.codes[key];
-            delete state.unknown[key];
-          }
-        }
+        for (const each of [state.resolved, state.unknown, state.recordErrors.codes]) forgetTruncated(each, event);
         break;
       case 'concluded':
         trackOutcome(state, event, world);
@@ -115,7 +108,7 @@ export const drained: BuiltInInvariant<State, Code> = {
     if (!state.drained) return verdictOf(findings);
     for (const evidence of findRemainingWork(state, world)) addEvidence(findings, evidence);
     findings.exercised ||=
-      [...world.partitions.values()].flat().some(({ start, end }) => end > start) ||
+      [...world.partitions.values()].flat().some(({ records }) => records.length > 0) ||
       world.tablesOf('source').some(({ table }) => table.size > 0);
     return verdictOf(findings);
   },
@@ -135,7 +128,7 @@ function trackError(state: State, { actor, id, name }: TraceEvent & { kind: 'ope
 function trackOutcome(state: State, event: TraceEvent & { kind: 'concluded' }, world: WorldState): void {
   const group = world.processes.get(event.process)?.group;
   if (group == null) return;
-  const key = `${group} ${recordName(event.record)}`;
+  const key = recordKey(group, event.record);
   const errors = state.errors[event.process] ?? {};
   delete state.errors[event.process];
   if (event.outcome === 'rejected') state.rejected[event.process] = key;
@@ -161,7 +154,7 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
   for (const group of world.groups.values()) {
     if (world.consumersOf(group.name).length === 0) continue;
     for (const log of world.partitions.get(group.topic) ?? []) {
-      if (log.end === log.start) continue;
+      if (log.records.length === 0) continue;
       const position = restartPosition(world, group, log.partition);
       if (position === null) {
         yield {
@@ -171,7 +164,8 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
         };
         continue;
       }
-      if (position === log.highWatermark) continue;
+      // A gap may lie between the last record and the end of the log.
+      if (position <= log.highWatermark && !log.skipsRecord(position, log.highWatermark)) continue;
       yield explainLag(state, world, group, log.partition, position);
     }
   }
@@ -186,29 +180,19 @@ function explainLag(
 ): Evidence<Code> {
   const { name: group, topic } = info;
   const log = world.partition(topic, partition);
-  const isResolved = (offset: number) =>
-    state.resolved[`${group} ${recordName({ topic, partition, offset })}`] ||
-    world.deadLetters.copyOf(info, log.at(offset));
-  for (let offset = position; offset < log.highWatermark; offset++) {
-    const key = `${group} ${recordName({ topic, partition, offset })}`;
-    if (isResolved(offset)) continue;
-    const last = state.unknown[key];
+  const unresolved = log
+    .between(position, log.highWatermark)
+    .filter((stored) => !state.resolved[recordKey(group, stored.record)] && !world.deadLetters.copyOf(info, stored));
+  const [first] = unresolved;
+  if (first) {
+    const last = state.unknown[recordKey(group, first.record)];
     const evidence: Evidence<Code> = {
       code: 'record-unresolved',
       step: last?.step ?? world.step,
-      args: {
-        group,
-        record: recordName({ topic, partition, offset }),
-        event: log.at(offset)?.event ?? '-',
-        error: last?.code ?? '-',
-      },
+      args: { group, record: recordName(first.record), event: first.event ?? '-', error: last?.code ?? '-' },
     };
     if (last) return evidence;
-    const unresolved = log.records
-      .slice(offset - log.start, log.highWatermark - log.start)
-      .filter(({ record }) => !isResolved(record.offset));
-    const errorOf = (record: string) =>
-      state.recordErrors.codes[`${group} ${record}`] ?? state.unknown[`${group} ${record}`]?.code;
+    const errorOf = (key: string) => state.recordErrors.codes[key] ?? state.unknown[key]?.code;
     const shownArgs = findBlockingRecord(unresolved, group, errorOf, world);
     const saysMore = shownArgs && (shownArgs.record !== evidence.args.record || shownArgs.error !== '-');
     return saysMore ? { ...evidence, shownArgs } : evidence;

@@ -1,10 +1,11 @@
 // The part of no-lost-event about groups with a dead-letter topic.
 
 import { isApplied } from '../model/names.js';
-import { type LogRecord, recordName } from '../model/record.js';
+import type { LogRecord } from '../model/record.js';
 import type { GroupInfo, TraceEvent } from '../trace/event.js';
 import type { StoredRecord } from '../trace/partition-state.js';
 import type { WorldState } from '../trace/world-state.js';
+import { forgetTruncated, recordKey } from './record-key.js';
 
 /** Whether a record without an event id was ever applied, by group and record. No row can show that. */
 export type OutcomesWithoutId = Record<string, boolean>;
@@ -14,16 +15,10 @@ export function concludesWithoutId(event: TraceEvent): event is TraceEvent & { k
 }
 
 export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: TraceEvent, world: WorldState): void {
-  if (event.kind === 'log-truncated') {
-    // New records will reuse these offsets.
-    for (const group of world.groups.keys()) {
-      for (let offset = event.offset; offset < event.from; offset++)
-        delete outcomes[keyOf(group, { ...event, offset })];
-    }
-  }
+  if (event.kind === 'log-truncated') forgetTruncated(outcomes, event);
   if (!concludesWithoutId(event)) return;
   const group = world.groupOf(event.process);
-  if (group?.deadLetter !== undefined) outcomes[keyOf(group.name, event.record)] ||= isApplied(event.outcome);
+  if (group?.deadLetter !== undefined) outcomes[recordKey(group.name, event.record)] ||= isApplied(event.outcome);
 }
 
 /**
@@ -35,7 +30,7 @@ export function unreadableRecords(outcomes: OutcomesWithoutId, world: WorldState
   const hasIds = all.some(({ event }) => event !== null);
   return all.filter((stored) => {
     if (stored.event !== null) return false;
-    const wasApplied = outcomes[keyOf(group.name, stored.record)];
+    const wasApplied = outcomes[recordKey(group.name, stored.record)];
     if (wasApplied !== undefined) return !wasApplied;
     return (hasIds && stored.record.value !== null) || world.deadLetters.copyOf(group, stored) !== undefined;
   });
@@ -58,8 +53,4 @@ export function findParked(
   const isStoredBy = ({ name, topic }: GroupInfo) =>
     topic === copy.topic && world.effectTablesOf(name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
   return { copy, isSafe: copies.some((each) => world.holds(each)) || [...world.groups.values()].some(isStoredBy) };
-}
-
-function keyOf(group: string, record: Pick<LogRecord, 'topic' | 'partition' | 'offset'>): string {
-  return `${group} ${recordName(record)}`;
 }

@@ -79,7 +79,7 @@ export class OffsetLog<Entry> {
     return this.#entries.splice(0, this.#countBelow(start, this.#lastOffsetOf));
   }
 
-  /** Moves the log end back and returns the lost entries. A batch that spans `end` is lost whole. */
+  /** Sets the log end and returns the lost entries. A batch that spans `end` is lost whole. */
   truncate(end: number): Entry[] {
     this.#start = Math.min(this.#start, end);
     this.#end = end;

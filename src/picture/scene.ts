@@ -1,5 +1,6 @@
 // The state of a picture's world at one moment. Every `at` counts moments from 1; 0 is the start.
 
+import { OffsetLog } from '../model/offset-log.js';
 import type { Row } from '../model/sql.js';
 import type { Change, Moment, ParticipantState, Picture, PictureRecord, PictureRowChange } from './picture.js';
 
@@ -26,18 +27,24 @@ export interface Pin {
   readonly at: number;
 }
 
-export interface ScenePartition {
-  readonly topic: string;
-  readonly partition: number;
-  /** The offset of the first record that is not deleted. */
-  start: number;
-  /** The offset that the next record gets. */
-  end: number;
-  records: (PictureRecord & { readonly at: number })[];
+type SceneRecord = PictureRecord & { readonly at: number };
+
+export class ScenePartition extends OffsetLog<SceneRecord> {
   /** By group. */
-  readonly committed: Map<string, Pin>;
+  readonly committed = new Map<string, Pin>();
   /** By consumer. */
-  readonly positions: Map<string, Pin>;
+  readonly positions = new Map<string, Pin>();
+
+  constructor(
+    readonly topic: string,
+    readonly partition: number,
+  ) {
+    super(({ offset }) => offset);
+  }
+
+  get records(): readonly SceneRecord[] {
+    return this.entries;
+  }
 }
 
 export interface SceneTransaction {
@@ -116,7 +123,7 @@ export function tableOf({ tables }: Scene, database: string, name: string): Scen
 function partitionOf({ partitions }: Scene, topic: string, partition: number): ScenePartition {
   let log = partitions.find((other) => other.partition === partition && other.topic === topic);
   if (!log) {
-    log = { topic, partition, start: 0, end: 0, records: [], committed: new Map(), positions: new Map() };
+    log = new ScenePartition(topic, partition);
     partitions.push(log);
   }
   return log;
@@ -182,18 +189,15 @@ function changeRow({ rows, deleted }: SceneTable, { change, before, after }: Pic
 function changeLog(log: ScenePartition, change: Extract<Change, { partition: number }>, at: number): void {
   switch (change.kind) {
     case 'record':
-      log.records.push({ offset: change.offset, key: change.key, event: change.event, at });
-      log.end = change.offset + 1;
+      // An old trace may show a truncation only as an offset that is used again.
+      if (change.offset < log.end) log.truncate(change.offset);
+      log.append({ offset: change.offset, key: change.key, event: change.event, at });
       break;
     case 'log-start':
-      log.records = log.records.filter(({ offset }) => offset >= change.offset);
-      log.start = change.offset;
-      log.end = Math.max(log.end, change.offset);
+      log.deleteBefore(change.offset);
       break;
     case 'log-end':
-      log.records = log.records.filter(({ offset }) => offset < change.offset);
-      log.start = Math.min(log.start, change.offset);
-      log.end = change.offset;
+      log.truncate(change.offset);
       break;
     case 'committed':
       movePin(log.committed, change.group, change.offset, at);

@@ -1,3 +1,4 @@
+import { OffsetLog } from '../model/offset-log.js';
 import type { LogRecord } from '../model/record.js';
 
 export interface StoredRecord {
@@ -7,25 +8,33 @@ export interface StoredRecord {
   readonly step: number;
 }
 
-export class PartitionState {
-  start = 0;
-  end = 0;
-  /** The follower's log end while replication is paused; otherwise null. */
-  followerEnd: number | null = null;
-  readonly records: StoredRecord[] = [];
+export class PartitionState extends OffsetLog<StoredRecord> {
+  #lastDeleted = -1;
 
   constructor(
     readonly topic: string,
     readonly partition: number,
-  ) {}
-
-  /** The end of the log as consumers see it. Kafka's tools call it LOG-END-OFFSET. */
-  get highWatermark(): number {
-    return this.followerEnd ?? this.end;
+  ) {
+    super(({ record }) => record.offset);
   }
 
-  /** Undefined if the record was deleted or is not written yet. */
-  at(offset: number): StoredRecord | undefined {
-    return this.records[offset - this.start];
+  get records(): readonly StoredRecord[] {
+    return this.entries;
+  }
+
+  /** The lowest position from which a consumer has nothing more to read. */
+  get afterLastRecord(): number {
+    return Math.max(this.start, (this.entries.at(-1)?.record.offset ?? -1) + 1);
+  }
+
+  override deleteBefore(start: number): StoredRecord[] {
+    const deleted = super.deleteBefore(start);
+    this.#lastDeleted = deleted.at(-1)?.record.offset ?? this.#lastDeleted;
+    return deleted;
+  }
+
+  /** Whether a jump from `from` to `to`, which is within the log, passes a record, even a deleted one. */
+  skipsRecord(from: number, to: number): boolean {
+    return from < to && (from <= this.#lastDeleted || this.between(from, to).length > 0);
   }
 }

@@ -27,6 +27,8 @@ export interface RecordAppended {
   readonly initial?: true;
   readonly record: LogRecord;
   readonly event: string | null;
+  /** Present if the record's batch ends with a gap, so that the log ends higher than right after the record. */
+  readonly logEnd?: number;
 }
 
 /** The records below `offset` were deleted. */

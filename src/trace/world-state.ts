@@ -64,18 +64,17 @@ export class WorldState {
       case 'record-appended':
         this.#append(event);
         break;
-      case 'log-start-moved': {
-        const partition = this.partition(event.topic, event.partition);
-        partition.records.splice(0, event.offset - partition.start);
-        partition.start = event.offset;
+      case 'log-start-moved':
+        this.partition(event.topic, event.partition).deleteBefore(event.offset);
         break;
-      }
       case 'log-truncated':
         this.#truncate(event.topic, event.partition, event.offset);
         break;
       case 'broker-changed':
-        for (const log of this.partitions.get(event.replication?.topic ?? '') ?? [])
-          log.followerEnd = event.replication?.isPaused ? log.highWatermark : null;
+        for (const log of this.partitions.get(event.replication?.topic ?? '') ?? []) {
+          if (event.replication?.isPaused) log.pauseReplication();
+          else log.resumeReplication();
+        }
         break;
       case 'partitions-added':
         this.#addPartitions(event.topic, event.partitions);
@@ -247,22 +246,20 @@ export class WorldState {
   }
 
   #truncate(topic: string, number: number, end: number): void {
-    const partition = this.partition(topic, number);
-    for (const { record, event } of partition.records.splice(Math.max(0, end - partition.start))) {
+    for (const { record, event } of this.partition(topic, number).truncate(end)) {
       const eventRecords = event === null ? undefined : this.#recordsByEvent.get(event);
       const index = eventRecords?.indexOf(record) ?? -1;
       if (index >= 0) eventRecords?.splice(index, 1);
     }
-    partition.end = end;
     this.deadLetters.truncate(topic, number, end);
   }
 
-  #append({ record, event, initial }: RecordAppended): void {
+  #append({ record, event, initial, logEnd = 0 }: RecordAppended): void {
     const partition = this.partition(record.topic, record.partition);
     const stored = { record, event, step: this.step };
-    partition.records.push(stored);
+    partition.append(stored);
+    partition.extendTo(logEnd);
     this.deadLetters.append(stored, initial === true);
-    partition.end = record.offset + 1;
     if (event === null) return;
     const eventRecords = this.#recordsByEvent.get(event);
     if (eventRecords) eventRecords.push(record);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { legsOf } from '../../src/page/diagram/legs.js';
-import { roomOf, windowStart } from '../../src/page/diagram/room.js';
+import { cellOf, roomOf, windowStart } from '../../src/page/diagram/room.js';
 import { firstHalf, parallel, routeOf } from '../../src/page/diagram/route.js';
 import { describeColumns, fitColumns } from '../../src/page/diagram/table-columns.js';
 import { linesOf, windowOf } from '../../src/page/diagram/table-lines.js';
@@ -98,6 +98,14 @@ test('a long log shows the records around the pin that moved', () => {
   expect(
     [0, 1].flatMap((at) => sceneAt(picture, at).partitions.map((each) => room && windowStart(each, room, 4))),
   ).toEqual([17, 5]);
+});
+
+test('a gap in a log takes one cell, and a pin inside it points at that cell', () => {
+  const record = (offset: number): Change => ({ kind: 'record', ...log, offset, key: null, event: null });
+  const picture = pictureOf([record(3), record(4)], [record(1e9), { kind: 'log-end', ...log, offset: 1e9 + 5 }]);
+  const [room] = roomOf(picture).logs;
+  expect(room?.cells).toEqual([0, 3, 4, 5, 1e9, 1e9 + 1, 1e9 + 5]);
+  expect([2, 4, 700, 1e9, 1e9 + 5, 1e9 + 6].map((offset) => room && cellOf(room, offset))).toEqual([0, 2, 3, 4, 6, 7]);
 });
 
 test('a log loses records at both ends', () => {

@@ -115,6 +115,24 @@ const cases: readonly { what: string; from?: number; moves: readonly Move[]; exp
     expected: { next: 2, sent: 0, resolved: {}, last: 2 },
   },
   {
+    what: 'passes the gaps between records',
+    moves: done(0, 2, 1000),
+    expected: { next: 1001, sent: 1000, resolved: {}, last: 1000 },
+  },
+  {
+    what: 'passes a gap in which the log now starts',
+    moves: [['arrived', 0], ...done(5), ['arrived', 6, 3]],
+    expected: { next: 6, sent: 0, resolved: {}, last: 6 },
+  },
+  {
+    what: 'stops at the first record after such a gap',
+    moves: [
+      ['arrived', 0],
+      ['arrived', 9, 7],
+    ],
+    expected: { next: 9, sent: 0, resolved: {}, last: 9 },
+  },
+  {
     what: 'is not moved by a log start that it has passed',
     moves: [...done(0, 1, 2), ['arrived', 3, 2]],
     expected: { next: 3, sent: 0, resolved: {}, last: 3 },

@@ -113,15 +113,16 @@ export class TraceBuilder {
   /** Appends the record of `event`; null appends a value without an event. */
   record(
     event: string | null,
-    place: Partial<Pick<LogRecord, 'topic' | 'partition' | 'key' | 'timestamp'>> = {},
+    place: Partial<Pick<LogRecord, 'topic' | 'partition' | 'key' | 'timestamp' | 'offset'>> = {},
+    logEnd?: number,
   ): this {
     const at = { topic, partition: 1, key: 'ticket-42', timestamp: scenarioStart, ...place };
-    const offset = this.#ends.get(`${at.topic}-${at.partition}`) ?? 0;
-    this.#ends.set(`${at.topic}-${at.partition}`, offset + 1);
+    const offset = place.offset ?? this.#ends.get(`${at.topic}-${at.partition}`) ?? 0;
+    this.#ends.set(`${at.topic}-${at.partition}`, logEnd ?? offset + 1);
     const value = event === null ? 'no JSON' : JSON.stringify({ event_id: event });
     const record = { ...at, offset, value, headers: [] };
     this.#records.push(record);
-    return this.add({ kind: 'record-appended', record, event });
+    return this.add({ kind: 'record-appended', record, event, ...(logEnd && { logEnd }) });
   }
 
   /** A producer accepts the record of `event` for sending. */

@@ -121,7 +121,7 @@ export class FreeRun {
       ],
       clock:
         this.clock.time.inSql || this.clock.time.timedClients.some((name) => processes.has(name)) ? world.clock : null,
-      endOffsets: Object.fromEntries(logs.map(({ topic, partition, end }) => [`${topic}-${partition}`, end])),
+      logEnds: Object.fromEntries(logs.map((log) => [`${log.topic}-${log.partition}`, [log.afterLastRecord, log.end]])),
       senders: inFlight.senders,
       dependsOnNames: inFlight.size > 0 || changes.some((unread) => unread !== null),
     };

@@ -54,12 +54,12 @@ export class KafkaLosses {
       for (const place of placesOf(world)) {
         if (place.topic !== event.topic || place.partition !== event.partition) continue;
         this.#affected.add(keyOf(place));
-        this.#hasSkipped ||= event.offset > this.#progressOf(place, world);
+        this.#hasSkipped ||= this.#skipsTo(event.offset, place, world);
       }
     } else if (event.kind === 'clock-advanced') {
       for (const place of placesOf(world)) if (place.info.reset.startsWith('by_')) this.#affected.add(keyOf(place));
     } else if (event.kind === 'position-moved' && event.cause === 'reset' && this.#isAffected(event))
-      this.#hasSkipped ||= event.offset > this.#progressOf(event, world);
+      this.#hasSkipped ||= this.#skipsTo(event.offset, event, world);
   }
 
   /** Whether Kafka has caused this violation at the end of a run. */
@@ -80,12 +80,13 @@ export class KafkaLosses {
     if (!this.#isAffected(place)) return false;
     const { topic, partition, info } = place;
     const start = restartPosition(world, info, partition) ?? world.partition(topic, partition).end;
-    return start > this.#progressOf(place, world);
+    return this.#skipsTo(start, place, world);
   }
 
-  /** The offset that the group committed last, even if it has expired. */
-  #progressOf(place: Place, world: WorldState): number {
-    return world.committed(place.group, place.topic, place.partition) ?? this.#expired.get(keyOf(place)) ?? 0;
+  /** Whether a record lies between `offset` and the offset that the group committed last, even if that has expired. */
+  #skipsTo(offset: number, place: Place, world: WorldState): boolean {
+    const progress = world.committed(place.group, place.topic, place.partition) ?? this.#expired.get(keyOf(place));
+    return world.partition(place.topic, place.partition).skipsRecord(progress ?? 0, offset);
   }
 }
 

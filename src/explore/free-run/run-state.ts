@@ -11,8 +11,8 @@ export interface SharedState {
   readonly fingerprint: unknown;
   /** Null if a move that involves only PostgreSQL has the same result at any time. */
   readonly clock: Instant | null;
-  /** The end offset of each partition. */
-  readonly endOffsets: Readonly<Record<string, number>>;
+  /** By partition: the positions at which a consumer has read everything. They differ if the log ends with a gap. */
+  readonly logEnds: Readonly<Record<string, readonly [lowest: number, highest: number]>>;
   /** The senders of requests in flight, in sending order. */
   readonly senders: readonly string[];
   /** True if participants are not interchangeable, because one owns a request in flight or a replication slot. */
@@ -27,7 +27,7 @@ export interface ParticipantSessions {
 
 /** A consumer's position in a partition. */
 export interface Position {
-  /** The key of the partition in {@link SharedState.endOffsets}. */
+  /** The key of the partition in {@link SharedState.logEnds}. */
   readonly log: string;
   readonly partition: number;
   /** Null if the consumer has no position yet. */
@@ -46,7 +46,7 @@ export interface LocalState {
   readonly sends?: StepSite;
   /** Which call of `next` this is in the unit of work, from 1. It adds no states: `fingerprint` implies it. */
   readonly occurrence: number;
-  /** Null unless the next action is a fetch. The fetch is enabled once a position differs from the end offset. */
+  /** Null unless the next action is a fetch. The fetch is enabled once a position is not at the end of its log. */
   readonly fetchPositions: readonly Position[] | null;
   /** If true, the search tries each partition with unread records as the first one. */
   readonly fetchesAnyPartition: boolean;
@@ -63,6 +63,11 @@ export interface LocalState {
 export function nextActionOf({ state, nextCall }: Process): MoveAction | null {
   if (state === 'dead') return 'restart';
   return state === 'ready' ? (nextCall?.name ?? null) : null;
+}
+
+export function isAtLogEnd({ log, offset }: Position, { logEnds }: SharedState): boolean {
+  const end = logEnds[log];
+  return offset !== null && end !== undefined && end[0] <= offset && offset <= end[1];
 }
 
 export function positionsOf(state: WorldState, name: string): readonly Position[] {

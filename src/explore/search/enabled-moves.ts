@@ -1,6 +1,6 @@
 import type { FreeRun } from '../free-run/free-run.js';
 import type { Move, MoveAction, StepSite } from '../free-run/move.js';
-import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
+import { isAtLogEnd, type LocalState, type ParticipantSessions, type SharedState } from '../free-run/run-state.js';
 import { type Bound, type FaultsUsed, withFaults } from './bound.js';
 
 export class EnabledMoves {
@@ -19,12 +19,12 @@ export class EnabledMoves {
   of(
     participants: readonly ParticipantSessions[],
     locals: readonly { readonly state: LocalState }[],
-    { endOffsets, senders }: SharedState,
+    shared: SharedState,
     faultsUsed: FaultsUsed,
   ): Move[] {
     const moves = locals.flatMap(({ state }, index) => {
       const { next, occurrence, sends, fetchPositions, fetchesAnyPartition } = state;
-      const ready = fetchPositions?.filter(({ log, offset }) => offset !== endOffsets[log]);
+      const ready = fetchPositions?.filter((position) => !isAtLogEnd(position, shared));
       if (next === null || ready?.length === 0) return [];
       const options = this.#movesWithFaults(participants[index]?.name ?? '', next, faultsUsed, occurrence, sends);
       if (!fetchesAnyPartition || !ready || ready.length === 1) return options;
@@ -33,7 +33,7 @@ export class EnabledMoves {
         move.fault ? move : ready.map(({ partition }) => ({ ...move, firstPartition: partition })),
       );
     });
-    for (const actor of new Set(senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));
+    for (const actor of new Set(shared.senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));
     if (moves.some(({ action }) => action !== 'advance')) return moves;
     for (const [index, { state }] of locals.entries()) {
       if (state.atRest) moves.push(...this.#movesWithFaults(participants[index]?.name ?? '', state.atRest, faultsUsed));

@@ -5,7 +5,7 @@ import { isSqlOperation } from '../../model/names.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { clockName, isOptional, type Move } from '../free-run/move.js';
-import type { LocalState } from '../free-run/run-state.js';
+import { isAtLogEnd, type LocalState, type Position } from '../free-run/run-state.js';
 
 interface Resources {
   readonly reads: readonly string[];
@@ -56,8 +56,15 @@ export async function measureFootprint(run: FreeRun, move: Move, take: () => Pro
 
 function needsOf(run: FreeRun, { actor }: Move): string[] {
   const { fetchPositions } = run.localStateOf(actor);
-  const [only, other] = fetchPositions?.filter(({ log, offset }) => offset !== run.shared.endOffsets[log]) ?? [];
-  return [`participant ${actor}`, ...(only && !other ? [`record ${only.log} ${only.offset}`] : [])];
+  const [only, other] = fetchPositions?.filter((position) => !isAtLogEnd(position, run.shared)) ?? [];
+  return [`participant ${actor}`, ...(only && !other ? [recordAt(only, run)] : [])];
+}
+
+/** The record that a fetch gets or waits for. Its offset is not known before the append, but its place in line is. */
+function recordAt({ log, offset }: Omit<Position, 'partition'>, { world }: FreeRun): string {
+  const logs = [...world.recorder.monitor.world.partitions.values()].flat();
+  const found = logs.find(({ topic, partition }) => `${topic}-${partition}` === log);
+  return `record ${log} ${offset === null ? null : found?.between(0, offset).length}`;
 }
 
 function union(parts: readonly Footprint[]): Footprint {
@@ -80,11 +87,12 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
     action === 'restart' || positions.some(({ partition }) => consumer?.client.position(partition) === null);
   const start = group?.reset === 'earliest' ? reading('offsets') : reading('offsets', 'log');
   // A fetch looks only at the next record of each partition.
-  const records = positions.map(({ log, offset }) => reading(`record ${log} ${offset}`));
+  const records = positions.map((position) => reading(recordAt(position, run)));
   return union([itself, ...records, ...(starts ? [start] : [])]);
 }
 
-function footprintOf(event: TraceEvent, { world }: FreeRun): Footprint {
+function footprintOf(event: TraceEvent, run: FreeRun): Footprint {
+  const { world } = run;
   // A database is one resource: triggers, foreign keys and functions hide which rows and locks a statement uses.
   const databasesOf = (name: string) =>
     [...world.participant(name).databases.values()].map((database) => `database ${database.name}`);
@@ -109,8 +117,10 @@ function footprintOf(event: TraceEvent, { world }: FreeRun): Footprint {
       const isCorrect = world.processes.get(event.process ?? '')?.program.variant.correct;
       return { reads: isCorrect ? [] : ['outcomes'], writes: ['offsets'] };
     }
-    case 'record-appended':
-      return writing('log', `record ${event.record.topic}-${event.record.partition} ${event.record.offset}`);
+    case 'record-appended': {
+      const { topic, partition, offset } = event.record;
+      return writing('log', recordAt({ log: `${topic}-${partition}`, offset }, run));
+    }
     case 'record-queued':
       return writing('log');
     case 'process':

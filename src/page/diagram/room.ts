@@ -16,9 +16,8 @@ export interface TableRoom {
 export interface LogRoom {
   readonly topic: string;
   readonly partition: number;
-  /** The lowest and the highest offset that get a cell. */
-  first: number;
-  last: number;
+  /** The offset at which each cell begins, in order. A gap is one cell, however wide it is. */
+  cells: number[];
   /** The length of the longest text in a cell. */
   characters: number;
   readonly consumers: Set<string>;
@@ -61,36 +60,31 @@ function growTable(scene: Scene, table: SceneTable, room = emptyTableRoom()): Ta
 
 function growLog(log: ScenePartition, known: LogRoom | undefined): LogRoom {
   const { topic, partition, start, end, positions, committed } = log;
-  const room = known ?? {
-    topic,
-    partition,
-    first: start,
-    last: end,
-    characters: 0,
-    consumers: new Set(),
-    groups: new Set(),
-  };
-  room.first = Math.min(room.first, start);
-  room.last = Math.max(room.last, end);
-  for (const { event, key } of log.records)
+  const room = known ?? { topic, partition, cells: [], characters: 0, consumers: new Set(), groups: new Set() };
+  const cells = new Set(room.cells).add(start).add(end);
+  for (const { offset, event, key } of log.records) {
+    cells.add(offset).add(offset + 1);
     room.characters = Math.max(room.characters, shortenIds(event ?? key ?? '').length);
+  }
+  if (cells.size > room.cells.length) room.cells = [...cells].sort((one, other) => one - other);
   for (const consumer of positions.keys()) room.consumers.add(consumer);
   for (const group of committed.keys()) room.groups.add(group);
   return room;
 }
 
-export function cellsOf({ first, last }: LogRoom): number {
-  return last - first + 1;
+/** The index of the cell that covers `offset`; -1 before the first cell, and the number of cells after the last. */
+export function cellOf({ cells }: LogRoom, offset: number): number {
+  return offset > (cells.at(-1) ?? 0) ? cells.length : cells.findLastIndex((first) => first <= offset);
 }
 
 /** The pixels that the log needs to stand in one row, with two lines of text in a cell. */
 export function logWidth(room: LogRoom): number {
-  return cellsOf(room) * Math.max(66, 15 + 4 * room.characters);
+  return room.cells.length * Math.max(66, 15 + 4 * room.characters);
 }
 
-/** The first offset of `size` cells around the latest change of the log. */
-export function windowStart(log: ScenePartition, { first }: LogRoom, size: number): number {
+/** The index of the first of `size` cells around the latest change of the log. */
+export function windowStart(log: ScenePartition, room: LogRoom, size: number): number {
   const marks = [...log.records.slice(-1), ...log.committed.values(), ...log.positions.values()];
   const focus = marks.sort((one, other) => one.at - other.at).at(-1)?.offset ?? log.end;
-  return Math.max(first, Math.min(focus - Math.floor(size / 2), log.end + 1 - size));
+  return Math.max(0, Math.min(cellOf(room, focus) - Math.floor(size / 2), cellOf(room, log.end) + 1 - size));
 }

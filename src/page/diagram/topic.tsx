@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { Pin, ScenePartition } from '../../picture/scene.js';
 import { ShowAll, scrollable } from './parts.js';
-import { cellsOf, logWidth, windowStart } from './room.js';
+import { cellOf, type LogRoom, logWidth, windowStart } from './room.js';
 import { shortenIds } from './short-id.js';
 import { useWidth } from './use-width.js';
 import type { View } from './view.js';
@@ -17,7 +17,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const logs = room.logs.flatMap((each, index) =>
     each.topic === name ? [{ room: each, log: scene.partitions[index] }] : [],
   );
-  const shown = logs.filter((each) => isOpen || each.room.last > 0 || logs.length === 1);
+  const shown = logs.filter((each) => isOpen || each.room.cells.at(-1) !== 0 || logs.length === 1);
   const empty = logs.filter((each) => !shown.includes(each));
   const emptyNow = empty.flatMap(({ log }) => log?.partition ?? []).join(', ');
   // The consumers and groups of other branches appear only on request.
@@ -27,7 +27,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const isActive = (group: string) => activeGroups.length === 0 || activeGroups.includes(group);
   const hasMore =
     empty.length > 0 || !groups.every(isActive) || logs.some((each) => ![...each.room.consumers].every(isCast));
-  const needed = Math.max(2, ...shown.map((each) => cellsOf(each.room)));
+  const needed = Math.max(2, ...shown.map((each) => each.room.cells.length));
   const isList = room.logs.some((each) => logWidth(each) > width);
   const limit = isList && !isOpen ? maxListed : needed;
   return (
@@ -42,7 +42,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
         {shown.map(({ room, log }) => {
           const owners = [...new Set([...groups, ...room.groups])].filter((group) => isOpen || isActive(group));
           const consumers = [...room.consumers].filter((consumer) => isOpen || isCast(consumer));
-          const size = isList ? Math.min(limit, cellsOf(room)) : needed;
+          const size = isList ? Math.min(limit, room.cells.length) : needed;
           const style = {
             '--cells': String(size),
             '--positions': String(consumers.length),
@@ -61,6 +61,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
                 <Log
                   view={view}
                   log={log}
+                  room={room}
                   groups={owners}
                   consumers={consumers}
                   from={windowStart(log, room, size)}
@@ -78,6 +79,8 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
 
 interface LogWindow {
   readonly view: View;
+  readonly room: LogRoom;
+  /** The index of the first cell. */
   readonly from: number;
   readonly size: number;
 }
@@ -88,16 +91,15 @@ function Log({
   consumers,
   ...cells
 }: LogWindow & { log: ScenePartition; consumers: string[]; groups: readonly string[] }) {
-  const { view, from, size } = cells;
+  const { view, room, from, size } = cells;
   const { words, scene } = view;
-  const records = new Map(log.records.map((record) => [record.offset, record]));
-  const offsets = Array.from({ length: Math.min(size, log.end + 1 - from) }, (_, index) => from + index);
-  const shown = offsets.filter((offset) => records.has(offset)).length;
+  const count = log.records.length;
+  const offsets = room.cells.slice(from, from + size).filter((offset) => offset <= log.end);
+  const shown = offsets.filter((offset) => log.at(offset)).length;
   return (
     <>
       <div class="place-note">
-        {words.partition(log.partition)} ·{' '}
-        {shown < records.size ? words.someRecords(shown, records.size) : words.records(records.size)}
+        {words.partition(log.partition)} · {shown < count ? words.someRecords(shown, count) : words.records(count)}
       </div>
       <div class="place-positions">
         {[...log.positions]
@@ -114,22 +116,23 @@ function Log({
           ))}
       </div>
       <ol aria-label={`${log.topic}, ${words.partition(log.partition)}`}>
-        {offsets.map((offset) => {
-          const record = records.get(offset);
+        {offsets.map((offset, index) => {
+          const record = log.at(offset);
+          const last = Math.min(room.cells[from + index + 1] ?? log.end, log.end) - 1;
           const isNew = scene.at > 0 && record?.at === scene.at;
-          const absent = offset < log.end ? words.deletedRecord : words.noRecord;
+          const absent = offset < log.start ? words.deletedRecord : offset < log.end ? words.gap : words.noRecord;
           const title = [record?.event, record?.key && `key: ${record.key}`].filter(Boolean).join('\n');
           return (
             <li
               key={offset}
-              style={{ '--order': String(2 * (offset - from) + 1) }}
+              style={{ '--order': String(2 * index + 1) }}
               data-record={record?.offset}
               data-event={record?.event}
               data-new={isNew}
               data-deleted={offset < log.start}
               title={title}
             >
-              <b>{offset}</b>
+              <b>{last > offset ? `${offset}–${last}` : offset}</b>
               <span>{record ? shortenIds(record.event ?? record.key ?? '') : absent}</span>
             </li>
           );
@@ -161,14 +164,15 @@ function hasExpired({ moment }: View, { topic, partition }: ScenePartition, grou
 
 /** In a list, a pin stands before its record, or at the edge of the window if that record is not shown. */
 function PinMark(props: LogWindow & { kind: 'position' | 'committed'; owner: string; pin: Pin; text: string }) {
-  const { view, from, size, kind, owner, pin, text } = props;
-  const share = (pin.offset - from + 0.5) / size;
+  const { view, room, from, size, kind, owner, pin, text } = props;
+  const index = cellOf(room, pin.offset) - from;
+  const share = (index + 0.5) / size;
   return (
     <div
       class="place-pin"
       style={{
         '--x': `${100 * Math.max(0, Math.min(1, share))}%`,
-        '--order': String(2 * Math.max(0, Math.min(size, pin.offset - from))),
+        '--order': String(2 * Math.max(0, Math.min(size, index))),
       }}
       data-pin={kind}
       data-owner={owner}

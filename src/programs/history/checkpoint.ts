@@ -16,7 +16,7 @@ export interface Checkpoint {
   readonly resolved: Record<number, true>;
   /** The offset of the most recently fetched record. */
   last: number;
-  /** Ranges skipped by a seek or an offset reset: maps the first skipped offset to the one at which reading resumed. */
+  /** Gaps in the log, and ranges skipped by a seek or a reset: maps the first offset to the next record's. */
   readonly leaps: Record<number, number>;
 }
 
@@ -29,7 +29,7 @@ export function newCheckpoint(offset: number): Checkpoint {
 
 /**
  * Call for each fetched record. Handles three kinds of jump:
- * - Forward (a seek or a reset): skipped offsets do not block the checkpoint, but earlier unresolved records still do.
+ * - Forward (a gap, a seek or a reset): skipped offsets do not block the checkpoint, but earlier unresolved records do.
  * - Back to before `from`: the checkpoint starts again at `offset`.
  * - A higher `logStart`: the records below it are deleted and no longer block the checkpoint.
  */
@@ -53,6 +53,12 @@ function forgetBelow(checkpoint: Checkpoint, logStart: number): void {
   checkpoint.next = logStart;
   for (const offset of Object.keys(checkpoint.resolved).map(Number)) {
     if (offset < logStart) delete checkpoint.resolved[offset];
+  }
+  // The log may start inside a skipped range.
+  for (const [from, to] of Object.entries(checkpoint.leaps)) {
+    if (Number(from) >= logStart) continue;
+    checkpoint.next = Math.max(checkpoint.next, to);
+    delete checkpoint.leaps[Number(from)];
   }
   advance(checkpoint);
 }
