@@ -2,7 +2,7 @@ import { isSqlOperation, type Outcome } from '../model/names.js';
 import { type LogRecord, recordName } from '../model/record.js';
 import type { TableRole } from '../model/sql.js';
 import { decodeHistoryEvent } from '../programs/history/repository.js';
-import type { DatabaseInfo, OperationDone, RecordRef, TraceEvent } from '../trace/event.js';
+import type { DatabaseInfo, OperationDone, RecordRef, RunNote, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { RowsCommitted } from '../trace/store-event.js';
 
@@ -40,6 +40,27 @@ interface StoredRow {
   readonly event: string | null;
   readonly change: 'insert' | 'update' | 'delete';
 }
+
+type IgnoredKind =
+  | RunNote['kind']
+  | 'world-began'
+  | 'process'
+  | 'session-ended'
+  | 'clock-advanced'
+  | 'record-queued'
+  | 'log-start-moved'
+  | 'log-truncated'
+  | 'partitions-added'
+  | 'offset-committed'
+  | 'offset-expired'
+  | 'effect-done'
+  | 'broker-changed'
+  | 'position-moved'
+  | 'assignment-changed'
+  | 'group-changed'
+  | 'member-removed'
+  | 'membership-lost'
+  | 'commit-refused';
 
 /** The deliveries to the processes of the program `history`, in the order of their fetches. */
 export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
@@ -90,7 +111,7 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
     } else if (event.kind === 'concluded') {
       const storedRows = rowCount(event.process, event.record);
       Object.assign(current.get(event.process) ?? {}, { step, outcome: event.outcome, storedRows });
-    }
+    } else event.kind satisfies IgnoredKind;
   }
   return deliveries;
 }

@@ -1,10 +1,11 @@
 import { isSqlOperation } from '../model/names.js';
 import { recordName } from '../model/record.js';
-import type { RecordRef, TraceEvent } from '../trace/event.js';
+import type { RecordRef } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { StoredRecord } from '../trace/partition-state.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type EvidenceArgs, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
 import { recordKey } from './record-key.js';
 
 // The record at the committed offset is not always the one that blocks a group: a later record can fail the whole
@@ -21,7 +22,7 @@ export function newRecordErrors(): RecordErrors {
   return { fetched: newDictionary(), codes: newDictionary() };
 }
 
-export function trackRecordErrors({ fetched, codes }: RecordErrors, event: TraceEvent, world: WorldState): void {
+export function trackRecordErrors({ fetched, codes }: RecordErrors, event: JudgedEvent, world: WorldState): void {
   if (event.kind !== 'operation') return;
   const actor = world.processes.get(event.actor);
   if (actor?.group == null || actor.program !== null) return;

@@ -1,11 +1,12 @@
 import { isApplied } from '../model/names.js';
 import { recordName } from '../model/record.js';
-import type { GroupInfo, TraceEvent } from '../trace/event.js';
+import type { GroupInfo } from '../trace/event.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
 import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
 import { addEvidence, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
 import { forgetTruncated, recordKey } from './record-key.js';
 
 const texts = {
@@ -117,7 +118,7 @@ export const drained: BuiltInInvariant<State, Code> = {
   interest: ({ kind }) => (kind === 'drain-began' || kind === 'run-ended' ? 'event' : 'nothing'),
 };
 
-function trackError(state: State, { actor, id, name }: TraceEvent & { kind: 'operation' }, code: string): void {
+function trackError(state: State, { actor, id, name }: JudgedEvent & { kind: 'operation' }, code: string): void {
   state.errors[actor] = { ...state.errors[actor], [id]: code };
   // A rejected record blocks its group because of the failed send, not because of its content.
   const key = name === 'produce' ? state.rejected[actor] : undefined;
@@ -125,7 +126,7 @@ function trackError(state: State, { actor, id, name }: TraceEvent & { kind: 'ope
   if (key !== undefined && attempt) state.unknown[key] = { ...attempt, code };
 }
 
-function trackOutcome(state: State, event: TraceEvent & { kind: 'concluded' }, world: WorldState): void {
+function trackOutcome(state: State, event: JudgedEvent & { kind: 'concluded' }, world: WorldState): void {
   const group = world.processes.get(event.process)?.group;
   if (group == null) return;
   const key = recordKey(group, event.record);

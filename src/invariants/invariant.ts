@@ -1,7 +1,8 @@
 import type { InvariantVerdict } from '../model/names.js';
 import type { LocalText } from '../model/text.js';
-import type { Observation, TraceEvent } from '../trace/event.js';
+import type { Observation } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { JudgedEvent } from './judged-event.js';
 
 export type EvidenceArgs = Readonly<Record<string, string>>;
 
@@ -50,7 +51,7 @@ export interface Invariant<State, Code extends string> {
   /** No later event can undo a violation, so a run that stops early still reports it. */
   readonly isViolationFinal?: true;
   initial(): State;
-  step(state: State, event: TraceEvent, world: WorldState): void;
+  step(state: State, event: JudgedEvent, world: WorldState): void;
   verdict(state: State, world: WorldState): Verdict<Code>;
   /**
    * The part of the state that can still affect the verdict (default: all of it). `explore` uses it to recognise equal
@@ -59,7 +60,7 @@ export interface Invariant<State, Code extends string> {
    */
   fingerprint?(state: State): unknown;
   /** Lets `explore` skip the invariant for events that cannot change its fingerprint. Default: `everything`. */
-  interest?(event: TraceEvent): Interest;
+  interest?(event: JudgedEvent): Interest;
 }
 
 export interface BuiltInInvariant<State, Code extends string> extends Invariant<State, Code> {

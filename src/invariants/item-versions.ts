@@ -3,9 +3,9 @@
 
 import type { ItemRead, ItemWrite } from '../model/item.js';
 import type { SqlValue } from '../model/sql.js';
-import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type Interest, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
 
 /** An item's versions count from 1, in the order in which the server applied the writes. 0 is the initial state. */
 export interface ItemVersions {
@@ -33,7 +33,7 @@ export function withoutOperationIds(state: { readonly versions: ItemVersions }):
 }
 
 /** Updates `versions`. Returns the version that the event's operation wrote, now or earlier; otherwise null. */
-export function trackWrites(versions: ItemVersions, event: TraceEvent, world: WorldState): number | null {
+export function trackWrites(versions: ItemVersions, event: JudgedEvent, world: WorldState): number | null {
   if (event.kind === 'rows-committed') {
     for (const item of Object.keys(versions.written)) {
       const isDeleted = event.changes.some(
@@ -55,7 +55,7 @@ export function trackWrites(versions: ItemVersions, event: TraceEvent, world: Wo
 }
 
 /** Returns `rows` for an operation on an item, because `trackWrites` reads the tables to fill `initialValues`. */
-export function interestInItems(event: TraceEvent): Interest {
+export function interestInItems(event: JudgedEvent): Interest {
   if (event.kind === 'operation') return event.reads || event.writes ? 'rows' : 'event';
   return event.kind === 'process' || event.kind === 'rows-committed' ? 'event' : 'nothing';
 }

@@ -1,8 +1,8 @@
 import { sourceEventOf } from '../model/sql.js';
-import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
 import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
 
 const texts = {
@@ -99,7 +99,7 @@ function assignRank(state: State, event: string): number {
   return rank;
 }
 
-function judgeApplied(state: State, world: WorldState, { process, record }: TraceEvent & { kind: 'concluded' }): void {
+function judgeApplied(state: State, world: WorldState, { process, record }: JudgedEvent & { kind: 'concluded' }): void {
   const group = world.processes.get(process)?.group;
   const log = world.partitions.get(record.topic)?.[record.partition];
   const key = log?.at(record.offset)?.record.key;

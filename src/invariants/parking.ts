@@ -2,19 +2,20 @@
 
 import { isApplied } from '../model/names.js';
 import type { LogRecord } from '../model/record.js';
-import type { GroupInfo, TraceEvent } from '../trace/event.js';
+import type { GroupInfo } from '../trace/event.js';
 import type { StoredRecord } from '../trace/partition-state.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { JudgedEvent } from './judged-event.js';
 import { forgetTruncated, recordKey } from './record-key.js';
 
 /** Whether a record without an event id was ever applied, by group and record. No row can show that. */
 export type OutcomesWithoutId = Record<string, boolean>;
 
-export function concludesWithoutId(event: TraceEvent): event is TraceEvent & { kind: 'concluded' } {
+export function concludesWithoutId(event: JudgedEvent): event is JudgedEvent & { kind: 'concluded' } {
   return event.kind === 'concluded' && event.record.event === null;
 }
 
-export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: TraceEvent, world: WorldState): void {
+export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: JudgedEvent, world: WorldState): void {
   if (event.kind === 'log-truncated') forgetTruncated(outcomes, event);
   if (!concludesWithoutId(event)) return;
   const group = world.groupOf(event.process);

@@ -11,6 +11,7 @@ import { effectOnce } from './effect-once.js';
 import { newFindings, verdictOf } from './findings.js';
 import { honestOutcome } from './honest-outcome.js';
 import type { EvidenceArgs, EvidenceTexts, Interest, Invariant, InvariantTexts, Verdict } from './invariant.js';
+import { isJudged } from './judged-event.js';
 import { keyOrder } from './key-order.js';
 import { markerWithRow } from './marker-with-row.js';
 import { type MatchEvidenceCode, matchEvidence } from './matches-built-in.js';
@@ -110,6 +111,7 @@ export class InvariantMonitor {
   observe(event: TraceEvent): void {
     if (event.kind === 'world-began') this.#unobserved = event.unobserved ?? [];
     this.world.apply(event);
+    if (!isJudged(event)) return;
     for (const { invariant, state } of this.#folds) invariant.step(state, event, this.world);
   }
 
@@ -120,8 +122,9 @@ export class InvariantMonitor {
 
   /** Each invariant's combined {@link Interest} in the events, in registry order. */
   interests(events: readonly TraceEvent[]): Interest[] {
+    const judged = events.filter(isJudged);
     return this.#folds.map(({ invariant }) => {
-      const all = new Set(events.map((event) => invariant.interest?.(event) ?? 'everything'));
+      const all = new Set(judged.map((event) => invariant.interest?.(event) ?? 'everything'));
       if (all.has('everything') || (all.has('rows') && all.has('logs'))) return 'everything';
       return (['rows', 'logs', 'event'] as const).find((interest) => all.has(interest)) ?? 'nothing';
     });

@@ -1,10 +1,10 @@
 import { isApplied, isSqlOperation } from '../model/names.js';
 import { ownVariantName } from '../model/own-program.js';
 import { recordName } from '../model/record.js';
-import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
 import {
   allowsOutcome,
   type Gains,
@@ -134,9 +134,9 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
   interest: ({ kind }) => (['operation', 'concluded', 'transaction-left-open'].includes(kind) ? 'event' : 'nothing'),
 };
 
-type JudgedEvent = TraceEvent & { kind: 'operation' | 'concluded' };
+type UnitEvent = JudgedEvent & { kind: 'operation' | 'concluded' };
 
-function judgeBuiltIn(state: State, unit: UnitProgress, event: JudgedEvent): Code | null {
+function judgeBuiltIn(state: State, unit: UnitProgress, event: UnitEvent): Code | null {
   return event.kind === 'operation' ? judgeCall(state, unit, event) : judgeOutcome(state, unit, event);
 }
 
@@ -147,7 +147,7 @@ function hasOwnProgram({ processes }: WorldState): boolean {
 function judgeOwnProgram(
   state: State,
   unit: UnitProgress,
-  event: JudgedEvent,
+  event: UnitEvent,
   world: WorldState,
   gains: Gains | null,
 ): Code | null {
@@ -164,7 +164,7 @@ function judgeOwnProgram(
 }
 
 /** Advances the unit's phase. Returns the evidence code if the call violates the contract, or null. */
-function judgeCall(state: State, unit: UnitProgress, event: TraceEvent & { kind: 'operation' }): Code | null {
+function judgeCall(state: State, unit: UnitProgress, event: JudgedEvent & { kind: 'operation' }): Code | null {
   if (!isSqlOperation(event.name) || event.client === 'waiting' || unit.phase === 'violated') return null;
   state.findings.exercised = true;
   const failed = event.client !== 'ok';
@@ -180,7 +180,7 @@ function judgeCall(state: State, unit: UnitProgress, event: TraceEvent & { kind:
 }
 
 /** Returns null if the call is not allowed in `phase`. */
-function nextPhaseOf(phase: Phase, event: TraceEvent & { kind: 'operation' }, failed: boolean): Phase | null {
+function nextPhaseOf(phase: Phase, event: JudgedEvent & { kind: 'operation' }, failed: boolean): Phase | null {
   const { name, result } = event;
   if (phase === 'new' && name === 'begin') return failed ? 'begin-failed' : 'begun';
   if (phase === 'begun' && name === 'tryInbox') {
@@ -194,7 +194,7 @@ function nextPhaseOf(phase: Phase, event: TraceEvent & { kind: 'operation' }, fa
   return null;
 }
 
-function judgeOutcome(state: State, unit: UnitProgress, event: TraceEvent & { kind: 'concluded' }): Code | null {
+function judgeOutcome(state: State, unit: UnitProgress, event: JudgedEvent & { kind: 'concluded' }): Code | null {
   if (unit.phase === 'violated') return null;
   // A record that cannot be decoded never reaches the repository.
   if (unit.phase === 'new') return isApplied(event.outcome) ? 'contract-wrong-outcome' : null;

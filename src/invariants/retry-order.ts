@@ -1,7 +1,7 @@
-import type { TraceEvent } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings } from './findings.js';
 import { newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
 
 // The part of key-order that follows an event through a retry or dead-letter topic. Another group reads that topic, so
 // the order shows only where the results meet: in a table, in an outside system or in the consumers' database.
@@ -23,7 +23,7 @@ export function newRetryOrder(): RetryOrder {
 export function trackRetryOrder(
   state: RetryOrder,
   ranks: Readonly<Record<string, number>>,
-  event: TraceEvent,
+  event: JudgedEvent,
   world: WorldState,
 ): void {
   // With one topic there is nothing to follow, and `explore` has fewer states to tell apart.
@@ -52,7 +52,7 @@ export function trackRetryOrder(
   }
 }
 
-function* applicationsIn(event: TraceEvent, world: WorldState): Generator<[event: string, destination: string]> {
+function* applicationsIn(event: JudgedEvent, world: WorldState): Generator<[event: string, destination: string]> {
   if (event.kind === 'effect-done' && event.event !== null) yield [event.event, `effect ${event.effect}`];
   if (event.kind === 'rows-committed') {
     for (const { table, after } of event.changes) {

@@ -5,11 +5,11 @@ import { eventIdOf } from '../model/event-id.js';
 import { type OutboxRow, type Publishing, toRecords } from '../model/outbox-records.js';
 import type { NewRecord } from '../model/record.js';
 import { sourceEventOf } from '../model/sql.js';
-import type { TraceEvent } from '../trace/event.js';
 import type { RowsCommitted } from '../trace/store-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type TopicHistory, trackTopic } from './data/topic-events.js';
 import { newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
 
 /** A record that a row owes Kafka. */
 export interface Part {
@@ -36,7 +36,7 @@ export function newRowRecords(): RowRecords {
   return { versions: newDictionary(), logs: newDictionary() };
 }
 
-export function trackRowRecords({ versions, logs }: RowRecords, event: TraceEvent, world: WorldState): void {
+export function trackRowRecords({ versions, logs }: RowRecords, event: JudgedEvent, world: WorldState): void {
   if (event.kind === 'world-began') {
     for (const { publishes } of event.processes) if (publishes) logs[publishes.topic] = { appended: [] };
   }

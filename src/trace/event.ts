@@ -37,11 +37,8 @@ export type * from './world-event.js';
 export type TraceEvent =
   | WorldBegan
   | StepBegan
-  | StepSkipped
-  | StepEnded
   | OperationDone
   | ProcessChanged
-  | ProgramEvent
   | RecordConcluded
   | RowsCommitted
   | RecordQueued
@@ -61,6 +58,16 @@ export type TraceEvent =
   | EffectDone
   | SessionEnded
   | ClockAdvanced
+  | RunNote;
+
+/**
+ * An event that tells how the run goes, and changes nothing in the servers or the participants. Code that follows their
+ * state ends its `switch` with `event satisfies RunNote`, so that any other new kind of event fails the type check.
+ */
+export type RunNote =
+  | StepSkipped
+  | StepEnded
+  | ProgramEvent
   | QueryAnswered
   | Expectation
   | FaultUnfired

@@ -4,7 +4,7 @@ import { type EventIdPlaces, eventIdOf } from '../model/event-id.js';
 import { type LogRecord, type NewRecord, partitionKey } from '../model/record.js';
 import type { TableRole } from '../model/sql.js';
 import { DeadLetters } from './dead-letters.js';
-import type { GroupInfo, ParticipantInfo, ReplicaInfo, TraceEvent, WorldBegan } from './event.js';
+import type { GroupInfo, ParticipantInfo, ReplicaInfo, RunNote, TraceEvent, WorldBegan } from './event.js';
 import { fetchedRecords } from './fetched-records.js';
 import type { GroupChanged } from './group-event.js';
 import { PartitionState, type StoredRecord } from './partition-state.js';
@@ -104,6 +104,15 @@ export class WorldState {
           this.#moveTo(event.actor, topic, partition, offset + 1);
         }
         break;
+      case 'concluded':
+      case 'session-ended':
+      case 'record-queued':
+      case 'member-removed':
+      case 'membership-lost':
+      case 'commit-refused':
+        break;
+      default:
+        event satisfies RunNote;
     }
   }
 

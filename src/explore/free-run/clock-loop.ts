@@ -2,7 +2,7 @@ import { present } from '../../base/assert.js';
 import type { Instant } from '../../base/time.js';
 import type { World } from '../../engine/world/world.js';
 import { isSqlOperation } from '../../model/names.js';
-import type { TraceEvent } from '../../trace/event.js';
+import type { RunNote, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { LocalState } from './run-state.js';
 import type { Advance } from './script.js';
@@ -117,7 +117,25 @@ function kafkaActivity(event: TraceEvent, name: string): string | null {
     case 'membership-lost':
     case 'offset-committed':
       return event.process === name ? event.kind : null;
+    case 'world-began':
+    case 'step-began':
+    case 'session-ended':
+    case 'clock-advanced':
+    case 'rows-committed':
+    case 'record-appended':
+    case 'log-start-moved':
+    case 'log-truncated':
+    case 'partitions-added':
+    case 'offset-expired':
+    case 'effect-done':
+    case 'broker-changed':
+    case 'position-moved':
+    case 'group-changed':
+    case 'member-removed':
+    case 'commit-refused':
+      return null;
     default:
+      event satisfies RunNote;
       return null;
   }
 }

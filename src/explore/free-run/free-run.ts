@@ -20,6 +20,7 @@ import { ProcessLoop } from './process-loop.js';
 import { RepliesSeen } from './replies-seen.js';
 import {
   type LocalState,
+  mayBringWork,
   mayStartAtOtherOffset,
   nextActionOf,
   type ParticipantSessions,
@@ -254,9 +255,7 @@ export class FreeRun {
 
   /** Whether an idle process may find work after this event. */
   #wakesIdle(event: TraceEvent): boolean {
-    if (event.kind !== 'operation') {
-      return ['rows-committed', 'process', 'session-ended', 'clock-advanced'].includes(event.kind);
-    }
+    if (event.kind !== 'operation') return mayBringWork(event);
     if (event.name !== 'rollback' && event.name !== 'commit') return false;
     const actor = this.#actors.get(event.actor);
     if (actor?.plan.role) return actor.mayHoldLocks;

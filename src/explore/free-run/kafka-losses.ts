@@ -2,7 +2,7 @@ import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import type { EvidenceCode, NamedVerdict } from '../../invariants/registry.js';
 import { INVARIANTS } from '../../model/names.js';
 import { partitionKey } from '../../model/record.js';
-import type { GroupInfo, TraceEvent } from '../../trace/event.js';
+import type { GroupInfo, RunNote, TraceEvent } from '../../trace/event.js';
 import { restartPosition } from '../../trace/restart-position.js';
 import type { WorldState } from '../../trace/world-state.js';
 
@@ -44,22 +44,52 @@ export class KafkaLosses {
   }
 
   observe(event: TraceEvent, world: WorldState): void {
-    if (event.kind === 'offset-committed') this.#expired.delete(keyOf(event));
-    else if (event.kind === 'offset-expired') {
-      this.count++;
-      this.#expired.set(keyOf(event), event.offset);
-      this.#affected.add(keyOf(event));
-    } else if (event.kind === 'log-start-moved') {
-      this.count++;
-      for (const place of placesOf(world)) {
-        if (place.topic !== event.topic || place.partition !== event.partition) continue;
-        this.#affected.add(keyOf(place));
-        this.#hasSkipped ||= this.#skipsTo(event.offset, place, world);
-      }
-    } else if (event.kind === 'clock-advanced') {
-      for (const place of placesOf(world)) if (place.info.reset.startsWith('by_')) this.#affected.add(keyOf(place));
-    } else if (event.kind === 'position-moved' && event.cause === 'reset' && this.#isAffected(event))
-      this.#hasSkipped ||= this.#skipsTo(event.offset, event, world);
+    switch (event.kind) {
+      case 'offset-committed':
+        this.#expired.delete(keyOf(event));
+        break;
+      case 'offset-expired':
+        this.count++;
+        this.#expired.set(keyOf(event), event.offset);
+        this.#affected.add(keyOf(event));
+        break;
+      case 'log-start-moved':
+        this.count++;
+        for (const place of placesOf(world)) {
+          if (place.topic !== event.topic || place.partition !== event.partition) continue;
+          this.#affected.add(keyOf(place));
+          this.#hasSkipped ||= this.#skipsTo(event.offset, place, world);
+        }
+        break;
+      case 'clock-advanced':
+        for (const place of placesOf(world)) if (place.info.reset.startsWith('by_')) this.#affected.add(keyOf(place));
+        break;
+      case 'position-moved':
+        if (event.cause === 'reset' && this.#isAffected(event))
+          this.#hasSkipped ||= this.#skipsTo(event.offset, event, world);
+        break;
+      case 'world-began':
+      case 'step-began':
+      case 'operation':
+      case 'process':
+      case 'concluded':
+      case 'session-ended':
+      case 'rows-committed':
+      case 'record-queued':
+      case 'record-appended':
+      case 'log-truncated':
+      case 'partitions-added':
+      case 'effect-done':
+      case 'broker-changed':
+      case 'assignment-changed':
+      case 'group-changed':
+      case 'member-removed':
+      case 'membership-lost':
+      case 'commit-refused':
+        break;
+      default:
+        event satisfies RunNote;
+    }
   }
 
   /** Whether Kafka has caused this violation at the end of a run. */

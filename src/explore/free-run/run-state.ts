@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/time.js';
 import type { Process } from '../../engine/participants/process.js';
 import { isSqlOperation } from '../../model/names.js';
-import type { TraceEvent } from '../../trace/event.js';
+import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { MoveAction, OptionalAction, StepSite } from './move.js';
 
@@ -101,4 +101,37 @@ export function isDatabaseOnly(events: readonly TraceEvent[]): boolean {
     if (event.kind === 'process') return event.state === 'crashed';
     return event.kind === 'rows-committed' || event.kind === 'session-ended' || event.kind === 'concluded';
   });
+}
+
+/** Whether an idle participant may find work after the event. A consumer waits at its fetch, and is not idle. */
+export function mayBringWork(event: Exclude<TraceEvent, OperationDone>): boolean {
+  switch (event.kind) {
+    case 'rows-committed':
+    case 'process':
+    case 'session-ended':
+    case 'clock-advanced':
+      return true;
+    case 'world-began':
+    case 'step-began':
+    case 'concluded':
+    case 'record-queued':
+    case 'record-appended':
+    case 'log-start-moved':
+    case 'log-truncated':
+    case 'partitions-added':
+    case 'offset-committed':
+    case 'offset-expired':
+    case 'effect-done':
+    case 'broker-changed':
+    case 'position-moved':
+    case 'assignment-changed':
+    case 'group-changed':
+    case 'member-removed':
+    case 'membership-lost':
+    case 'commit-refused':
+      return false;
+    default:
+      event satisfies RunNote;
+      return false;
+  }
 }

@@ -2,7 +2,7 @@
 // the same state and the same verdicts. A move that this file does not understand depends on every other move.
 
 import { isSqlOperation } from '../../model/names.js';
-import type { TraceEvent } from '../../trace/event.js';
+import type { RunNote, TraceEvent } from '../../trace/event.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { clockName, isOptional, type Move } from '../free-run/move.js';
 import { isAtLogEnd, type LocalState, type Position } from '../free-run/run-state.js';
@@ -129,7 +129,24 @@ function footprintOf(event: TraceEvent, run: FreeRun): Footprint {
       return writing(`participant ${event.process}`);
     case 'program-log':
       return reading();
+    case 'world-began':
+    case 'step-began':
+    case 'session-ended':
+    case 'clock-advanced':
+    case 'log-start-moved':
+    case 'log-truncated':
+    case 'partitions-added':
+    case 'offset-expired':
+    case 'effect-done':
+    case 'broker-changed':
+    case 'assignment-changed':
+    case 'group-changed':
+    case 'member-removed':
+    case 'membership-lost':
+    case 'commit-refused':
+      return 'everything';
     default:
+      event satisfies RunNote;
       return 'everything';
   }
 }

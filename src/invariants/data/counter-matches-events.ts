@@ -1,8 +1,8 @@
 import type { Row } from '../../model/sql.js';
-import type { TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, newFindings, notJudged, verdictOf } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
+import type { JudgedEvent } from '../judged-event.js';
 import { formatDecimal, parseDecimal } from './decimal.js';
 import { type Fields, fieldsOf, keyOf, rowsOf, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
@@ -91,7 +91,7 @@ export function counterMatchesEvents(spec: CounterSpec): Invariant<State, Code> 
   };
 }
 
-function track({ topic, counter }: CounterSpec, state: State, event: TraceEvent, world: WorldState): void {
+function track({ topic, counter }: CounterSpec, state: State, event: JudgedEvent, world: WorldState): void {
   trackTopic(state, topic, event);
   if (event.kind === 'drain-began') state.isDrained = true;
   if (event.kind === 'run-ended') state.unfinished = event.unfinished;

@@ -1,6 +1,6 @@
 import { recordName } from '../../model/record.js';
-import type { TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
+import type { JudgedEvent } from '../judged-event.js';
 import { fieldsOf, keyOf, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import type { FactSource, FactSpec } from './spec.js';
@@ -21,14 +21,14 @@ export interface TopicFact {
   readonly events: TopicEvent[];
 }
 
-export function changesFacts(event: TraceEvent): boolean {
+export function changesFacts(event: JudgedEvent): boolean {
   return changesTopic(event) || ['offset-committed', 'drain-began', 'run-ended'].includes(event.kind);
 }
 
 export function trackFacts(
   { source, target }: FactSpec,
   state: FactHistory,
-  event: TraceEvent,
+  event: JudgedEvent,
   world: WorldState,
 ): void {
   if (!source) return;

@@ -1,7 +1,7 @@
 import { type LogRecord, recordName } from '../../model/record.js';
-import type { TraceEvent } from '../../trace/event.js';
 import { parkedRecords } from '../../trace/parked-records.js';
 import type { WorldState } from '../../trace/world-state.js';
+import type { JudgedEvent } from '../judged-event.js';
 
 export interface TopicEvent {
   /** The event id. A record without one is an event of its own, named after the record. */
@@ -14,7 +14,7 @@ export interface TopicHistory {
   appended: TopicEvent[];
 }
 
-export function trackTopic(history: TopicHistory, topic: string, event: TraceEvent): void {
+export function trackTopic(history: TopicHistory, topic: string, event: JudgedEvent): void {
   if (event.kind === 'record-appended' && event.record.topic === topic) {
     history.appended.push({ id: event.event ?? recordName(event.record), record: event.record });
   } else if (event.kind === 'log-truncated' && event.topic === topic) {
@@ -24,7 +24,7 @@ export function trackTopic(history: TopicHistory, topic: string, event: TraceEve
   }
 }
 
-export function changesTopic({ kind }: TraceEvent): boolean {
+export function changesTopic({ kind }: JudgedEvent): boolean {
   return kind === 'record-appended' || kind === 'log-truncated';
 }
 

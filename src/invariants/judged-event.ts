@@ -1,0 +1,52 @@
+import type { TraceEvent } from '../trace/event.js';
+
+/**
+ * Whether the invariants get an event itself; they see its effect on the world in any case. For a new kind, go through
+ * the `step` and the `interest` of every invariant.
+ */
+const judged = {
+  'world-began': true,
+  'step-began': true,
+  'step-ended': false,
+  operation: true,
+  process: true,
+  concluded: true,
+  'session-ended': false,
+  'clock-advanced': true,
+  expectation: false,
+  'program-failed': false,
+  'program-log': false,
+  'transaction-left-open': true,
+  'rows-committed': true,
+  'record-queued': true,
+  'record-appended': true,
+  'log-start-moved': true,
+  'log-truncated': true,
+  'partitions-added': false,
+  'offset-committed': true,
+  'offset-expired': true,
+  'effect-done': true,
+  'query-answered': true,
+  'broker-changed': false,
+  'position-moved': true,
+  'assignment-changed': false,
+  'group-changed': false,
+  'member-removed': false,
+  'membership-lost': false,
+  'commit-refused': false,
+  'step-skipped': true,
+  'fault-unfired': false,
+  'run-stopped': false,
+  'drain-began': true,
+  'run-ended': true,
+} as const satisfies Record<TraceEvent['kind'], boolean>;
+
+type JudgedKind = {
+  [Kind in keyof typeof judged]: (typeof judged)[Kind] extends true ? Kind : never;
+}[keyof typeof judged];
+
+export type JudgedEvent = Extract<TraceEvent, { readonly kind: JudgedKind }>;
+
+export function isJudged(event: TraceEvent): event is JudgedEvent {
+  return judged[event.kind];
+}
