@@ -21,7 +21,7 @@ function over(step: number, offset: number, record: string, process = 'history')
   };
 }
 
-/** A living consumer that stands at the beginning of partition 1, with `count` records to read. */
+/** A running consumer at the start of partition 1, with `count` records to read. */
 function reading(trace: TraceBuilder, count: number): TraceBuilder {
   trace.process('started').position('committed', 0).step();
   for (let number = 1; number <= count; number++) trace.record(`e${number}`);
@@ -30,7 +30,7 @@ function reading(trace: TraceBuilder, count: number): TraceBuilder {
 
 const cases: readonly TraceCase[] = [
   {
-    what: 'takes nothing for resolved that a new leader has replaced by another record',
+    what: 'forgets the outcome of a record that a new leader has replaced',
     trace: (t) =>
       reading(t, 2)
         .concluded('applied', 0)
@@ -45,12 +45,12 @@ const cases: readonly TraceCase[] = [
     verdict: violated(over(4, 2, '1@1')),
   },
   {
-    what: 'is not exercised while nobody commits',
+    what: 'is not exercised without a commit',
     trace: (t) => reading(t, 2).concluded('unknown', 0).concluded('applied', 1),
     verdict: notExercised,
   },
   {
-    what: 'does not judge what the scenario starts with',
+    what: 'does not judge an initial offset',
     trace: (t) => t.commit(2, { process: null }).step().record('e1').record('e2'),
     verdict: notExercised,
   },
@@ -75,7 +75,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(over(2, 1, '1@0')),
   },
   {
-    what: 'names the first gap, and each commit that goes over it',
+    what: 'names the first unresolved record, and each commit that passes it',
     trace: (t) =>
       reading(t, 4)
         .concluded('applied', 0)
@@ -88,13 +88,13 @@ const cases: readonly TraceCase[] = [
     verdict: violated(over(2, 3, '1@1'), over(3, 4, '1@1')),
   },
   {
-    what: 'holds once the gap has been resolved by a redelivery',
+    what: 'holds once a redelivery has resolved the record',
     trace: (t) =>
       reading(t, 2).concluded('unknown', 0).concluded('applied', 1).concluded('already-applied', 0).commit(2),
     verdict: holds,
   },
   {
-    what: 'holds over records that an earlier life has resolved',
+    what: 'holds over records that were resolved before a restart',
     trace: (t) =>
       reading(t, 2)
         .concluded('unknown', 0)
@@ -109,22 +109,22 @@ const cases: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'is violated in a new life, which begins at the committed offset and not where the last one read',
+    what: 'is violated after a restart, which begins at the committed offset and not at the last position',
     trace: (t) => reading(t, 2).step().process('crashed').process('started').position('committed', 0).step().commit(2),
     verdict: violated(over(4, 2, '1@0')),
   },
   {
-    what: 'begins anew where a seek leads',
+    what: 'starts again at the target of a seek',
     trace: (t) => reading(t, 3).position('seek', 2).concluded('applied', 2).commit(3),
     verdict: holds,
   },
   {
-    what: 'is not freed by a seek from a record that ended unknown',
+    what: 'still counts an unknown record after a seek past it',
     trace: (t) => reading(t, 3).concluded('unknown', 0).position('seek', 2).concluded('applied', 2).commit(3),
     verdict: violated(over(2, 3, '1@0')),
   },
   {
-    what: 'is not held by a record that ended unknown after it had been resolved',
+    what: 'is not blocked by a record that ended unknown after it had been resolved',
     trace: (t) =>
       reading(t, 2)
         .concluded('applied', 0)
@@ -135,13 +135,13 @@ const cases: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'begins anew where a seek leads, also back to a record that was never resolved',
+    what: 'starts again after a seek back to a record that was never resolved',
     trace: (t) =>
       reading(t, 3).position('seek', 1).concluded('applied', 1).commit(2).position('seek', 0).step().commit(3),
     verdict: violated(over(3, 3, '1@0')),
   },
   {
-    what: 'begins anew where a reset leads',
+    what: 'starts again at the target of a reset',
     trace: (t) =>
       t
         .step()
@@ -155,17 +155,17 @@ const cases: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'begins at 0 where the process never had a position',
+    what: 'starts at 0 if the process never had a position',
     trace: (t) => t.step().record('e1').record('e2').concluded('applied', 1).commit(2),
     verdict: violated(over(1, 2, '1@0')),
   },
   {
-    what: 'finds nothing wrong with a rewind',
+    what: 'holds for a rewind',
     trace: (t) => reading(t, 2).concluded('applied', 0).concluded('applied', 1).commit(2).commit(0).commit(1),
     verdict: holds,
   },
   {
-    what: 'finds nothing wrong with an offset beyond the log end while every record is resolved',
+    what: 'holds for an offset beyond the log end if every record is resolved',
     trace: (t) => reading(t, 1).concluded('applied', 0).commit(999),
     verdict: holds,
   },
@@ -182,7 +182,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(over(1, 1, '1@0')),
   },
   {
-    what: 'keeps partitions apart',
+    what: 'judges each partition separately',
     trace: (t) =>
       t
         .step()
@@ -195,7 +195,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(over(2, 1, '2@0')),
   },
   {
-    what: 'keeps groups apart: what one has resolved, another has not',
+    what: 'judges each group separately',
     world: {
       databases: [historyDatabase('history'), historyDatabase('audit')],
       groups: [group('history'), group('audit')],

@@ -11,7 +11,7 @@ function answer(trace: TraceBuilder, rows: readonly (readonly SqlValue[])[], inv
   return trace.add({ kind: 'query-answered', invariant, columns: ['id', 'note'], rows });
 }
 
-/** A query says what is so, and not since which step. */
+/** A query result does not show which step caused it. */
 const found = (row: string): Evidence => ({
   code: 'query-found-rows',
   step: 0,
@@ -48,7 +48,7 @@ test.each<[string, (trace: TraceBuilder) => unknown, Verdict]>([
   ]);
 });
 
-test('an invariant of the scenario shows its first rows, as many as there are pieces of evidence', () => {
+test('an invariant of the scenario shows its first rows, up to the limit of evidence', () => {
   const watch = new InvariantMonitor([], [{ name: 'no-debt', message }]);
   const rows = Array.from({ length: limits.evidencePieces + 1 }, (_, index) => [String(index), null]);
   for (const event of answer(new TraceBuilder().step(), rows).events) watch.observe(event);

@@ -117,7 +117,7 @@ test('a copy is matched by its id even if the value differs', async () => {
   expect(await judge([wrapped, commit])).toEqual(['holds', 'holds', 'holds']);
 });
 
-test('a record without an id among events is lost if it is dropped in silence, and a tombstone is not', async () => {
+test('a dropped record without an id is lost if the others have ids, but a tombstone is not', async () => {
   const steps = ['C: { fetch: 1 }', pay('good'), 'C: { commit-offset: 2 }'];
   expect(await judge(steps, [garbage, good], 'no-lost-event')).toEqual(['violated', unparked]);
   expect(await judge(steps, ['{ key: anna, value: ~ }', good], 'no-lost-event')).toEqual(['holds']);

@@ -30,12 +30,12 @@ function refused(trace: TraceBuilder, code: string): TraceBuilder {
 
 const cases: readonly TraceCase[] = [
   {
-    what: 'is not exercised without the drain, whatever is left',
+    what: 'is not exercised without the drain, even if work remains',
     trace: (t) => t.step().record('e1').insert('tickets.outbox', 'e2', null).end('history'),
     verdict: notExercised,
   },
   {
-    what: 'is not exercised where there was never anything to do',
+    what: 'is not exercised if there was never any work',
     trace: (t) => t.step().drain().end(),
     verdict: notExercised,
   },
@@ -50,7 +50,7 @@ const cases: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'holds where the reset leads past everything: what is lost is not reachable',
+    what: 'holds if the reset skips every record: a lost record is not reachable',
     world: { groups: [group('history', 'latest')] },
     trace: (t) => t.step().record('e1').step().drain().end(),
     verdict: holds,
@@ -64,7 +64,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(unresolved(3, 'e1', '23503')),
   },
   {
-    what: 'names the error that the program handed on, not a later one of its clean-up',
+    what: 'names the error that the program returned, not a later one of its clean-up',
     trace: (t) => {
       t.step().record('e1').step().drain();
       t.call('commit', { client: 'no-reply', error: { code: '08006', constraint: null, position: null } });
@@ -79,7 +79,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(unresolved(2, 'e1', '08006')),
   },
   {
-    what: 'gives no code for an error that no operation gave, although one failed before',
+    what: 'gives no code for an error that came from no operation, even if one failed earlier',
     trace: (t) =>
       refused(t.step().record('e1').step(), '53300')
         .step()
@@ -99,7 +99,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(unresolved(2, '-', '-')),
   },
   {
-    what: 'names the first record of a partition that cannot move, not the resolved ones before nor the others after it',
+    what: 'names only the first record that blocks a partition',
     trace: (t) =>
       t
         .step()
@@ -120,7 +120,7 @@ const cases: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'takes nothing for resolved that a new leader has replaced by another record',
+    what: 'forgets the outcome of a record that a new leader has replaced',
     trace: (t) => t.step().record('e1').concluded('applied', 0).step().truncated(0).record('e2').step().drain().end(),
     verdict: violated(unresolved(3, 'e2', '-')),
   },
@@ -141,7 +141,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated({ code: 'row-pending', step: 1, args: { event: 'e1', table: 'tickets.outbox' } }),
   },
   {
-    what: 'is violated by whoever has not finished',
+    what: 'is violated by a participant that has not finished',
     trace: (t) => t.step().record('e1').concluded('applied', 0).commit(1).step().drain().end('history', 'relay'),
     verdict: violated(
       { code: 'unfinished', step: 2, args: { actor: 'history' } },
@@ -149,19 +149,19 @@ const cases: readonly TraceCase[] = [
     ),
   },
   {
-    what: 'is violated where reset none leaves a group without a position',
+    what: 'is violated if reset none leaves a group without a position',
     world: { groups: [group('history', 'none')] },
     trace: (t) => t.step().record('e1').step().drain().end(),
     verdict: violated({ code: 'no-position', step: 2, args: { group: 'history', partition: `${topic}-1` } }),
   },
   {
-    what: 'holds with reset none where the offset is committed',
+    what: 'holds with reset none if the offset is committed',
     world: { groups: [group('history', 'none')] },
     trace: (t) => t.step().record('e1').concluded('applied', 0).commit(1).step().drain().end(),
     verdict: holds,
   },
   {
-    what: 'names what is left of each kind and in each partition',
+    what: 'names the remaining work of each kind and in each partition',
     trace: (t) =>
       t
         .step()
@@ -184,7 +184,7 @@ const cases: readonly TraceCase[] = [
     ),
   },
   {
-    what: 'judges each group by itself, and none that nobody reads for',
+    what: 'judges each group separately, and skips a group without consumers',
     world: {
       databases: [historyDatabase('history'), historyDatabase('audit')],
       groups: [group('history'), group('audit'), group('nobody')],

@@ -11,7 +11,7 @@ const again = (step: number, effect: string, event: string, actor = 'history', f
 const cases: readonly TraceCase[] = [
   { what: 'is not exercised without an effect', trace: (t) => t.step().pair('e1'), verdict: notExercised },
   {
-    what: 'is not exercised by effects of no event, however many',
+    what: 'is not exercised by effects without an event',
     trace: (t) => t.step().effect('mail', null).effect('mail', null),
     verdict: notExercised,
   },
@@ -26,22 +26,22 @@ const cases: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'is violated by the second time, at its step',
+    what: 'is violated by the second call, at its step',
     trace: (t) => t.step().effect('mail', 'e1').step().effect('mail', 'e1').step(),
     verdict: violated(again(2, 'mail', 'e1')),
   },
   {
-    what: 'is violated by whoever does it after another',
+    what: 'is violated if another participant repeats the effect',
     trace: (t) => t.step().effect('mail', 'e1', 'A').step().effect('mail', 'e1', 'B'),
     verdict: violated(again(2, 'mail', 'e1', 'B', 'A')),
   },
   {
-    what: 'names every further time, and who was first each time',
+    what: 'names each repeat, and the participant that called first',
     trace: (t) => t.step().effect('mail', 'e1', 'A').step().effect('mail', 'e1', 'B').step().effect('mail', 'e1', 'C'),
     verdict: violated(again(2, 'mail', 'e1', 'B', 'A'), again(3, 'mail', 'e1', 'C', 'A')),
   },
   {
-    what: 'is not deceived by names that run together',
+    what: 'does not confuse names that are equal when joined',
     trace: (t) => t.step().effect('mail e1', 'e2').effect('mail', 'e1 e2'),
     verdict: holds,
   },

@@ -18,18 +18,18 @@ function claimed(step: number, outcome: string, event: string, args: Readonly<Re
 
 const cases: readonly TraceCase[] = [
   {
-    what: 'is not exercised while nobody concludes',
+    what: 'is not exercised without an outcome',
     trace: (t) => t.step().record('e1').pair('e1'),
     verdict: notExercised,
   },
   {
-    what: 'never accuses unknown, whether or not the row is there',
+    what: 'does not judge unknown, with or without a row',
     trace: (t) =>
       t.step().record('e1').concluded('unknown', 0).step().pair('e1').concluded('unknown', 0, { errorFrom: 'other' }),
     verdict: notExercised,
   },
   {
-    what: 'holds for applied and already applied with the row there',
+    what: 'holds for applied and already applied if the row exists',
     trace: (t) => t.step().record('e1').pair('e1').concluded('applied', 0).step().concluded('already-applied', 0),
     verdict: holds,
   },
@@ -39,7 +39,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(claimed(2, 'applied', 'e1')),
   },
   {
-    what: 'is violated by already applied with nothing but the marker',
+    what: 'is violated by already applied if only the marker exists',
     trace: (t) => t.step().record('e1').insert('history.inbox', 'e1').step().step().concluded('already-applied', 0),
     verdict: violated(claimed(3, 'already-applied', 'e1')),
   },
@@ -66,7 +66,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(claimed(1, 'applied', 'e1')),
   },
   {
-    what: 'names every table in which the row might have been',
+    what: 'names every table that could hold the row',
     world: { databases: [{ name: 'history', tables: [table('history_events', 'effect'), table('totals', 'effect')] }] },
     trace: (t) =>
       t.step().record('e1').record('e2').insert('history.totals', 'e1').concluded('applied', 0).concluded('applied', 1),

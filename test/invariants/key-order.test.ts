@@ -53,12 +53,12 @@ const inTheLog: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'remembers the order of rows that TRUNCATE has taken',
+    what: 'remembers the order of rows that TRUNCATE has deleted',
     trace: (t) => rows(t, 'e1', 'e2').truncate('tickets.outbox').record('e2').record('e1'),
     verdict: violated(before(2, 'e1', 'e2')),
   },
   {
-    what: 'holds for events that are called what every object has',
+    what: 'holds for events that are named like properties of Object',
     trace: (t) =>
       rows(t, 'e1', 'constructor', '__proto__', 'e2')
         .record('e1')
@@ -68,12 +68,12 @@ const inTheLog: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'is violated by the earlier row that comes later, at its step',
+    what: 'is violated if the event of the earlier row arrives later, at its step',
     trace: (t) => rows(t, 'e1', 'e2').record('e2').step().record('e1').step(),
     verdict: violated(before(3, 'e1', 'e2')),
   },
   {
-    what: 'goes by the order of commits: an update does not make a row younger',
+    what: 'uses the order of commits: an update does not move a row',
     trace: (t) =>
       rows(t, 'e1', 'e2')
         .rows('tickets', { table: 'outbox', kind: 'update', before: ['e1', null], after: ['e1', '2026-10-03'] })
@@ -82,12 +82,12 @@ const inTheLog: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'goes by the order in which records were handed to the producer where no row tells',
+    what: 'without rows, uses the order in which the producer got the records',
     trace: (t) => t.step().queued('e1').queued('e2').step().record('e2').record('e1'),
     verdict: violated(before(2, 'e1', 'e2')),
   },
   {
-    what: 'goes by the order in which records were sent: one that was lost at first comes late',
+    what: 'uses the order of sending: a record that was lost at first arrives late',
     trace: (t) =>
       t
         .step()
@@ -106,22 +106,22 @@ const inTheLog: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'takes the log itself for the order where nothing else tells',
+    what: 'uses the order of the log if there is no other',
     trace: (t) => t.step().record('e2').record('e1'),
     verdict: holds,
   },
   {
-    what: 'holds where an event comes again after a later one: a redelivery is late by nature',
+    what: 'holds if an event is repeated after a later one: a redelivery is always late',
     trace: (t) => rows(t, 'e1', 'e2').record('e1').record('e2').record('e1'),
     verdict: holds,
   },
   {
-    what: 'compares with the latest of the key, and goes on from there',
+    what: 'compares with the latest event of the key, also after a violation',
     trace: (t) => rows(t, 'e1', 'e2', 'e3').record('e3').step().record('e1').step().record('e2'),
     verdict: violated(before(3, 'e1', 'e3'), before(4, 'e2', 'e3')),
   },
   {
-    what: 'follows a key into another partition, when there are more of them',
+    what: 'follows a key into another partition after partitions are added',
     trace: (t) =>
       rows(t, 'e1', 'e2')
         .add({ kind: 'partitions-added', topic, partitions: 4 })
@@ -130,7 +130,7 @@ const inTheLog: readonly TraceCase[] = [
     verdict: violated(before(2, 'e1', 'e2')),
   },
   {
-    what: 'judges each topic by itself',
+    what: 'judges each topic separately',
     world: {
       topics: [
         { name: topic, partitions: 3 },
@@ -159,7 +159,7 @@ const inAGroup: readonly TraceCase[] = [
     verdict: violated(before(3, 'e1', 'e2', 'history')),
   },
   {
-    what: 'counts only what is applied: an unknown outcome and a known event change nothing',
+    what: 'counts only applied records, not unknown outcomes and duplicates',
     trace: (t) =>
       twoRecords(t)
         .concluded('unknown', 0, { partition: 2 })
@@ -168,19 +168,19 @@ const inAGroup: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'holds where an event is applied a second time: the first time counts',
+    what: 'holds if an event is applied twice: only the first time counts',
     trace: (t) =>
       twoRecords(t).concluded('applied', 0).concluded('applied', 0, { partition: 2 }).step().concluded('applied', 0),
     verdict: holds,
   },
   {
-    what: 'tells a group named "log" from the log',
+    what: 'does not confuse a group named "log" with the log',
     world: { groups: [group('log')], processes: [consumer('history', { group: 'log' })] },
     trace: (t) => twoRecords(t).concluded('applied', 0, { partition: 2 }).step().concluded('applied', 0),
     verdict: violated(before(3, 'e1', 'e2', 'log')),
   },
   {
-    what: 'judges each group by itself',
+    what: 'judges each group separately',
     world: {
       databases: [{ name: 'tickets', tables: [table('outbox', 'source')] }],
       groups: [group('history'), group('audit')],

@@ -15,17 +15,17 @@ const cases: readonly TraceCase[] = [
     verdict: notExercised,
   },
   {
-    what: 'is not exercised by reads of different things',
+    what: 'is not exercised by reads of different items',
     trace: (t) => t.step().writes('W', 'order', 'a').reads('U', 'order', 'a').reads('U', 'bill'),
     verdict: notExercised,
   },
   {
-    what: 'holds where nothing is ever found',
+    what: 'holds if the item is never found',
     trace: (t) => t.step().writes('W', 'order', 'a').reads('U', 'order').reads('U', 'order'),
     verdict: holds,
   },
   {
-    what: 'holds where each read shows the same or something later',
+    what: 'holds if each read shows the same or a later version',
     trace: (t) =>
       t
         .step()
@@ -38,18 +38,18 @@ const cases: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'holds where it is gone because it was removed',
+    what: 'holds if the item is missing because it was deleted',
     trace: (t) =>
       t.step().writes('W', 'order', 'a').reads('U', 'order', 'a').writes('W', 'order', null).reads('U', 'order'),
     verdict: holds,
   },
   {
-    what: 'does not ask for what the client has only written',
+    what: 'ignores a version that the client has only written',
     trace: (t) => t.step().writes('U', 'order', 'a').reads('U', 'order').reads('U', 'order', 'a'),
     verdict: holds,
   },
   {
-    what: 'is violated where what was seen is gone again, at the step of the read',
+    what: 'is violated if an item that was seen is missing, at the step of the read',
     trace: (t) => t.step().writes('W', 'order', 'a').reads('U', 'order', 'a').step().reads('U', 'order').step(),
     verdict: violated(back(2, 'a', '-')),
   },
@@ -68,7 +68,7 @@ const cases: readonly TraceCase[] = [
     verdict: violated(back(1, 'b', 'a'), back(2, 'b', 'a')),
   },
   {
-    what: 'forgets what somebody saw who has died',
+    what: 'forgets the reads of a client that has crashed',
     trace: (t) =>
       t
         .step()

@@ -22,7 +22,7 @@ function behind(step: number, event: string, args: Readonly<Record<string, strin
   return { code: 'lost-behind-offset', step, args: { ...usual, ...args } };
 }
 
-/** A committed offset that is not there, or lies outside the log, is no place to read on from: the policy chooses one. */
+/** If the committed offset is missing or outside the log, the reset policy chooses the position. */
 function passedByReset(step: number, event: string, args: Readonly<Record<string, string>>): Evidence {
   return { ...behind(step, event, args), code: 'lost-behind-reset' };
 }
@@ -54,17 +54,17 @@ const offsets: readonly TraceCase[] = [
     verdict: violated(behind(2, 'e1', { committed: '2' }, 1)),
   },
   {
-    what: 'remembers the commit that did it, also when the next life takes it up',
+    what: 'names the step of the commit, also after a restart',
     trace: (t) => t.step().record('e1').step().commit(1).step().process('started').position('committed', 1),
     verdict: violated(behind(2, 'e1')),
   },
   {
-    what: 'does not count a living position below the committed offset: the next life would not have it',
+    what: 'ignores a position below the committed offset, because a restart loses it',
     trace: (t) => t.process('started').step().record('e1').step().commit(1).step().position('seek', 0),
     verdict: violated(behind(2, 'e1')),
   },
   {
-    what: 'is violated also by an event that is called what every object has',
+    what: 'is violated by an event that is named like a property of Object',
     trace: (t) => t.step().record('__proto__').step().truncated(0).step(),
     verdict: violated({
       ...behind(2, '__proto__', { committed: '-' }),
@@ -72,12 +72,12 @@ const offsets: readonly TraceCase[] = [
     }),
   },
   {
-    what: 'takes a marker alone for no effect',
+    what: 'does not count a marker as an effect',
     trace: (t) => t.step().record('e1').insert('history.inbox', 'e1').step().commit(1),
     verdict: violated(behind(2, 'e1')),
   },
   {
-    what: 'judges each event and never totals: as many rows as events, and yet one is lost',
+    what: 'judges each event, not totals: there are as many rows as events, yet one is lost',
     trace: (t) => t.step().record('e1').record('e2').pair('e1').insert('history.history_events', 'e1').step().commit(2),
     verdict: violated(behind(2, 'e2', { committed: '2' }, 1)),
   },
@@ -102,7 +102,7 @@ const offsets: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'comes about where a record falls behind an offset that was beyond the log end',
+    what: 'is violated when a record is appended below an offset that was beyond the log end',
     trace: (t) => t.step().commit(1).step().record('e1').step(),
     verdict: violated(behind(2, 'e1')),
   },
@@ -126,12 +126,12 @@ const offsets: readonly TraceCase[] = [
 
 const uncommitted: readonly TraceCase[] = [
   {
-    what: 'earliest: holds, whoever lives or has died',
+    what: 'earliest: holds whether or not the consumer is running',
     trace: (t) => t.process('started').position('reset', 0).step().record('e1').fetch(0).step().process('crashed'),
     verdict: holds,
   },
   {
-    what: 'latest: holds while somebody lives whose position is not past the record',
+    what: 'latest: holds while a running consumer has not passed the record',
     world: reset('latest'),
     trace: (t) => t.process('started').position('reset', 0).step().record('e1'),
     verdict: holds,
@@ -165,13 +165,13 @@ const uncommitted: readonly TraceCase[] = [
     verdict: violated(passedByReset(2, 'e1', { committed: '-', reset: 'latest' })),
   },
   {
-    what: 'latest: is violated once the living position is past the record without an effect',
+    what: 'latest: is violated once the running consumer has passed the record without an effect',
     world: reset('latest'),
     trace: (t) => t.process('started').position('reset', 0).step().record('e1').step().fetch(0).step(),
     verdict: violated(passedByReset(2, 'e1', { committed: '-', reset: 'latest' })),
   },
   {
-    what: 'latest: a fetch whose answer was lost moves no position',
+    what: 'latest: a fetch whose reply was lost moves no position',
     world: reset('latest'),
     trace: (t) =>
       t
@@ -199,7 +199,7 @@ const uncommitted: readonly TraceCase[] = [
     verdict: violated(passedByReset(2, 'e1', { committed: '-', reset: 'by_duration:PT1H' })),
   },
   {
-    what: 'none: holds where a seek has given somebody a position',
+    what: 'none: holds if a seek has given a consumer a position',
     world: reset('none'),
     trace: (t) => t.step().record('e1').process('started').position('seek', 0),
     verdict: holds,
@@ -235,12 +235,12 @@ const sources: readonly TraceCase[] = [
     verdict: violated(beforePublish(2, 'e1')),
   },
   {
-    what: 'leaves a published row with a record to the groups',
+    what: 'judges a published row with a record in each group',
     trace: (t) => t.step().insert('tickets.outbox', 'e1', '2026-10-03 09:00:00+00').record('e1').step().commit(1),
     verdict: violated(behind(2, 'e1')),
   },
   {
-    what: 'judges rows one by one: a pending row does not speak for a published one',
+    what: 'judges each row: a pending row does not excuse a published one',
     trace: (t) =>
       t.step().insert('tickets.outbox', 'e1', null).insert('tickets.outbox', 'e2', '2026-10-03 09:00:00+00'),
     verdict: violated(beforePublish(1, 'e2')),
@@ -263,25 +263,25 @@ const neverPublished = (step: number, event: string): Evidence => ({
 
 const plainSources: readonly TraceCase[] = [
   {
-    what: 'is violated by a row without a record: nothing says that it is still to be sent',
+    what: 'is violated by a row without a record, because no column marks it as pending',
     world: pollless,
     trace: (t) => t.step().insert('tickets.outbox', 'e1').step(),
     verdict: violated(neverPublished(1, 'e1')),
   },
   {
-    what: 'is violated by a row that is gone without a record',
+    what: 'is violated by a deleted row without a record',
     world: pollless,
     trace: (t) => t.step().insert('tickets.outbox', 'e1').step().delete('tickets.outbox', 'e1'),
     verdict: violated({ ...neverPublished(2, 'e1'), code: 'lost-before-publish' }),
   },
   {
-    what: 'holds once a record carries the event',
+    what: 'holds once the event has a record',
     world: pollless,
     trace: (t) => t.step().insert('tickets.outbox', 'e1').step().record('e1'),
     verdict: holds,
   },
   {
-    what: 'leaves a row with a record to the groups',
+    what: 'judges a row with a record in each group',
     world: pollless,
     trace: (t) => t.step().insert('tickets.outbox', 'e1').record('e1').step().commit(1),
     verdict: violated(behind(2, 'e1')),
@@ -304,22 +304,22 @@ const shrinking: readonly TraceCase[] = [
     verdict: violated(gone(2, 'e1')),
   },
   {
-    what: 'is violated by it also while somebody stands before the record',
+    what: 'is violated by a deleted record even if a consumer has not reached it',
     trace: (t) => t.process('started').position('reset', 0).step().record('e1').step().logStart(1).step(),
     verdict: violated(gone(2, 'e1')),
   },
   {
-    what: 'is violated by it also where the group has committed',
+    what: 'is violated by a deleted record even if the group has committed an offset',
     trace: (t) => t.commit(0, { process: null }).step().record('e1').record('e2').step().logStart(1).step(),
     verdict: violated(gone(2, 'e1', 0, '0')),
   },
   {
-    what: 'names the commit where the record was lost before it was deleted',
+    what: 'names the commit if the record was lost before it was deleted',
     trace: (t) => t.step().record('e1').step().commit(1).step().logStart(1).step(),
     verdict: violated(behind(2, 'e1')),
   },
   {
-    what: 'holds where what is deleted was handled',
+    what: 'holds if the deleted record was handled',
     trace: (t) => t.step().record('e1').pair('e1').step().logStart(1),
     verdict: holds,
   },
@@ -329,13 +329,13 @@ const shrinking: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'is violated where the committed offset is deleted too and none refuses to choose',
+    what: 'is violated if the committed offset is below the log start and the policy is none',
     world: reset('none'),
     trace: (t) => t.commit(0, { process: null }).step().record('e1').record('e2').step().logStart(1).step(),
     verdict: violated(gone(2, 'e1', 0, '0', 'none'), withoutPosition(2, 'e2', '0', 1)),
   },
   {
-    what: 'is violated where the committed offset expires and latest goes past what is unread',
+    what: 'is violated if the committed offset expires and latest skips an unread record',
     world: reset('latest'),
     trace: (t) =>
       t
@@ -353,12 +353,12 @@ const shrinking: readonly TraceCase[] = [
     verdict: violated(gone(2, 'e2', 1)),
   },
   {
-    what: 'holds where the record comes again after a change of the leader',
+    what: 'holds if the record is sent again after a leader change',
     trace: (t) => t.step().record('e1').step().truncated(0).step().record('e1'),
     verdict: holds,
   },
   {
-    what: 'holds for what was applied before a new leader lost it, whatever the source says',
+    what: 'holds for an event that was applied before a new leader lost it, whatever its source row says',
     trace: (t) =>
       t.step().insert('tickets.outbox', 'e1', '2026-10-03 09:00:00+00').record('e1').pair('e1').step().truncated(0),
     verdict: holds,
@@ -375,7 +375,7 @@ const shrinking: readonly TraceCase[] = [
     verdict: violated(gone(2, 'e1')),
   },
   {
-    what: 'is violated by an offset that a change of the leader leaves beyond the log end, where latest goes past',
+    what: 'is violated if a leader change leaves the offset beyond the log end and latest skips the record',
     world: reset('latest'),
     trace: (t) =>
       t.step().record('e1').record('e2').pair('e1').pair('e2').commit(2).step().truncated(1).step().record('e3').step(),
@@ -406,7 +406,7 @@ const oneDatabase: WorldFields = {
 
 const bound: readonly TraceCase[] = [
   {
-    what: 'holds where each group has its own row',
+    what: 'holds if each group has its own row',
     world: oneDatabase,
     trace: (t) =>
       t
@@ -419,7 +419,7 @@ const bound: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'does not take the row of one group for the work of the other',
+    what: 'does not count the row of one group for the other',
     world: oneDatabase,
     trace: (t) =>
       t.step().record('e1').insert('shared.history_events', 'e1').commit(1).step().commit(1, { process: 'audit' }),
@@ -459,13 +459,13 @@ const deleted: readonly TraceCase[] = [
     verdict: violated(beforePublish(2, 'e1')),
   },
   {
-    what: 'holds for a row that was deleted after its record had come',
+    what: 'holds for a row that was deleted after its record was appended',
     trace: (t) =>
       t.step().insert('tickets.outbox', 'e1', null).record('e1').step().delete('tickets.outbox', 'e1', null),
     verdict: holds,
   },
   {
-    what: 'is violated by what TRUNCATE took before it was published, at its step, and not by what was gone before',
+    what: 'is violated by a row that TRUNCATE deleted before it was published, at that step',
     world: unmarked,
     trace: (t) =>
       t
@@ -483,7 +483,7 @@ const deleted: readonly TraceCase[] = [
     }),
   },
   {
-    what: 'tells a row that nobody has published from one that is gone, where no row is ever marked',
+    what: 'tells an unpublished row from a deleted one if rows are never marked',
     world: unmarked,
     trace: (t) =>
       t.step().insert('tickets.outbox', 'e1').insert('tickets.outbox', 'e2').step().delete('tickets.outbox', 'e1'),
@@ -499,19 +499,19 @@ const twoGroups: WorldFields = {
 
 const groups: readonly TraceCase[] = [
   {
-    what: 'several are judged apart: what one has applied, another may have lost',
+    what: 'are judged separately: one may lose an event that another has applied',
     world: twoGroups,
     trace: (t) => t.step().record('e1').pair('e1').commit(1).step().commit(1, { process: 'audit' }),
     verdict: violated(behind(2, 'e1', { group: 'audit' })),
   },
   {
-    what: 'several are judged apart: what one has passed, another may still read',
+    what: 'are judged separately: one may still read a record that another has passed',
     world: twoGroups,
     trace: (t) => t.step().record('e1').step().commit(1),
     verdict: violated(behind(2, 'e1')),
   },
   {
-    what: 'nobody reads for are not judged',
+    what: 'without consumers are not judged',
     world: { ...twoGroups, processes: [consumer('history')] },
     trace: (t) => t.step().record('e1').pair('e1').commit(1).commit(1, { process: null, group: 'audit' }),
     verdict: holds,

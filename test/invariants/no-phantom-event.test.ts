@@ -29,7 +29,7 @@ const cases: readonly TraceCase[] = [
     verdict: notExercised,
   },
   {
-    what: 'is not exercised where no table is a source',
+    what: 'is not exercised without a source table',
     world: { databases: [historyDatabase('history')] },
     trace: (t) => t.step().record('e1'),
     verdict: notExercised,
@@ -40,23 +40,23 @@ const cases: readonly TraceCase[] = [
     verdict: holds,
   },
   {
-    what: 'holds where the row has been deleted since',
+    what: 'holds if the row has been deleted since',
     trace: (t) =>
       t.step().insert('tickets.outbox', 'e1', null).step().record('e1').delete('tickets.outbox', 'e1', null),
     verdict: holds,
   },
   {
-    what: 'holds for a record that is ahead of its row: the fact comes before the end',
+    what: 'holds if the row is committed after its record, but before the end',
     trace: (t) => t.step().record('e1').step().insert('tickets.outbox', 'e1', null),
     verdict: holds,
   },
   {
-    what: 'holds where TRUNCATE has taken the row since',
+    what: 'holds if TRUNCATE has deleted the row since',
     trace: (t) => t.step().insert('tickets.outbox', 'e1', null).record('e1').truncate('tickets.outbox'),
     verdict: holds,
   },
   {
-    what: 'knows events that are called what every object has',
+    what: 'judges events that are named like properties of Object',
     trace: (t) => t.step().insert('tickets.outbox', '__proto__', null).record('__proto__').record('constructor'),
     verdict: violated(phantom(1, 'constructor', '1@1')),
   },
@@ -71,12 +71,12 @@ const cases: readonly TraceCase[] = [
     verdict: violated(phantom(1, 'e1'), phantom(2, 'e1', '2@0')),
   },
   {
-    what: 'takes a row of effect for no fact',
+    what: 'does not count an effect row as a source row',
     trace: (t) => t.step().record('e1').pair('e1'),
     verdict: violated(phantom(1, 'e1')),
   },
   {
-    what: 'takes a row of any of several sources, and names them all',
+    what: 'accepts a row in any source table, and names them all',
     world: {
       databases: [
         { name: 'tickets', tables: [table('outbox', 'source')] },

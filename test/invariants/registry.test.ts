@@ -5,10 +5,10 @@ import { INVARIANTS, type InvariantName } from '../../src/model/names.js';
 import type { Observation } from '../../src/trace/event.js';
 import { TraceBuilder } from '../support/trace-builder.js';
 
-describe('a watch', () => {
-  test('lists what it was asked for, in the order of the registry and not of the question', () => {
-    const watch = new InvariantMonitor(['drained', 'repository-contract', 'one-row-per-event']);
-    expect(watch.verdicts()).toEqual([
+describe('the monitor', () => {
+  test('lists the chosen invariants in the order of the registry', () => {
+    const monitor = new InvariantMonitor(['drained', 'repository-contract', 'one-row-per-event']);
+    expect(monitor.verdicts()).toEqual([
       { name: 'one-row-per-event', applies: true, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 },
       { name: 'repository-contract', applies: false, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 },
       { name: 'drained', applies: true, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 },
@@ -19,16 +19,16 @@ describe('a watch', () => {
     expect(new InvariantMonitor(INVARIANTS).verdicts().map(({ name }) => name)).toEqual(INVARIANTS);
   });
 
-  test('has no verdict on what it was not asked for', () => {
+  test('has no verdict for an invariant that was not chosen', () => {
     expect(new InvariantMonitor(['drained']).verdicts().map(({ name }) => name)).toEqual(['drained']);
   });
 
-  test('may be asked at any time, and goes on watching', () => {
-    const watch = new InvariantMonitor(['no-lost-event']);
+  test('gives verdicts at any time, and keeps observing', () => {
+    const monitor = new InvariantMonitor(['no-lost-event']);
     const said: string[] = [];
     for (const event of new TraceBuilder().step().record('e1').commit(1).pair('e1').events) {
-      watch.observe(event);
-      said.push(`${event.kind}: ${watch.verdicts()[0]?.verdict}`);
+      monitor.observe(event);
+      said.push(`${event.kind}: ${monitor.verdicts()[0]?.verdict}`);
     }
     expect(said).toEqual([
       'world-began: not-exercised',
@@ -42,7 +42,7 @@ describe('a watch', () => {
 
 const many = limits.evidencePieces + 2;
 
-/** Breaks each invariant `many` times over, each time with another piece of evidence. */
+/** Violates an invariant once, with different evidence for each number. */
 const breaking: Readonly<Record<InvariantName, (trace: TraceBuilder, number: number) => void>> = {
   'one-row-per-event': (trace, number) => trace.pair(`e${number}`).insert('history.history_events', `e${number}`),
   'marker-with-row': (trace, number) => trace.insert('history.inbox', `e${number}`),
@@ -65,7 +65,7 @@ const breaking: Readonly<Record<InvariantName, (trace: TraceBuilder, number: num
 };
 
 describe('evidence', () => {
-  test.each(INVARIANTS)('of %s is complete up to its limit, and then no more', (name) => {
+  test.each(INVARIANTS)('of %s is cut at its limit', (name) => {
     const pieces = [limits.evidencePieces - 1, limits.evidencePieces, many].map((count) => {
       const trace = new TraceBuilder().step();
       for (let number = 1; number <= count; number++) breaking[name](trace, number);

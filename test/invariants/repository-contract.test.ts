@@ -5,18 +5,18 @@ import type { Operation, Outcome } from '../../src/model/names.js';
 import type { ClientView } from '../../src/trace/event.js';
 import { consumer, holds, notExercised, TraceBuilder, topic, violated } from '../support/trace-builder.js';
 
-/** `begin`, `tryInbox=new`, `tryInbox=known`, ...; behind a space what the client saw where that is not `ok`. */
+/** `begin`, `tryInbox=new`, `tryInbox=known`, ...; after a space, the client's view if it is not `ok`. */
 type Calls = string;
 
 interface Unit {
   readonly calls: Calls;
   /** Null where a crash cuts the unit short. */
   readonly outcome: Outcome | null;
-  /** The call whose error is handed on: the first that failed unless said. */
+  /** The call whose error is returned; by default the first that failed. */
   readonly errorFrom?: 'other' | 'last' | null;
 }
 
-/** Writes the unit down; the calls stand between commas. */
+/** Adds the unit to the trace. Commas separate the calls. */
 function play(trace: TraceBuilder, { calls, outcome, errorFrom }: Unit): void {
   let failed: number | null = null;
   for (const call of calls === '' ? [] : calls.split(', ')) {
@@ -67,7 +67,7 @@ describe('repository-contract holds', () => {
     expect(verdictOn(unit)).toEqual(holds);
   });
 
-  // A crash may fall before, in or after any call; what is there must only be the beginning of something allowed.
+  // A crash may come before, during or after any call, so the calls need only be a prefix of an allowed sequence.
   const whole = ['begin', 'tryInbox=new', 'saveHistory', 'commit'];
   test.each([
     ...whole.map((_, index) => whole.slice(0, index + 1).join(', ')),
@@ -80,7 +80,7 @@ describe('repository-contract holds', () => {
     expect(verdictOn({ calls, outcome: null }, alreadyApplied)).toEqual(holds);
   });
 
-  test('for an operation that was under way and arrived', () => {
+  test('for a delayed operation that has arrived', () => {
     const trace = new TraceBuilder().step().record('e1').call('begin').call('tryInbox', newMarker).call('saveHistory');
     trace.call('commit', { client: 'waiting', server: 'pending' }).step().call('commit', { arrived: true });
     expect(trace.concluded('applied', 0).verdict('repository-contract')).toEqual(holds);
@@ -97,8 +97,8 @@ describe('repository-contract holds', () => {
     expect(trace.verdict('repository-contract')).toEqual(holds);
   });
 
-  // The life that sent the commit is over; nobody of the next life has called anything out of turn.
-  test('when an operation of a dead life arrives while the next unit is at work', () => {
+  // The commit was sent before the crash, so the restarted process has made no wrong call.
+  test('when an operation from before a crash arrives during the next unit', () => {
     const trace = new TraceBuilder().step().record('e1').call('begin').call('tryInbox', newMarker).call('saveHistory');
     trace.call('commit', { client: 'waiting', server: 'pending' });
     const late = { id: trace.operation, unit: 1 };
@@ -117,7 +117,7 @@ describe('repository-contract is not exercised', () => {
     expect(new TraceBuilder().step().record('e1').fetch(0).verdict('repository-contract')).toEqual(notExercised);
   });
 
-  test('by a record that could not be decoded and never came to the repository', () => {
+  test('by a record that could not be decoded and never reached the repository', () => {
     expect(verdictOn({ calls: '', outcome: 'unknown', errorFrom: 'other' })).toEqual(notExercised);
   });
 
@@ -128,7 +128,7 @@ describe('repository-contract is not exercised', () => {
     expect(trace.verdict('repository-contract')).toEqual(notExercised);
   });
 
-  test('by an actor that is no process', () => {
+  test('by an actor', () => {
     const trace = new TraceBuilder().step().call('commit', { actor: 'publisher', unit: 0 });
     expect(trace.verdict('repository-contract')).toEqual(notExercised);
   });
@@ -216,12 +216,12 @@ describe('contract-other-error', () => {
   });
 });
 
-test('a unit is accused once, of the first thing that is wrong with it', () => {
+test('a unit is reported once, for its first violation', () => {
   const unit: Unit = { calls: 'begin, tryInbox=known, saveHistory, commit, rollback', outcome: 'applied' };
   expect(verdictOn(unit)).toEqual(violated(byCall('contract-unexpected-call', 'saveHistory')));
 });
 
-test('the next unit is judged anew', () => {
+test('the next unit is judged afresh', () => {
   const unclean: Unit = { calls: 'begin, tryInbox=known', outcome: 'already-applied' };
   expect(verdictOn(unclean, applied, unclean)).toEqual(
     violated(

@@ -64,7 +64,7 @@ describe.each([
   });
 });
 
-test('the tombstone of a later row does not stand in for a lost one', async () => {
+test('the tombstone of a later row does not replace a lost one', async () => {
   const text = relay([deleted, '{}', deleted], 'publishes: with-tombstone, mark-after: first-record', [crashAfterMark]);
   expect(await verdictTexts(server, text)).toEqual(['violated', noTombstone('e1'), 'holds']);
 });

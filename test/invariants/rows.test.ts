@@ -18,7 +18,7 @@ function rowsOfOneEvent(step: number, event: string, count: string, place = 'his
 const oneRow: readonly TraceCase[] = [
   { what: 'is not exercised without a row of effect', trace: (t) => t.step().record('e1'), verdict: notExercised },
   {
-    what: 'is not exercised by markers and sources, which are no effects',
+    what: 'is not exercised by marker and source rows',
     trace: (t) =>
       t.step().insert('history.inbox', 'e1').insert('history.inbox', 'e1').insert('tickets.outbox', 'e1', null),
     verdict: notExercised,
@@ -43,18 +43,18 @@ const oneRow: readonly TraceCase[] = [
     verdict: violated(rowsOfOneEvent(2, 'e1', '3'), rowsOfOneEvent(2, 'e2', '2')),
   },
   {
-    what: 'holds again once the second row is gone: it judges what is there',
+    what: 'holds again once the second row is deleted',
     trace: (t) => t.step().pair('e1').insert('history.history_events', 'e1').delete('history.history_events', 'e1'),
     verdict: holds,
   },
   {
-    what: 'counts no row that TRUNCATE has taken',
+    what: 'counts no row that TRUNCATE has deleted',
     trace: (t) =>
       t.step().pair('e1').insert('history.history_events', 'e1').truncate('history.history_events').pair('e1'),
     verdict: holds,
   },
   {
-    what: 'judges each table by itself: a row in each of two databases is no second row',
+    what: 'judges each table separately: one row in each of two databases is no duplicate',
     world: { databases: [historyDatabase('history'), historyDatabase('audit')] },
     trace: (t) => t.step().pair('e1').pair('e1', 'audit').insert('audit.history_events', 'e1'),
     verdict: violated(rowsOfOneEvent(1, 'e1', '2', 'audit.history_events')),
@@ -102,22 +102,22 @@ const markers: readonly TraceCase[] = [
     verdict: violated(unmarked(1, 'e1')),
   },
   {
-    what: 'is not deceived by equal totals: one marker alone and one row alone are two violations',
+    what: 'does not compare totals: a marker alone and a row alone are two violations',
     trace: (t) => t.step().insert('history.inbox', 'e1').step().insert('history.history_events', 'e2'),
     verdict: violated(alone(1, 'e1'), unmarked(2, 'e2')),
   },
   {
-    what: 'holds once the row has come after its marker',
+    what: 'holds once the row is committed after its marker',
     trace: (t) => t.step().insert('history.inbox', 'e1').step().insert('history.history_events', 'e1'),
     verdict: holds,
   },
   {
-    what: 'is violated by the marker whose row TRUNCATE has taken',
+    what: 'is violated by a marker whose row TRUNCATE has deleted',
     trace: (t) => t.step().pair('e1').step().truncate('history.history_events'),
     verdict: violated(alone(1, 'e1')),
   },
   {
-    what: 'does not take the marker of another database for one',
+    what: 'does not count a marker in another database',
     world: { databases: [historyDatabase('history'), historyDatabase('audit')] },
     trace: (t) => t.step().insert('history.inbox', 'e1').step().insert('audit.history_events', 'e1'),
     verdict: violated(alone(1, 'e1'), unmarked(2, 'e1', 'audit')),

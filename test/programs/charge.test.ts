@@ -34,7 +34,7 @@ test.each<[string, Deduplication, OutsideScript, string, string[]]>([
   expect([result.outcome, calls]).toEqual([outcome, expected]);
 });
 
-test('a record without an event is unknown, and nobody is charged', async () => {
+test('a record without an event is unknown, and causes no charge', async () => {
   const { ports, calls } = fakeOutside({});
   expect(await chargeOnce(ports, consumed(0, { value: 'plain' }), 'events')).toMatchObject({ outcome: 'unknown' });
   expect(calls).toEqual([]);

@@ -4,7 +4,7 @@ import { processHistoryOnce } from '../../src/programs/history/process-once.js';
 import { type SqlClient, SqlError } from '../../src/programs/ports.js';
 import { event900 } from '../support/fake-repository.js';
 
-/** A connection that writes down the names and statements it is asked; `found` says whether the SELECT finds a marker. */
+/** A connection that records its statements and their names. `found` says whether the SELECT finds a marker. */
 function connection({ found = false, insertFails }: { found?: boolean; insertFails?: Error } = {}): {
   sql: SqlClient;
   asked: string[];
@@ -28,19 +28,19 @@ const look = 'sql: SELECT event_id FROM inbox WHERE event_id = $1 <- event-ticke
 const mark = 'tryInbox: INSERT INTO inbox(event_id) VALUES ($1) RETURNING event_id <- event-ticket-900';
 
 describe('checkThenInsertRepository', () => {
-  test('looks first, and inserts where it has found nothing', async () => {
+  test('selects first, and inserts if it finds no marker', async () => {
     const { sql, asked } = connection();
     expect(await checkThenInsertRepository(sql).tryInbox('event-ticket-900')).toBe(true);
     expect(asked).toEqual([look, mark]);
   });
 
-  test('inserts nothing where it has found the marker', async () => {
+  test('inserts nothing if it finds the marker', async () => {
     const { sql, asked } = connection({ found: true });
     expect(await checkThenInsertRepository(sql).tryInbox('event-ticket-900')).toBe(false);
     expect(asked).toEqual([look]);
   });
 
-  test('leaves everything else as it is: the handler takes what the unique key says for any other error', async () => {
+  test('leaves the other calls unchanged, so a unique violation is an ordinary error', async () => {
     const error = new SqlError('23505', 'inbox_pkey', 'duplicate key value');
     const { sql, asked } = connection({ insertFails: error });
     const result = await processHistoryOnce(checkThenInsertRepository(sql), event900);

@@ -9,7 +9,7 @@ import {
 
 type Move = readonly ['arrived', offset: number, logStart?: number] | readonly ['resolved', offset: number];
 
-/** A record that comes and is resolved before the next one does. */
+/** Each record is fetched and resolved before the next one. */
 const done = (...offsets: number[]): Move[] =>
   offsets.flatMap((offset): Move[] => [
     ['arrived', offset],
@@ -25,7 +25,7 @@ function checkpointAfter(moves: readonly Move[], rule: CheckpointRule = 'contigu
   return checkpoint;
 }
 
-/** A prefix begins where reading began and nothing is left out, unless a case says otherwise. */
+/** By default, reading began at `from` and no range is skipped. */
 type Expected = Omit<Checkpoint, 'from' | 'leaps'> & Partial<Pick<Checkpoint, 'from' | 'leaps'>>;
 
 const cases: readonly { what: string; from?: number; moves: readonly Move[]; expected: Expected }[] = [
@@ -36,7 +36,7 @@ const cases: readonly { what: string; from?: number; moves: readonly Move[]; exp
     expected: { next: 5, sent: 5, resolved: {}, last: 4 },
   },
   {
-    what: 'does not move when a record has only come',
+    what: 'does not move for a record that is only fetched',
     moves: [['arrived', 0]],
     expected: { next: 0, sent: 0, resolved: {}, last: 0 },
   },
@@ -47,12 +47,12 @@ const cases: readonly { what: string; from?: number; moves: readonly Move[]; exp
     expected: { next: 8, sent: 5, resolved: {}, last: 7 },
   },
   {
-    what: 'is held by an unresolved record while later ones are resolved',
+    what: 'is blocked by an unresolved record while later ones are resolved',
     moves: [...done(0), ['arrived', 1], ...done(2, 3)],
     expected: { next: 1, sent: 0, resolved: { 2: true, 3: true }, last: 3 },
   },
   {
-    what: 'moves over everything that waited once the held record is resolved',
+    what: 'passes all waiting records once the blocking one is resolved',
     moves: [...done(0), ['arrived', 1], ...done(2, 3), ...done(1)],
     expected: { next: 4, sent: 0, resolved: {}, last: 1 },
   },
@@ -62,12 +62,12 @@ const cases: readonly { what: string; from?: number; moves: readonly Move[]; exp
     expected: { next: 2, sent: 0, resolved: { 3: true }, last: 0 },
   },
   {
-    what: 'is not moved by a record that was resolved before and comes again',
+    what: 'is not moved by a redelivery of a resolved record',
     moves: [...done(0, 1), ...done(0)],
     expected: { next: 2, sent: 0, resolved: {}, last: 0 },
   },
   {
-    what: 'takes no leap in a record that comes again after a seek back, nor in the one after it',
+    what: 'skips nothing after a seek back',
     moves: [
       ['arrived', 0],
       ['arrived', 0],
@@ -76,27 +76,27 @@ const cases: readonly { what: string; from?: number; moves: readonly Move[]; exp
     expected: { next: 0, sent: 0, resolved: {}, last: 1 },
   },
   {
-    what: 'moves over what a leap forward leaves out',
+    what: 'passes the offsets that a forward jump skips',
     moves: [...done(0), ['arrived', 7]],
     expected: { next: 7, sent: 7, resolved: {}, last: 7 },
   },
   {
-    what: 'is held across a leap by a record that came before and is not resolved',
+    what: 'stays blocked by an unresolved record after a forward jump',
     moves: [['arrived', 0], ...done(7, 8)],
     expected: { next: 0, sent: 0, resolved: { 7: true, 8: true }, last: 8, leaps: { 1: 7 } },
   },
   {
-    what: 'moves over the leap once that record is resolved',
+    what: 'passes the skipped offsets once that record is resolved',
     moves: [['arrived', 0], ...done(7, 8), ...done(0)],
     expected: { next: 9, sent: 0, resolved: {}, last: 0 },
   },
   {
-    what: 'never goes back in a leap to what is resolved already',
+    what: 'does not go back on a jump to a resolved record',
     moves: [...done(0, 1, 2, 3, 4, 5), ['arrived', 0], ['arrived', 4]],
     expected: { next: 6, sent: 6, resolved: {}, last: 4 },
   },
   {
-    what: 'lets records below the log start go: they hold nothing any more',
+    what: 'is not blocked by records below the log start',
     moves: [
       ['arrived', 0],
       ['arrived', 1],
@@ -105,12 +105,12 @@ const cases: readonly { what: string; from?: number; moves: readonly Move[]; exp
     expected: { next: 2, sent: 0, resolved: {}, last: 2 },
   },
   {
-    what: 'moves on over what waited right above the log start',
+    what: 'passes the resolved records right above the log start',
     moves: [['arrived', 0], ['arrived', 1], ...done(2, 3), ['arrived', 4, 2]],
     expected: { next: 4, sent: 0, resolved: {}, last: 4 },
   },
   {
-    what: 'forgets what waited below the log start',
+    what: 'forgets the resolved records below the log start',
     moves: [['arrived', 0], ...done(1), ['arrived', 2, 2]],
     expected: { next: 2, sent: 0, resolved: {}, last: 2 },
   },
@@ -150,7 +150,7 @@ const mistaken: readonly { what: string; moves: readonly Move[]; expected: Expec
     expected: { next: 2, sent: 0, resolved: {}, last: 1 },
   },
   {
-    what: 'does not go back for a record that comes again',
+    what: 'does not go back for a redelivered record',
     moves: [['arrived', 0], ...done(1, 2), ...done(0)],
     expected: { next: 3, sent: 0, resolved: {}, last: 0 },
   },

@@ -16,7 +16,7 @@ const right = present(
   'inbox',
 ).design;
 
-/** Lets one life of a consumer take `units` units of work, one for each fetch unless said. */
+/** Runs `units` units of work without a restart; by default one for each fetch. */
 async function consume(
   script: PortScript,
   { design = right, onUnknown = 'continue' as OnUnknown, units = script.fetches.length } = {},
@@ -28,7 +28,7 @@ async function consume(
   return { calls, conclusions, ends };
 }
 
-/** A design whose handler concludes what it is told, one delivery after another, without a database. */
+/** A design whose handler returns the given outcomes in order, without a database. */
 function concluding(outcomes: readonly Outcome[], design: ConsumerDesign = right): ConsumerDesign {
   const left = [...outcomes];
   return {
@@ -61,7 +61,7 @@ describe('one record', () => {
     });
   });
 
-  test('that is known already moves the offset as well', async () => {
+  test('that is a duplicate also moves the offset', async () => {
     expect(await consume({ fetches: [consumed(4)], isNew: false })).toEqual({
       calls: ['fetch', 'begin', 'tryInbox', 'rollback', 'conclude 4 already-applied', `commit-offset ${at(5)}`],
       conclusions: [{ offset: 4, outcome: 'already-applied', error: undefined }],
@@ -69,7 +69,7 @@ describe('one record', () => {
     });
   });
 
-  test('that ends unknown hands on the very error and moves no offset', async () => {
+  test('that ends unknown passes on the same error and moves no offset', async () => {
     const value = new Error('no reply');
     const { calls, conclusions } = await consume({
       fetches: [consumed(0)],
@@ -105,7 +105,7 @@ describe('a fetch', () => {
 
 interface Lesson {
   readonly what: string;
-  /** Records in the order in which they come, each with what it ends in. */
+  /** The records in fetch order, each with its outcome. */
   readonly deliveries: readonly (readonly [record: ConsumedRecord, outcome: Outcome])[];
   readonly design?: Partial<ConsumerDesign>;
   readonly failingCommits?: readonly number[];
@@ -131,7 +131,7 @@ const lessons: readonly Lesson[] = [
     committed: [],
   },
   {
-    what: 'everything that waited as soon as the unknown record is resolved, in one commit',
+    what: 'all waiting records in one commit once the unknown record is resolved',
     deliveries: [
       [consumed(0), 'unknown'],
       [consumed(1), 'applied'],
@@ -140,7 +140,7 @@ const lessons: readonly Lesson[] = [
     committed: ['1@2'],
   },
   {
-    what: 'each partition by itself',
+    what: 'each partition separately',
     deliveries: [
       [consumed(0), 'unknown'],
       [consumed(0, { partition: 2 }), 'applied'],
@@ -150,7 +150,7 @@ const lessons: readonly Lesson[] = [
     committed: ['2@1', '2@2'],
   },
   {
-    what: 'nothing twice for a record that comes again',
+    what: 'nothing for a redelivered record',
     deliveries: [
       [consumed(0), 'applied'],
       [consumed(0), 'already-applied'],
@@ -159,7 +159,7 @@ const lessons: readonly Lesson[] = [
     committed: ['1@1', '1@2'],
   },
   {
-    what: 'over a leap forward, from where it goes on',
+    what: 'past the offsets that a forward jump skips',
     deliveries: [
       [consumed(0), 'applied'],
       [consumed(5), 'applied'],
@@ -167,7 +167,7 @@ const lessons: readonly Lesson[] = [
     committed: ['1@1', '1@6'],
   },
   {
-    what: 'nothing past an unknown record, a leap forward or not',
+    what: 'nothing past an unknown record, even after a forward jump',
     deliveries: [
       [consumed(0), 'unknown'],
       [consumed(5), 'applied'],
@@ -175,7 +175,7 @@ const lessons: readonly Lesson[] = [
     committed: [],
   },
   {
-    what: 'past an unknown record that retention has taken away',
+    what: 'past an unknown record that retention has deleted',
     deliveries: [
       [consumed(0), 'unknown'],
       [consumed(1, { logStart: 1 }), 'applied'],
@@ -192,8 +192,8 @@ const lessons: readonly Lesson[] = [
     committed: ['1@1', '1@2'],
   },
   {
-    // Reading began at 1, so 0 has never been resolved; once it is read and ends unknown, it holds what comes after it.
-    what: 'nothing more over an unknown record that a seek has brought back from before where reading began',
+    // Reading began at 1, so 0 was never resolved. Once it is read and ends unknown, it blocks the later records.
+    what: 'nothing past an unknown record that a seek has fetched from below the first position',
     deliveries: [
       [consumed(1), 'applied'],
       [consumed(0), 'unknown'],
@@ -213,7 +213,7 @@ const lessons: readonly Lesson[] = [
     committed: ['1@2'],
   },
   {
-    what: '(unknown resolves) past every record, whatever it ended in',
+    what: '(unknown resolves) past every record, whatever its outcome',
     design: { unknownResolves: true },
     deliveries: [
       [consumed(0), 'unknown'],
@@ -253,7 +253,7 @@ describe('committing before handling', () => {
     ]);
   });
 
-  test('goes on when that commit fails, and when the record ends unknown', async () => {
+  test('continues when that commit fails, and when the record ends unknown', async () => {
     const { calls, ends } = await consume(
       { fetches: [consumed(0), consumed(1)], failingCommits: [1] },
       { design: concluding(['unknown', 'applied'], early) },
@@ -279,7 +279,7 @@ describe('after unknown', () => {
     stop: { calls: ['fetch', 'conclude 0 unknown'], ends: ['handled', 'stopped'] },
   };
 
-  test.each(Object.keys(deliveries) as OnUnknown[])('the consumer does as told: %s', async (onUnknown) => {
+  test.each(Object.keys(deliveries) as OnUnknown[])('the consumer follows on-unknown: %s', async (onUnknown) => {
     const { calls, ends } = await consume(
       { fetches: [consumed(0), consumed(1)] },
       { design: concluding(['unknown', 'applied']), onUnknown },
@@ -287,7 +287,7 @@ describe('after unknown', () => {
     expect({ calls, ends }).toEqual(deliveries[onUnknown]);
   });
 
-  test.each(['seek-back', 'stop'] as const)('%s concerns no record that is resolved', async (onUnknown) => {
+  test.each(['seek-back', 'stop'] as const)('%s does not affect a resolved record', async (onUnknown) => {
     const { calls } = await consume(
       { fetches: [consumed(0), consumed(1)] },
       { design: concluding(['applied', 'already-applied']), onUnknown },
@@ -298,7 +298,7 @@ describe('after unknown', () => {
     ]);
   });
 
-  test('a new life reads again', async () => {
+  test('the consumer reads again after a restart', async () => {
     const design = concluding(['unknown', 'applied']);
     const first = fakePorts({ fetches: [consumed(0)] });
     await consumeHistoryOnce(first.ports, newConsumerMemory(), design, 'stop');

@@ -15,7 +15,7 @@ import { consumed } from '../support/fake-ports.js';
 const order = { eventId: 'e1', productId: 'p1', quantity: 2 };
 const failure = new Error('no answer');
 
-/** A repository that notes its calls; `known` says whether the event is there, `fails` which call does. */
+/** A repository that records its calls. `known` says whether the event is a duplicate; `fails` names the failing call. */
 function recorded(known: boolean, fails?: string): { repository: InventoryRepository; calls: string[] } {
   const calls: string[] = [];
   const call = async (name: string) => {
@@ -60,11 +60,11 @@ describe('a handler of the inventory', () => {
     expect(await handled(handler, true)).toEqual([already, known]);
   });
 
-  test('that remembers nothing reserves every time', async () => {
+  test('without a marker reserves every time', async () => {
     expect(await handled(reserveEveryTime, true)).toEqual([applied, 'begin reserve commit']);
   });
 
-  test('hands on the very error, after one rollback where a transaction has begun', async () => {
+  test('returns the same error, after one rollback if a transaction has begun', async () => {
     expect(await handled(claimAndReserve, false, 'begin')).toEqual([unknown, 'begin']);
     expect(await handled(claimAndReserve, false, 'claim')).toEqual([unknown, 'begin claim rollback']);
     expect(await handled(claimAndReserve, false, 'reserve')).toEqual([unknown, 'begin claim reserve rollback']);
@@ -72,7 +72,7 @@ describe('a handler of the inventory', () => {
     expect(await handled(claimAndReserve, false, 'commit')).toEqual([unknown, 'begin claim reserve commit rollback']);
   });
 
-  test('takes no notice of a clean-up that fails', async () => {
+  test('ignores a failed clean-up', async () => {
     expect(await handled(claimAndReserve, true, 'rollback')).toEqual([already, 'begin claim rollback']);
   });
 });
@@ -94,7 +94,7 @@ describe('the payload of an order', () => {
     [payload(', "product_id": "p1", "quantity": "2"'), 'the value has no whole number "quantity" above 0'],
     [payload(', "product_id": "p1", "quantity": 0'), 'the value has no whole number "quantity" above 0'],
     [payload(', "product_id": "p1", "quantity": 1.5'), 'the value has no whole number "quantity" above 0'],
-  ])('%s is none', (value, message) => {
+  ])('%s is invalid', (value, message) => {
     expect(() => decode(value)).toThrow(message);
   });
 });

@@ -18,7 +18,7 @@ describe('the statements of programs', () => {
     `);
   });
 
-  it.each(programs)('$name declares exactly those that it sends', ({ statements, sends, variants }) => {
+  it.each(programs)('$name declares exactly the statements that it sends', ({ statements, sends, variants }) => {
     const sent = new Set([sends, ...variants.map((variant) => variant.sends ?? {})].flatMap(Object.keys));
     for (const operation of BUILT_IN_OPERATIONS) sent.delete(operation);
     expect(sent).toEqual(new Set(Object.keys(statements)));

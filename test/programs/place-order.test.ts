@@ -58,7 +58,7 @@ describe('one request', () => {
     expect(calls).toEqual(expected);
   });
 
-  test('an event of a dual write bears the id of its order', async () => {
+  test('an event of a dual write has the id of its order', async () => {
     const { ports, records } = fakeOutside({ requests });
     await placeOrderOnce(ports, 'dual-db-first');
     const value = '{"event_type":"OrderPlaced","order_id":"order-7","customer_id":"anna","event_id":"order-7"}';

@@ -8,7 +8,7 @@ const saveHistory = ['saveHistory', event900];
 const commit = ['commit'];
 const rollback = ['rollback'];
 
-/** The calls up to and with the one that fails, and the clean-up that follows it. */
+/** The calls up to and including the failing one, and the clean-up after it. */
 const failing = [
   { call: 'begin', calls: [begin] },
   { call: 'tryInbox', calls: [begin, tryInbox, rollback] },
@@ -16,7 +16,7 @@ const failing = [
   { call: 'commit', calls: [begin, tryInbox, saveHistory, commit, rollback] },
 ] as const;
 
-/** Whatever a driver may throw. The value must come back as it is, so each is compared by identity. */
+/** Values that a driver may throw. The handler must return the same value, so they are compared by identity. */
 const values: readonly [name: string, value: unknown][] = [
   ['an Error', new Error('connection reset')],
   ['a frozen Error', Object.freeze(new Error('frozen'))],
@@ -67,7 +67,7 @@ describe.each(failing)('an error of $call is unknown', ({ call, calls }) => {
     ['works', []],
     ['fails as well', [{ call: 'rollback', value: new Error('the session is gone') }] as const],
   ])('when the rollback %s', (_, rollbackFailures) => {
-    test.each(values)('and hands on %s as it is', async (_name, value) => {
+    test.each(values)('and returns %s unchanged', async (_name, value) => {
       const repository = new FakeRepository({ failures: [{ call, value }, ...rollbackFailures] });
       const result = await processHistoryOnce(repository, event900);
       expect(Object.keys(result)).toEqual(['outcome', 'error']);
@@ -77,7 +77,7 @@ describe.each(failing)('an error of $call is unknown', ({ call, calls }) => {
     });
   });
 
-  test('also where the method throws at once and no promise rejects', async () => {
+  test('also if the method throws synchronously', async () => {
     const value = new Error('not connected');
     const repository = new FakeRepository({ failures: [{ call, value }], throwAtOnce: true });
     const result = await processHistoryOnce(repository, event900);
@@ -86,7 +86,7 @@ describe.each(failing)('an error of $call is unknown', ({ call, calls }) => {
   });
 });
 
-// The two worlds that one observation cannot tell apart; the next delivery finds out which it was.
+// The client cannot tell these two cases apart; the next delivery shows which one happened.
 test.each([
   { what: 'applied, its reply lost', applied: true, second: 'already-applied' },
   { what: 'never applied', applied: false, second: 'applied' },

@@ -210,7 +210,7 @@ describe('the record of a row', () => {
     expect(toRecord(ofOrder, mint).value).toContain('"event_id":"minted"');
   });
 
-  test('keeps a payload that is no object beside its id', () => {
+  test('keeps a payload that is not an object next to its id', () => {
     expect(toRecord({ event_id: 'e1', payload: '[1]' }).value).toBe('{"payload":[1],"event_id":"e1"}');
   });
 });

@@ -4,7 +4,7 @@ import { decodeHistoryEvent, sqlHistoryRepository } from '../../src/programs/his
 import { type SqlClient, SqlError } from '../../src/programs/ports.js';
 import { event900 } from '../support/fake-repository.js';
 
-/** The statements letter for letter: `ON CONFLICT DO NOTHING` with `RETURNING` is what the handler relies on. */
+/** The exact statements, because the handler relies on `ON CONFLICT DO NOTHING` with `RETURNING`. */
 const seedTryInbox = `INSERT INTO inbox(event_id)
 VALUES ($1)
 ON CONFLICT (event_id) DO NOTHING
@@ -16,7 +16,7 @@ function withoutSemicolon(statement: string): string {
   return statement.replace(/;$/, '');
 }
 
-/** A client that writes down what it is asked and answers every query with `rows`. */
+/** A client that records its calls and answers every query with `rows`. */
 function recordingSql(rows: SqlResult['rows'] = []): { sql: SqlClient; asked: unknown[] } {
   const asked: unknown[] = [];
   const sql: SqlClient = {
@@ -85,7 +85,7 @@ const payload = {
 };
 
 describe('decodeHistoryEvent', () => {
-  test('reads the payload of a changed ticket, and leaves alone what it does not know', () => {
+  test('reads the payload of a changed ticket, and ignores unknown fields', () => {
     expect(decodeHistoryEvent(JSON.stringify({ ...payload, note: 'ignored' }))).toEqual(event900);
   });
 
@@ -107,7 +107,7 @@ describe('decodeHistoryEvent', () => {
     expect(() => decodeHistoryEvent(value)).toThrow('the value is not a JSON object');
   });
 
-  test.each(Object.keys(payload))('names %s when it is missing, null or no text', (name) => {
+  test.each(Object.keys(payload))('names %s when it is missing, null or not a string', (name) => {
     const missing = Object.fromEntries(Object.entries(payload).filter(([key]) => key !== name));
     for (const value of [
       missing,

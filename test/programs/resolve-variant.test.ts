@@ -41,7 +41,7 @@ describe('a variant and its knobs', () => {
     expect([set.variant.name, set.variant.correct, set.knobs]).toEqual([variant, correct, { ...initial, ...knobs }]);
   });
 
-  test('several variants in one bring what each of them brings', () => {
+  test('a combination of variants has the additions of each', () => {
     const { variant } = resolveVariant(relay, null, { strategy: 'xmin', mark: 'on-enqueue' });
     const [onEnqueue, xmin] = ['on-enqueue', 'xmin'].map((name) => relay.variants.find((each) => each.name === name));
     expect(variant.addition).toBe(xmin?.addition);
@@ -61,7 +61,7 @@ describe('a variant and its knobs', () => {
     },
   );
 
-  test('another variant takes the place of what makes the own one, and leaves the rest', () => {
+  test('another variant replaces the knobs that define the current one, and keeps the rest', () => {
     const other = switchVariant(relay, 'claim', { strategy: 'xmin', mark: 'before-send', batch: '7' });
     expect([other?.variant.name, other?.knobs]).toEqual(['claim', { ...initial, strategy: 'claim', batch: '7' }]);
     expect(switchVariant(relay, 'inbox', {})).toBeNull();

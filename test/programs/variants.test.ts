@@ -8,7 +8,7 @@ import { builtInSchemas, unprotectedHistory } from '../../src/programs/schemas.j
 
 const inbox = historyVariants[0];
 
-/** In what a variant's design differs from the right one: a variant with two differences would teach two things at once. */
+/** How a variant's design differs from the correct one. With two differences it would teach two things at once. */
 function differences(name: string): unknown {
   const design = historyVariants.find((variant) => variant.name === name)?.design;
   return Object.fromEntries(
@@ -38,7 +38,7 @@ test.each([
   expect(variant?.correct).toBe(name === 'inbox' || name === 'park-unreadable');
 });
 
-test('only no-inbox brings a schema, in which nothing would notice a second row', () => {
+test('only no-inbox has its own schema, which allows a second row', () => {
   expect(historyVariants.flatMap(({ name, schema }) => (schema ? [[name, schema]] : []))).toEqual([
     ['no-inbox', unprotectedHistory],
   ]);

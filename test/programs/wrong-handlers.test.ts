@@ -33,7 +33,7 @@ function known(outcome: string, calls: readonly CallName[]): Case {
   return { what: 'a known event', script: { isNew: false }, calls, outcome };
 }
 
-/** A clean-up that fails must never change what was decided before it. */
+/** A failed clean-up must never change the outcome. */
 function brokenCleanUp(isNew: boolean, outcome: string, calls: readonly CallName[]): Case {
   return {
     what: `a ${isNew ? 'new' : 'known'} event when the rollback fails`,
@@ -44,8 +44,8 @@ function brokenCleanUp(isNew: boolean, outcome: string, calls: readonly CallName
 }
 
 /**
- * Each handler does one thing wrong and is careful otherwise: the same clean-up as the right one, so no rollback where
- * no transaction could be opened.
+ * Each handler has one mistake and is otherwise correct. It cleans up like the right one, so it does not roll back if
+ * BEGIN has failed.
  */
 const handlers: Readonly<Record<HandlerName, readonly Case[]>> = {
   splitInboxFirst: [
@@ -136,10 +136,10 @@ describe.each(Object.entries(handlers) as [HandlerName, readonly Case[]][])('%s'
 
 const failingCalls = ['begin', 'tryInbox', 'saveHistory', 'commit'] as const;
 
-// Whoever wraps an error does only that wrong; all the others hand on the very value, although they are wrong elsewhere.
+// Only wrappedError wraps an error. The other wrong handlers return the same value.
 describe.each((Object.keys(handlers) as HandlerName[]).filter((name) => name !== 'wrappedError'))('%s', (name) => {
   const met = failingCalls.filter((call) => !(name === 'noInbox' && call === 'tryInbox'));
-  test.each(met)('hands on the very error of %s, also when the rollback fails', async (call) => {
+  test.each(met)('returns the same error for %s, also when the rollback fails', async (call) => {
     const failures = [
       { call, value: injected },
       { call: 'rollback', value: new Error('the session is gone') },
@@ -158,7 +158,7 @@ test.each(failingCalls)('wrappedError hides the error of %s as the cause of its 
   expect([(error as Error).message, (error as Error).cause]).toEqual(['process history', injected]);
 });
 
-test('noRowsIsError makes up an error of its own, which no operation gave', async () => {
+test('noRowsIsError returns an error that came from no operation', async () => {
   const result = await wrong.noRowsIsError(new FakeRepository({ isNew: false }), event900);
   expect(result).toStrictEqual({ outcome: 'unknown', error: new Error('no rows in result set') });
 });

@@ -26,7 +26,7 @@ function tableAfter(changes: readonly RowChange[], info: TableInfo = bound): Tab
   return table;
 }
 
-/** Everything that a table says about itself. */
+/** The whole state of a table. */
 function state(table: TableRows): unknown {
   const byEvent: Record<string, StoredRow[]> = {};
   for (const event of table.events()) byEvent[event] = table.ofEvent(event);
@@ -47,7 +47,7 @@ const cases: readonly {
 }[] = [
   { what: 'nothing has happened', changes: [], rows: [], byEvent: {} },
   {
-    what: 'inserted rows stand in the order in which they came, each with its step',
+    what: 'inserted rows keep their order, each with its step',
     changes: [insert(...e901), insert(...e900)],
     rows: [stored(e901, 1), stored(e900, 2)],
     byEvent: { 'event-ticket-901': [stored(e901, 1)], 'event-ticket-900': [stored(e900, 2)] },
@@ -98,13 +98,13 @@ const cases: readonly {
     byEvent: { 'event-ticket-900': [stored(e900, 2)], 'event-ticket-901': [stored(e901, 3, 'update')] },
   },
   {
-    what: 'truncate empties everything, and rows may come again',
+    what: 'truncate deletes all rows, and they may be inserted again',
     changes: [insert(...e900), insert(...e901), truncate, insert(...e900)],
     rows: [stored(e900, 4)],
     byEvent: { 'event-ticket-900': [stored(e900, 4)] },
   },
   {
-    what: 'what was truncated is not mistaken for an equal row that came later',
+    what: 'a truncated row is not confused with an equal row inserted later',
     changes: [insert(...e900), truncate, insert(...e900), remove(...e900)],
     rows: [],
     byEvent: {},
@@ -122,7 +122,7 @@ test.each(cases.map((row) => [row.what, row] as const))('%s', (_, { changes, row
 });
 
 describe('ofEvent', () => {
-  test('of an unknown event there is no row', () => {
+  test('an unknown event has no rows', () => {
     expect(tableAfter([insert(...e900)]).ofEvent('event-ticket-999')).toEqual([]);
   });
 
@@ -132,11 +132,11 @@ describe('ofEvent', () => {
   });
 });
 
-// The trace tells what PostgreSQL did; a change of a row that is not there means that the two have parted.
+// A change of a missing row means that the trace and PostgreSQL disagree.
 test.each([
   ['delete', remove(...e901)],
   ['update', update(e901, e902)],
-])('a %s of a row that is not there is a bug', (_, change) => {
+])('a %s of a missing row is a bug', (_, change) => {
   expect(() => tableAfter([insert(...e900), change])).toThrow(
     'row ["ticket-42","event-ticket-901"] of history_events is missing',
   );

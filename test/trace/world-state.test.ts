@@ -40,7 +40,7 @@ describe('the log', () => {
     });
   });
 
-  test('drops what is below its start, and still knows which records there were', () => {
+  test('drops the records below its start, but still lists them by event', () => {
     expect(log(three().logStart(2))).toEqual({
       start: 2,
       end: 3,
@@ -49,7 +49,7 @@ describe('the log', () => {
     });
   });
 
-  test('drops what a new leader does not have as if it had never been', () => {
+  test('forgets the records that a new leader does not have', () => {
     expect(log(three().truncated(1).step().record('e3'))).toEqual({
       start: 0,
       end: 2,
@@ -61,7 +61,7 @@ describe('the log', () => {
     });
   });
 
-  test('is cut at its start where a new leader has nothing at all', () => {
+  test('is truncated to its start if a new leader has no records', () => {
     expect(log(three().logStart(2).truncated(2))).toEqual({
       start: 2,
       end: 2,
@@ -70,7 +70,7 @@ describe('the log', () => {
     });
   });
 
-  test('gets more partitions, empty ones; the others stay', () => {
+  test('gets empty new partitions, and keeps the others', () => {
     const world = worldAfter(three().add({ kind: 'partitions-added', topic, partitions: 5 }));
     expect(world.partitions.get(topic)?.map(({ partition, start, end }) => [partition, start, end])).toEqual([
       [0, 0, 0],
@@ -103,7 +103,7 @@ describe('an assignment', () => {
     }) as const;
   const member = () => new TraceBuilder({ processes: [consumer('history', { partitions: null })] });
 
-  test('is what a member was given last', () => {
+  test('is the latest one that the member got', () => {
     expect(
       worldAfter(
         member()
@@ -113,7 +113,7 @@ describe('an assignment', () => {
     ).toEqual([2]);
   });
 
-  test('is gone with the life of the member', () => {
+  test('ends when the member crashes or stops', () => {
     expect(
       worldAfter(
         member()
@@ -123,7 +123,7 @@ describe('an assignment', () => {
     ).toEqual([]);
   });
 
-  test('is not what counts where partitions are taken', () => {
+  test('does not replace manually assigned partitions', () => {
     expect(worldAfter(new TraceBuilder().add(assigned([2]))).partitionsOf('history')).toEqual([0, 1, 2]);
   });
 });
@@ -144,17 +144,17 @@ describe('after a restart', () => {
     ['latest', 2, 2],
     ['none', 2, 2],
     ['by_duration:PT1H', 2, 2],
-    // The ends of the log are in it.
+    // The log start and the log end are valid offsets.
     ['none', 1, 1],
     ['none', 4, 4],
-    // Outside of the log, a committed offset is of no use.
+    // A committed offset outside the log is ignored.
     ['earliest', 0, 1],
     ['latest', 0, 4],
     ['none', 0, null],
     ['earliest', 5, 1],
     ['latest', 5, 4],
     ['none', 5, null],
-    // The first record that is no older, counted from now.
+    // The first record that is not older than the duration.
     ['by_duration:PT1H', null, 1],
     ['by_duration:PT2M', null, 2],
     ['by_duration:PT1M30S', null, 2],
@@ -169,7 +169,7 @@ describe('after a restart', () => {
     expect(restartPosition(worldAfter(trace), group('history', reset), 1)).toBe(position);
   });
 
-  test('the clock counts, not when it was first asked', () => {
+  test('by_duration follows the clock', () => {
     const position = (milliseconds: number) =>
       restartPosition(worldAfter(minutes().clock(milliseconds)), group('history', 'by_duration:PT2M'), 1);
     expect([180_000, 240_000, 300_000, 301_000].map(position)).toEqual([1, 2, 3, 4]);
